@@ -48,7 +48,7 @@ void TerminalReview::ask(const events::Ask &question)
         m_approval->cover(question, review);
         QStringList roots{question.root};
         for (const desk::SummaryLine &line : review.summary)
-            roots.append(line.applied ? question.root : line.root);
+            roots.append(line.applied || !line.isApplicable ? question.root : line.root);
         roots.removeDuplicates();
         shown.root = roots.join(u", "_s);
         if (roots.size() > 1)

@@ -4,6 +4,7 @@
 
 #include "app/cli/console.h"
 #include "core/base/printable.h"
+#include "core/review/changetext.h"
 
 #include <QRegularExpression>
 
@@ -221,7 +222,14 @@ void TerminalView::take(const events::RunFinished &finished)
         line(resource);
     const events::RunSettings &options = m_run.options;
     const QString target = m_run.target.kind == "sandbox"_L1 ? u" --target sandbox"_s : QString();
+    for (const events::PendingItem &item : std::as_const(m_forecast.items)) {
+        if (options.stopsAtGate() && review::isApplicable(item) && !m_changed.contains(item.root))
+            m_changed.append(item.root);
+    }
     const QString pending = m_changed.join(u", "_s);
+    if (m_remaining && finished.cancelled != true)
+        line(review::ChangeText::conclusion(*m_remaining).join(u"\n  "_s),
+             m_remaining->isEmpty() ? Color::Green : Color::Yellow);
     if (finished.cancelled == true)
         line(tr("Cancelled. Not applied: %1").arg(pending), Color::Yellow);
     else if (finished.exit != 0)
@@ -243,7 +251,10 @@ void TerminalView::take(const events::RunFinished &finished)
         line(tr("Not applied: %1. Set apply_storage or apply_instances in cfg/_config.yml to allow it.")
                  .arg(pending),
              Color::Yellow);
-    else if (m_applied.isEmpty())
+    else if (options.stopsAtGate() && !m_forecast.items.isEmpty())
+        line(tr("There is nothing to apply, but not everything is in effect. See the summary."),
+             Color::Yellow);
+    else if (m_applied.isEmpty() && m_forecast.items.isEmpty() && (!m_remaining || m_remaining->isEmpty()))
         line(tr("No changes."), Color::Green);
 }
 

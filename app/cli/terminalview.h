@@ -27,6 +27,8 @@ public:
     void take(const events::Gate &gate);
     void take(const events::Ask &ask);
     void take(const events::Resources &found);
+    void take(const events::Forecast &forecast) { m_forecast = forecast; }
+    void take(const events::Remaining &remaining) { m_remaining = remaining; }
     void take(const events::RunFinished &finished);
 
 private:
@@ -47,6 +49,8 @@ private:
     QStringList m_changed;
     QStringList m_applied;
     QStringList m_resources;
+    events::Forecast m_forecast;
+    std::optional<events::Remaining> m_remaining;
     QStringList m_messages;
     QString m_failedStep;
 };

@@ -3,6 +3,7 @@
 #include "app/studio/mapcontroller.h"
 
 #include "core/base/result.h"
+#include "widgets/effect/pendinglines.h"
 #include "workers/desk/graphviz.h"
 
 #include <QtConcurrentRun>

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/imagearchitecture.h"
 
+#include "core/aws/instanceviews.h"
 #include "core/aws/stockimage.h"
+#include "core/model/instancekeys.h"
 
 using namespace Qt::StringLiterals;
 
@@ -59,6 +61,33 @@ QString imageArchitecture(const config::Configuration &configuration, const meta
     if (architecture.isEmpty())
         architecture = architectureNamedIn(source);
     return architecture.isEmpty() ? declaredArchitecture(configuration, image) : architecture;
+}
+
+QString otherImageOf(const meta::MetaState &meta, const QString &build, const QString &image,
+                     const QString &runtime)
+{
+    const auto found = findBuild(meta, build, image, runtime);
+    return found == meta.lineage.end() || found->series == image ? QString() : found->series;
+}
+
+QString heldPin(const config::Configuration &configuration, const meta::MetaState &meta,
+                const model::Instance &instance, const QString &runtime)
+{
+    QString pin = meta.pins.instances.value(instance.name);
+    const model::Image *image = pin.isEmpty() ? nullptr : configuration.image(instance.image);
+    if (!image)
+        return pin;
+    const auto build = findBuild(meta, pin, image->name, runtime);
+    if (build == meta.lineage.end()) {
+        const meta::LaunchParameters launch = meta.launchParams.value(instance.name);
+        return launch.build == pin && launch.image != image->name ? QString() : pin;
+    }
+    const QString needed =
+        model::isArmType(machineTypeOf(configuration, instance)) ? u"arm64"_s : u"x86_64"_s;
+    const QString pinned = recordedArchitecture(*build);
+    const bool hasBetterFit = !pinned.isEmpty() && pinned != needed &&
+                              imageArchitecture(configuration, meta, *image, runtime, {}) == needed;
+    return build->series != image->name || hasBetterFit ? QString() : pin;
 }
 
 } // namespace csis::aws

@@ -4,6 +4,7 @@
 
 #include "core/aws/efsoptions.h"
 #include "core/aws/hostname.h"
+#include "core/aws/imagearchitecture.h"
 #include "core/aws/membertags.h"
 #include "core/aws/policytag.h"
 #include "core/aws/removalrecords.h"
@@ -237,6 +238,10 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.recreated = !m_scope.recreated.isEmpty() && m_scope.recreated.contains(view.module());
     if (view.isKept())
         view.stoppedType = m_scope.stoppedTypes.value(view.name);
+    if (!view.isKept() && heldPin(m_scope.configuration, m_scope.meta, instance, m_runtime.name) != m_scope.meta.pins.instances.value(view.name)) {
+        view.ami = image.head;
+        view.replacedBy = view.build = view.ami.isEmpty() ? u"unbound"_s : view.ami;
+    }
     for (MountView &mount : view.mounts) {
         if (mount.type == "efs"_L1 && view.firstBoot && lacksEfsHelper(view.firstBoot->osType, view.firstBoot->image))
             mount.nfsDomain = u"efs.%1.amazonaws.com%2"_s.arg(m_runtime.region, m_runtime.region.startsWith("cn-"_L1) ? u".cn"_s : QString());

@@ -86,7 +86,7 @@ struct InstanceView : model::InstanceOptions {
     /// Whether it reads its declaration from Parameter Store at boot.
     bool fetchesAccounts() const;
     /// A run that contacts AWS records the AMI first. Until then the root module looks it up itself.
-    const StockImage *unresolvedStock() const { return firstBoot && ami.isEmpty() && !launched ? &firstBoot->image : nullptr; }
+    const StockImage *unresolvedStock() const { return firstBoot && ami.isEmpty() && (!launched || replaced) ? &firstBoot->image : nullptr; }
     model::ItemRef ref() const { return {QStringLiteral("instances"), name}; }
     terraform::Source key(const QString &name) const { return {ref(), name}; }
     QString module() const { return QStringLiteral("module.instance_") + label; }

@@ -60,21 +60,18 @@ void RecordedSettings::readInto(model::InstanceOptions &instance) const
         readUpkeepEntries(m_record.contents.upkeep, instance);
 }
 
-void RecordedSettings::readInto(VolumeSettings &volume) const
+void RecordedSettings::readInto(model::Storage &storage) const
 {
     if (const int size = value(u"size"_s).toInt(); size > 0)
-        volume.size = size;
+        storage.size = size;
     if (const QString type = value(u"volume_type"_s); !type.isEmpty())
-        volume.type = type;
+        storage.volumeType = type;
     for (const auto &[key, member] :
-         {std::pair(u"iops"_s, &volume.iops), std::pair(u"throughput"_s, &volume.throughput)}) {
+         {std::pair(u"iops"_s, &storage.iops), std::pair(u"throughput"_s, &storage.throughput)}) {
         if (const QString text = value(key); !text.isEmpty())
             *member = text == unsetValue ? std::nullopt : std::optional(text.toInt());
     }
-}
-
-void RecordedSettings::readInto(std::optional<model::Backup> &backup) const
-{
+    std::optional<model::Backup> &backup = storage.backup;
     const QString isOn = value(u"backup"_s);
     if (isOn == "false"_L1)
         backup.reset();

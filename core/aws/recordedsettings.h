@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/aws/volumesettings.h"
 #include "core/config/configuration.h"
 #include "core/meta/resources.h"
 #include "core/model/awsruntime.h"
@@ -26,8 +25,7 @@ public:
 
     // These overwrite what is known, and leave the rest.
     void readInto(model::InstanceOptions &instance) const;
-    void readInto(VolumeSettings &volume) const;
-    void readInto(std::optional<model::Backup> &backup) const;
+    void readInto(model::Storage &storage) const;
 
 private:
     meta::ResourceRecord m_record;

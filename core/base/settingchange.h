@@ -52,4 +52,7 @@ struct SettingChange
     friend bool operator==(const SettingChange &, const SettingChange &) = default;
 };
 
+/// A change of a list, in which order does not matter. Many common entries are shortened to "…".
+SettingChange listChange(const QString &key, QStringList before, QStringList after);
+
 } // namespace csis

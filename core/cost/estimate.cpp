@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cost/estimate.h"
 
+#include "core/aws/addresses.h"
 #include "core/aws/bootstraproot.h"
 #include "core/aws/place.h"
+#include "core/aws/recordedsettings.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/stockimage.h"
 #include "core/config/runtimes.h"
@@ -108,7 +110,54 @@ public:
         return std::move(m_estimate);
     }
 
+    // What meta-state lacks is taken from the entry.
+    Estimate applied(const QList<model::ItemRef> &items)
+    {
+        for (const model::ItemRef &item : items) {
+            const aws::RecordedSettings recorded(m_meta, item, m_resources.find(item.kind, item.name),
+                                                 m_configuration.opened.get());
+            if (item.kind == aws::instancesKind && m_meta.launchParams.value(item.name).launched)
+                addApplied(entryOrBlank(m_configuration.instance(item.name), item, recorded.record().root),
+                           recorded);
+            else if (const meta::StorageRecord state = m_meta.storageState.value(item.name);
+                     item.kind == aws::storagesKind && !state.state.isEmpty())
+                addApplied(
+                    entryOrBlank(m_configuration.storage(item.name), item, state.facts.value(u"builder"_s)),
+                    recorded, state.state);
+        }
+        return std::move(m_estimate);
+    }
+
 private:
+    template<typename Entry>
+    static Entry entryOrBlank(const Entry *declared, const model::ItemRef &item, const QString &builder)
+    {
+        Entry entry = declared ? *declared : Entry();
+        entry.kind = item.kind;
+        entry.name = item.name;
+        if (!builder.isEmpty())
+            entry.type = builder;
+        return entry;
+    }
+
+    void addApplied(model::Instance instance, const aws::RecordedSettings &recorded)
+    {
+        recorded.readInto(instance);
+        if (const model::AwsRuntime *runtime =
+                runtimeOf(m_configuration.builder(config::BuilderClass::Instance, instance.type)))
+            add(instance, *runtime, instanceLines(instance, *runtime));
+    }
+
+    void addApplied(model::Storage storage, const aws::RecordedSettings &recorded, const QString &state)
+    {
+        recorded.readInto(storage);
+        storage.state = state;
+        const auto *builder =
+            m_configuration.builderAs<model::AwsStorageBuilder>(config::BuilderClass::Storage, storage.type);
+        if (const model::AwsRuntime *runtime = runtimeOf(builder))
+            add(storage, *runtime, storageLines(storage, *builder, false));
+    }
+
     const model::AwsRuntime *runtimeOf(const model::Builder *builder) const
     {
         return builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
@@ -203,6 +252,12 @@ Estimate estimate(const config::Configuration &configuration, const meta::MetaSt
                   const PriceBook &prices)
 {
     return Estimator(configuration, meta, prices).run();
+}
+
+Estimate estimateApplied(const config::Configuration &configuration, const meta::MetaState &meta,
+                         const PriceBook &prices, const QList<model::ItemRef> &items)
+{
+    return Estimator(configuration, meta, prices).applied(items);
 }
 
 } // namespace csis::cost

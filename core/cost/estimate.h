@@ -50,4 +50,8 @@ struct Estimate
 Estimate estimate(const config::Configuration &configuration, const meta::MetaState &meta,
                   const PriceBook &prices);
 
+/// What these items cost as they are deployed.
+Estimate estimateApplied(const config::Configuration &configuration, const meta::MetaState &meta,
+                         const PriceBook &prices, const QList<model::ItemRef> &items);
+
 } // namespace csis::cost

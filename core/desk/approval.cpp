@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/approval.h"
 
-#include "core/desk/changeaspects.h"
+#include "core/desk/unlistedchanges.h"
 
 #include <algorithm>
 
@@ -11,15 +11,7 @@ using namespace Qt::StringLiterals;
 namespace csis::desk {
 namespace {
 
-using ExpectedItem = events::Forecast::Item;
-
-bool expectsSetting(const ExpectedItem &expected, const QString &key, const QString &before,
-                    const QString &after)
-{
-    return std::ranges::any_of(expected.settings, [&](const events::Forecast::Setting &setting) {
-        return setting.key == key && setting.before == before && setting.after == after;
-    });
-}
+using ExpectedItem = events::PendingItem;
 
 bool onlyCreates(const ItemChanges &planned)
 {
@@ -29,61 +21,16 @@ bool onlyCreates(const ItemChanges &planned)
 
 bool isExpectedCreation(const ItemChanges &planned, const ExpectedItem &expected)
 {
-    static const QHash<QString, QString> keys{{u"aws_instance.instance_type"_s, u"machine_type"_s},
-                                              {u"aws_ebs_volume.size"_s, u"size"_s}};
     for (const ResourceChange &change : planned.resources) {
         if (change.attributes.isEmpty()) // its plan could not be read
             return false;
         for (const gate::Attribute &attribute : change.attributes) {
-            const QString key = keys.value(change.type + u'.' + attribute.path);
-            if (!key.isEmpty() && !expectsSetting(expected, key, {}, attribute.after))
+            if (const SettingChange *shown = expected.setting(keyOfAttribute(change, attribute.path));
+                shown && shown->after != attribute.after)
                 return false;
         }
     }
     return onlyCreates(planned);
-}
-
-bool isExpectedAspect(const ChangeAspect &aspect, const ExpectedItem &expected)
-{
-    using enum ChangeAspect::Kind;
-    const bool changesMounts = !expected.attached.isEmpty() || !expected.detached.isEmpty();
-    switch (aspect.kind) {
-    case MachineType:
-        return expectsSetting(expected, u"machine_type"_s, aspect.before, aspect.after);
-    case RootSize:
-        return expectsSetting(expected, u"root_volume_size"_s, aspect.before, aspect.after);
-    case Size:
-        return expectsSetting(expected, u"size"_s, aspect.before, aspect.after);
-    case Attach:
-    case Detach: // these are counted
-        return true;
-    case Network:
-        return changesMounts;
-    case Accounts:
-        return aspect.action == ReviewAction::Update && (changesMounts || !expected.updates.isEmpty());
-    case Members:
-        return !expected.access.isEmpty();
-    case Name:
-        return !expected.formerName.isEmpty();
-    case Schedule:
-    case Backups:
-    case Tags:
-    case Other:
-        break;
-    }
-    return false;
-}
-
-bool isExpectedUpdate(const ItemChanges &planned, const ExpectedItem &expected)
-{
-    const QList<ChangeAspect> aspects = aspectsOf(planned);
-    const auto count = [&](ChangeAspect::Kind kind) {
-        return std::ranges::count(aspects, kind, &ChangeAspect::kind);
-    };
-    return count(ChangeAspect::Kind::Attach) <= expected.attached.size() &&
-           count(ChangeAspect::Kind::Detach) <= expected.detached.size() &&
-           std::ranges::all_of(aspects,
-                               [&](const ChangeAspect &one) { return isExpectedAspect(one, expected); });
 }
 
 bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
@@ -95,7 +42,9 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
     if (kind == Unmount)
         return !expected.detached.isEmpty();
     if (kind == SetTypes)
-        return std::ranges::contains(expected.settings, u"machine_type"_s, &events::Forecast::Setting::key);
+        return expected.setting(u"machine_type") != nullptr;
+    if (kind == AssignAddresses || kind == ReleaseAddresses)
+        return expected.setting(u"internet") != nullptr;
     return isNew && kind == Alias;
 }
 
@@ -105,13 +54,13 @@ bool Approval::isExpected(const ItemChanges &planned) const
 {
     if (planned.destroysData || planned.isExposed || planned.blocked)
         return false;
-    if (planned.effects.isEmpty() && aspectsOf(planned).isEmpty())
+    if (planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())
         return true;
     const auto expected = std::ranges::find_if(*m_shown.expected, [&](const ExpectedItem &one) {
         // The first instance of a root module brings the security group that all of them use.
         if (planned.item.kind.isEmpty())
             return one.root == planned.root && one.action == ExpectedItem::Action::Create;
-        return one.root == planned.root && model::ItemRef{one.kind, one.name} == planned.item;
+        return one.root == planned.root && one.ref() == planned.item;
     });
     if (expected == m_shown.expected->end())
         return false;
@@ -128,7 +77,7 @@ bool Approval::isExpected(const ItemChanges &planned) const
         return false;
     if (expected->action == ExpectedItem::Action::Create)
         return isExpectedCreation(planned, *expected);
-    return expected->action == ExpectedItem::Action::Update && isExpectedUpdate(planned, *expected);
+    return expected->action == ExpectedItem::Action::Update && unlistedChanges(planned, *expected).isEmpty();
 }
 
 bool Approval::cover(const events::Ask &question, const Review &now)

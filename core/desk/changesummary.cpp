@@ -4,6 +4,8 @@
 
 #include "core/cost/costtext.h"
 #include "core/desk/reviewtext.h"
+#include "core/desk/unlistedchanges.h"
+#include "core/review/changetext.h"
 
 #include <algorithm>
 #include <map>
@@ -13,24 +15,21 @@ using namespace Qt::StringLiterals;
 namespace csis::desk {
 namespace {
 
-QString firstNames(const QStringList &names)
-{
-    constexpr qsizetype most = 8;
-    return names.size() <= most ? names.join(u", "_s)
-                                : ChangeSummary::tr("%1 and %2 more")
-                                      .arg(names.first(most).join(u", "_s))
-                                      .arg(names.size() - most);
-}
+using review::ChangeText;
 
-QList<ChangeAspect> aspectsOfSettings(const QList<events::Forecast::Setting> &settings)
+QString unlistedPhrase(const QList<SettingChange> &changes)
 {
-    using enum ChangeAspect::Kind;
-    static const QHash<QString, ChangeAspect::Kind> kinds{
-        {u"machine_type"_s, MachineType}, {u"root_volume_size"_s, RootSize}, {u"size"_s, Size}};
-    QList<ChangeAspect> aspects;
-    for (const auto &[key, before, after] : settings)
-        aspects.append({kinds.value(key, Other), ReviewAction::Update, before, after, key});
-    return aspects;
+    constexpr qsizetype longest = 60;
+    QStringList texts;
+    for (const SettingChange &change : changes) {
+        if (change.before.isEmpty())
+            texts.append(u"%1 (%2)"_s.arg(change.key, change.after));
+        else
+            texts.append(change.before.size() > longest || change.after.size() > longest
+                             ? change.key
+                             : ChangeText::setting(change));
+    }
+    return ChangeSummary::tr("the plan also changes %1").arg(ChangeText::names(texts));
 }
 
 } // namespace
@@ -42,7 +41,9 @@ QStringList ChangeSummary::creationPhrases(const Expected &expected)
         phrases.append(tr("shared folder"));
     else if (expected.type == "s3"_L1)
         phrases.append(tr("bucket"));
-    for (const auto &[key, before, after] : expected.settings) {
+    for (const SettingChange &setting : expected.settings) {
+        const QString &key = setting.key;
+        const QString &after = setting.after;
         if (key == "size"_L1)
             phrases.append(tr("%1 GiB volume").arg(after));
         else if (key == "snapshot_id"_L1)
@@ -56,66 +57,15 @@ QStringList ChangeSummary::creationPhrases(const Expected &expected)
         else
             phrases.append(after);
     }
+    if (expected.startsEmpty)
+        phrases.append(tr("empty"));
     if (!expected.attached.isEmpty())
-        phrases.append(tr("mounts %1").arg(firstNames(expected.attached)));
-    return phrases;
-}
-
-QString ChangeSummary::phrase(const ChangeAspect &aspect)
-{
-    using enum ChangeAspect::Kind;
-    const bool begins = aspect.action == ReviewAction::Create;
-    const bool ends = aspect.action == ReviewAction::Destroy;
-    switch (aspect.kind) {
-    case MachineType:
-        return tr("changes from %1 to %2, which restarts it if it runs").arg(aspect.before, aspect.after);
-    case RootSize:
-        return tr("its root volume grows from %1 to %2 GiB").arg(aspect.before, aspect.after);
-    case Size:
-        return tr("grows from %1 to %2 GiB").arg(aspect.before, aspect.after);
-    case Schedule:
-        if (begins || ends)
-            return begins ? tr("gets a scheduled start or stop") : tr("loses a scheduled start or stop");
-        return tr("its schedule changes");
-    case Backups:
-        if (begins || ends)
-            return begins ? tr("backups are turned on") : tr("backups are turned off");
-        return tr("its backup settings change");
-    case Tags:
-        return tr("its tags change");
-    case Other:
-        return tr("%1 changes").arg(aspect.path.section(u'.', 0, 0).section(u'[', 0, 0));
-    case Attach:
-    case Detach:
-    case Network:
-    case Accounts:
-    case Members:
-    case Name:
-        break; // the forecast says these better
-    }
-    return {};
-}
-
-QStringList ChangeSummary::updatePhrases(const Expected &expected, const QList<ChangeAspect> &aspects)
-{
-    QStringList phrases;
-    if (!expected.formerName.isEmpty())
-        phrases.append(tr("renamed from %1, with its data").arg(expected.formerName));
-    for (const ChangeAspect &aspect : aspects)
-        phrases.append(phrase(aspect));
-    if (!expected.attached.isEmpty())
-        phrases.append(tr("attaches %1").arg(firstNames(expected.attached)));
-    if (!expected.detached.isEmpty())
-        phrases.append(
-            tr("unmounts %1, which ends the programs that use it").arg(firstNames(expected.detached)));
-    phrases += expected.updates;
-    phrases.removeAll(QString());
-    phrases.removeDuplicates();
+        phrases.append(tr("mounts %1").arg(ChangeText::names(expected.attached)));
     return phrases;
 }
 
 QString ChangeSummary::irreversiblePart(const SummaryLine &line, bool keepsSnapshot,
-                                        const QList<ChangeAspect> &aspects)
+                                        const QList<SettingChange> &settings)
 {
     const bool isInstance = line.item.kind == "instances"_L1;
     if (line.action == ReviewAction::Destroy || line.action == ReviewAction::Replace) {
@@ -124,8 +74,8 @@ QString ChangeSummary::irreversiblePart(const SummaryLine &line, bool keepsSnaps
                               : tr("Its volume is deleted after a snapshot.");
         return isInstance ? tr("The files on its root volume are lost.") : tr("Its data is lost.");
     }
-    const bool grows = std::ranges::any_of(aspects, [](const ChangeAspect &one) {
-        return one.kind == ChangeAspect::Kind::Size || one.kind == ChangeAspect::Kind::RootSize;
+    const bool grows = std::ranges::any_of(settings, [](const SettingChange &one) {
+        return one.obstacle.isEmpty() && (one.key == "size"_L1 || one.key == "root_volume_size"_L1);
     });
     return grows && line.action == ReviewAction::Update ? tr("The volume cannot shrink again.") : QString();
 }
@@ -136,8 +86,10 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
                      .root = planned.root,
                      .action = planned.action,
                      .cost = planned.cost,
-                     .applied = planned.applied};
-    const QList<ChangeAspect> aspects = aspectsOf(planned);
+                     .applied = planned.applied,
+                     .advice = ChangeText::advice(expected)};
+    const QList<SettingChange> unlisted =
+        planned.action == ReviewAction::Update ? unlistedChanges(planned, expected) : QList<SettingChange>();
     QStringList phrases;
     if (planned.item.kind.isEmpty()) {
         if (std::ranges::contains(planned.resources, u"aws_security_group"_s, &ResourceChange::type))
@@ -145,20 +97,25 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
         line.text = phrases.value(0);
         return line;
     }
-    if (planned.action == ReviewAction::Create)
+    const bool isNew = expected.action == Expected::Action::Create;
+    if (planned.action == ReviewAction::Create && isNew)
         phrases = creationPhrases(expected);
     else if (planned.action == ReviewAction::Forget)
         phrases.append(tr("it stays in AWS, and is still billed"));
-    else if (planned.action > ReviewAction::Forget)
-        phrases = updatePhrases(expected, aspects);
-    else if (!planned.destroysData)
+    else if (planned.action < ReviewAction::Forget && !planned.destroysData)
         phrases.append(tr("an earlier run ended while creating it, and it was never used"));
+    else if (!isNew)
+        phrases = ChangeText::phrases(expected);
+    line.exceedsList =
+        !unlisted.isEmpty() || (planned.action != ReviewAction::Update && expected.name.isEmpty());
+    if (!unlisted.isEmpty())
+        phrases.append(unlistedPhrase(unlisted));
     if (planned.isExposed)
         phrases.append(tr("it becomes less protected"));
     line.text = phrases.join(planned.action == ReviewAction::Create ? u", "_s : u"; "_s);
     if (planned.destroysData || planned.action == ReviewAction::Update)
-        line.irreversible =
-            irreversiblePart(line, planned.effects.contains(events::EffectKind::Snapshot), aspects);
+        line.irreversible = irreversiblePart(line, planned.effects.contains(events::EffectKind::Snapshot),
+                                             expected.settings + unlisted);
     if (planned.destroysData && line.irreversible.isEmpty())
         line.irreversible = tr("This change destroys data.");
     return line;
@@ -167,25 +124,26 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
 SummaryLine ChangeSummary::expectedLine(const Expected &expected)
 {
     constexpr std::array actions{ReviewAction::Update, ReviewAction::Create, ReviewAction::Replace,
-                                 ReviewAction::Destroy};
+                                 ReviewAction::Destroy, ReviewAction::Forget};
     SummaryLine line{.item = {expected.kind, expected.name},
                      .root = expected.root,
                      .action = actions.at(std::size_t(expected.action)),
                      .cost = {.monthly = expected.monthly,
                               .addsUsage = expected.addsUsage,
                               .hasUnknown = expected.hasUnknownPrice},
-                     .isPlanned = false};
-    const QList<ChangeAspect> aspects = aspectsOfSettings(expected.settings);
+                     .isPlanned = false,
+                     .advice = ChangeText::advice(expected),
+                     .isApplicable = review::isApplicable(expected)};
     line.text = line.action == ReviewAction::Create ? creationPhrases(expected).join(u", "_s)
-                                                    : updatePhrases(expected, aspects).join(u"; "_s);
-    line.irreversible = irreversiblePart(line, expected.keepsSnapshot, aspects);
+                                                    : ChangeText::phrases(expected).join(u"; "_s);
+    line.irreversible = irreversiblePart(line, expected.keepsSnapshot, expected.settings);
     return line;
 }
 
 QString ChangeSummary::accessSentence(const AccessChange &change, const QStringList &instances)
 {
     using enum AccessChange::Kind;
-    const QString where = firstNames(instances);
+    const QString where = ChangeText::names(instances);
     switch (change.kind) {
     case LosesLogin:
         return tr("%1 loses access to %2, and their sessions end. Their files are kept.")
@@ -210,36 +168,53 @@ void ChangeSummary::addTo(Review &review, const events::Forecast &forecast)
 {
     QHash<model::ItemRef, Expected> expectations;
     for (const Expected &one : forecast.items)
-        expectations.insert({one.kind, one.name}, one);
+        expectations.insert(one.ref(), one);
     for (const ItemChanges &planned : std::as_const(review.items)) {
         if (std::ranges::contains(review.gates, planned.root, &events::Gate::root))
             review.summary.append(plannedLine(planned, expectations.value(planned.item)));
     }
-    for (const Expected &one : review.expected.value_or(QList<Expected>()))
-        review.summary.append(expectedLine(one));
+    for (const Expected &one : forecast.items) {
+        const bool isPlanned =
+            one.root.isEmpty() || std::ranges::contains(review.gates, one.root, &events::Gate::root);
+        // No plan shows a policy such as `protect`, or a change that no apply makes.
+        if (isPlanned && (one.action != Expected::Action::Update ||
+                          std::ranges::contains(review.items, one.ref(), &ItemChanges::item)))
+            continue;
+        SummaryLine &line = review.summary.emplace_back(expectedLine(one));
+        line.isPlanned = isPlanned;
+        line.applied =
+            review.remaining && !std::ranges::contains(review.remaining->items, one.ref(), &Expected::ref);
+    }
     std::ranges::stable_sort(review.summary, {}, [](const SummaryLine &line) {
         return std::tuple(line.irreversible.isEmpty(), line.item.kind.isEmpty(), line.action);
     });
 
-    std::map<AccessChange, QStringList> access;
+    std::map<std::pair<bool, AccessChange>, QStringList> access; // true if it waits for a start
     for (const SummaryLine &line : std::as_const(review.summary)) {
-        for (const AccessChange &change : expectations.value(line.item).access)
-            access[change].append(line.item.name);
+        const Expected expected = expectations.value(line.item);
+        for (const AccessChange &change : expected.access)
+            access[{expected.waitsForStart(), change}].append(line.item.name);
     }
     for (auto &[change, instances] : access) {
         instances.sort();
-        review.access.append(accessSentence(change, instances));
+        const QString sentence = accessSentence(change.second, instances);
+        review.access.append(change.first ? tr("Not while it is stopped: %1").arg(sentence) : sentence);
     }
+}
+
+QString ChangeSummary::actionText(const SummaryLine &line)
+{
+    return line.isApplicable ? ReviewText::action(line.action) : tr("Not in effect");
 }
 
 QString ChangeSummary::text(const SummaryLine &line)
 {
-    QString text = u"%1: %2"_s.arg(ReviewText::item(line.item), ReviewText::action(line.action));
+    QString text = u"%1: %2"_s.arg(ReviewText::item(line.item), actionText(line));
     if (!line.text.isEmpty())
         text += u" – "_s + line.text;
     if (!line.cost.isEmpty())
         text += u" (%1)"_s.arg(cost::CostText::difference(line.cost));
-    QStringList sentences{text + u'.', line.irreversible,
+    QStringList sentences{text + u'.', line.irreversible, line.advice,
                           line.isPlanned ? QString() : tr("Not planned yet.")};
     sentences.removeAll(QString());
     return sentences.join(u' ');

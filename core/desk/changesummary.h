@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/changeaspects.h"
+#include "core/desk/review.h"
 
 #include <QCoreApplication>
 
 namespace csis::desk {
 
-/// Puts a project's whole change into one line for each item. A plan decides what the line says; the forecast
-/// adds what a plan cannot tell, and describes the root modules that are not planned yet.
+/// Puts a project's whole change into one line for each item. A plan decides the action and the cost. The
+/// pending changes give the keys and values, and whatever the plan holds beyond them is added.
 class ChangeSummary
 {
     Q_DECLARE_TR_FUNCTIONS(csis::desk::ChangeSummary)
@@ -20,17 +20,16 @@ public:
 
     /// For example "Storage data: Create – 500 GiB volume, with backups (+$40.00/month)."
     static QString text(const SummaryLine &line);
+    static QString actionText(const SummaryLine &line);
 
 private:
-    using Expected = events::Forecast::Item;
+    using Expected = events::PendingItem;
 
     static SummaryLine plannedLine(const ItemChanges &planned, const Expected &expected);
     static SummaryLine expectedLine(const Expected &expected);
     static QStringList creationPhrases(const Expected &expected);
-    static QStringList updatePhrases(const Expected &expected, const QList<ChangeAspect> &aspects);
-    static QString phrase(const ChangeAspect &aspect);
     static QString irreversiblePart(const SummaryLine &line, bool keepsSnapshot,
-                                    const QList<ChangeAspect> &aspects);
+                                    const QList<SettingChange> &settings);
     static QString accessSentence(const AccessChange &change, const QStringList &instances);
 };
 

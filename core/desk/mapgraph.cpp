@@ -4,6 +4,9 @@
 
 #include "core/aws/place.h"
 #include "core/aws/volumesettings.h"
+#include "core/lifecycle/sharedrecords.h"
+#include "core/meta/applied.h"
+#include "core/rules/rules.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -85,16 +88,20 @@ QList<MapMark> reportedMarks(const rules::Verdict &verdict)
     for (const Diagnostic &problem : verdict.diagnostics) {
         const model::Item *item =
             verdict.loaded.configuration->itemAt(problem.where.file, problem.where.range.begin.line);
-        if (item && problem.severity != Severity::Info)
+        if (item && problem.severity != Severity::Info && !rules::isPendingChange(problem))
             marks.append({item->ref(),
                           problem.severity == Severity::Error ? MapStatus::Error : MapStatus::Warning,
                           problem.message});
     }
     const QJsonDocument report = QJsonDocument::fromJson(verdict.tree.files.value(config::stateReportFile));
-    for (const QJsonValue drift : report["drift"_L1].toArray())
-        marks.append({{drift["kind"_L1].toString() + u's', drift["name"_L1].toString()},
-                      MapStatus::Drifted,
-                      drift["detail"_L1].toString()});
+    const meta::AppliedRoots roots = meta::appliedRoots(verdict.meta);
+    for (const QJsonValue drift : report["drift"_L1].toArray()) {
+        const model::ItemRef item{drift["kind"_L1].toString() + u's', drift["name"_L1].toString()};
+        // A run queries the state before it applies. Run IDs sort by time.
+        const QString applied = roots.value(lifecycle::recordedRoot(verdict.meta, item)).run;
+        if (applied.isEmpty() || applied < report["run"_L1].toString())
+            marks.append({item, MapStatus::Drifted, drift["detail"_L1].toString()});
+    }
     return marks;
 }
 

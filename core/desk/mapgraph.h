@@ -13,7 +13,18 @@
 namespace csis::desk {
 
 /// Ordered by priority: a node shows the highest status that applies.
-enum class MapStatus { Deployed, Inactive, New, Changed, Warning, Drifted, Replaced, Removed, Error };
+enum class MapStatus {
+    Deployed,
+    Inactive,
+    New,
+    Changed,
+    Warning,
+    Differs,
+    Drifted,
+    Replaced,
+    Removed,
+    Error
+};
 
 struct MapMark
 {

@@ -21,12 +21,13 @@ bool isNormalisation(const gate::Attribute &attribute)
             (zeroValues.contains(attribute.before) && zeroValues.contains(attribute.after)));
 }
 
-// These attributes are usage figures, or mirror a setting that a separate resource manages. That resource
-// reports its own drift.
+// These attributes are usage figures or times, or mirror a setting that a separate resource manages. That
+// resource reports its own drift.
 bool isMirrored(const gate::ResourceChange &entry, const gate::Attribute &attribute,
                 const QSet<QString> &moduleTypes)
 {
     static const QHash<QString, QString> managedBy{
+        {u"aws_ebs_volume.create_time"_s, u"aws_ebs_volume"_s},
         {u"aws_efs_file_system.size_in_bytes"_s, u"aws_efs_file_system"_s},
         {u"aws_efs_file_system.number_of_mount_targets"_s, u"aws_efs_mount_target"_s},
         {u"aws_instance.ebs_block_device"_s, u"aws_volume_attachment"_s},

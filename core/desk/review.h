@@ -83,6 +83,9 @@ struct SummaryLine
     cost::Difference cost = {};
     bool isPlanned = true; ///< otherwise it is only forecast
     bool applied = false;
+    QString advice = {};      ///< why the run does not do all of it, and the next step
+    bool isApplicable = true; ///< the run does at least a part of it
+    bool exceedsList = false; ///< its plan holds more than the pending changes
 };
 
 struct ResourceDrift
@@ -143,8 +146,17 @@ struct Review
     QList<SummaryLine> summary = {}; ///< only for a project
     QStringList access = {};         ///< who gains or loses access, in sentences
     /// The forecast for the root modules that are not planned yet. Nothing if the run sent no forecast.
-    std::optional<QList<events::Forecast::Item>> expected = {};
-    std::optional<events::Ask> nameQuestion = {}; ///< the run waits for a typed name
+    std::optional<QList<events::PendingItem>> expected = {};
+    std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
+    std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
+
+    /// Whether the run had nothing more to do, although something is not in effect.
+    bool leavesChanges() const
+    {
+        if (status != Status::Applied && status != Status::NoChanges)
+            return false;
+        return remaining ? !remaining->isEmpty() : !std::ranges::all_of(summary, &SummaryLine::isApplicable);
+    }
 
     /// The names that the user must type to approve the `approvable` plans.
     QStringList namesToConfirm() const

@@ -4,6 +4,8 @@
 
 #include "core/desk/changesummary.h"
 #include "core/desk/failurecause.h"
+#include "core/review/changetext.h"
+#include "core/rules/rules.h"
 
 #include <QRegularExpression>
 
@@ -52,7 +54,7 @@ void ReviewBuilder::take(const Diagnostic &diagnostic)
     if (diagnostic.severity == Severity::Error)
         m_validationErrors.append(diagnostic);
     else if (diagnostic.severity == Severity::Warning && m_started.kind == events::RunKind::Project &&
-             diagnostic.id != "instance.pending"_L1) // the summary has that work
+             !rules::isPendingChange(diagnostic)) // the summary has those
         m_warnings.append(diagnostic.message);
 }
 
@@ -126,7 +128,7 @@ void ReviewBuilder::take(const events::ResourceProgress &progress)
 void ReviewBuilder::take(const events::Forecast &forecast)
 {
     m_forecast = forecast;
-    for (const events::Forecast::Item &item : forecast.items)
+    for (const events::PendingItem &item : forecast.items)
         m_gates.addName(item.kind, item.name);
 }
 
@@ -273,11 +275,11 @@ void ReviewBuilder::addEstate(Review &review) const
 
 void ReviewBuilder::addForecast(Review &review) const
 {
-    QList<events::Forecast::Item> &expected = review.expected.emplace();
-    for (const events::Forecast::Item &one : m_forecast->items) {
-        if (!m_roots.value(one.root).gate)
+    QList<events::PendingItem> &expected = review.expected.emplace();
+    for (const events::PendingItem &one : m_forecast->items) {
+        if (!one.root.isEmpty() && !m_roots.value(one.root).gate)
             expected.append(one);
-        if (one.action != events::Forecast::Item::Action::Create || one.kind != "storages"_L1)
+        if (one.action != events::PendingItem::Action::Create || one.kind != "storages"_L1)
             continue;
         // No apply ever finished this storage, so no instance has mounted it.
         const auto planned =
@@ -309,7 +311,7 @@ void ReviewBuilder::addCosts(Review &review) const
         if (review.status != Review::Status::AwaitingApproval || review.approvable.contains(name))
             total = total.value_or(cost::Difference()) += sum;
     }
-    for (const events::Forecast::Item &one : review.expected.value_or(QList<events::Forecast::Item>()))
+    for (const events::PendingItem &one : review.expected.value_or(QList<events::PendingItem>()))
         total = total.value_or(cost::Difference()) +=
             {.monthly = one.monthly, .addsUsage = one.addsUsage, .hasUnknown = one.hasUnknownPrice};
     review.priceSources.removeDuplicates();
@@ -383,6 +385,9 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
     // A stateless apply without changes only writes records and outputs.
     if (any(&RootReport::applied) && !(m_estate && review.items.isEmpty()))
         return Applied;
+    // A policy such as `protect` changes only meta-state.
+    if (m_forecast && std::ranges::any_of(m_forecast->items, review::isApplicable))
+        return m_remaining && review.items.isEmpty() ? Applied : Planned;
     return review.items.isEmpty() &&
                    !any([](const RootReport &root) { return !root.gate || !root.gate->unchanged; })
                ? NoChanges
@@ -398,7 +403,8 @@ Review ReviewBuilder::build() const
                   .accounts = m_accounts,
                   .blocks = m_blocks,
                   .notes = rootNotes(),
-                  .warnings = m_warnings};
+                  .warnings = m_warnings,
+                  .remaining = m_remaining};
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         addRoot(review, root);
         if (root.asked)

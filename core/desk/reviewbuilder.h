@@ -42,6 +42,7 @@ public:
     void take(const events::ResourceProgress &progress);
     void take(const events::Waiting &waiting) { m_roots[waiting.root].waiting = waiting; }
     void take(const events::Forecast &forecast);
+    void take(const events::Remaining &remaining) { m_remaining = remaining; }
     void take(const events::Estate &estate);
     void take(const events::Plan &plan);
     void take(const events::Gate &gate) { m_roots[gate.root].gate = gate; }
@@ -64,6 +65,7 @@ private:
     std::optional<events::RunFinished> m_finished;
     std::optional<events::Estate> m_estate;
     std::optional<events::Forecast> m_forecast;
+    std::optional<events::Remaining> m_remaining;
     std::optional<events::Ask> m_nameQuestion;
     GateReview m_gates;
     QStringList m_accounts;

@@ -5,6 +5,7 @@
 #include "core/cost/costtext.h"
 #include "core/desk/changesummary.h"
 #include "core/gate/valuediff.h"
+#include "core/review/changetext.h"
 
 #include <QRegularExpression>
 
@@ -118,6 +119,9 @@ QString ReviewText::headline(const Review &review)
 {
     if (review.isOutdated && review.status == Review::Status::AwaitingApproval)
         return tr("Plan is outdated");
+    if (review.leavesChanges())
+        return review.status == Review::Status::Applied ? tr("Applied, but not everything is in effect")
+                                                        : tr("Not everything is in effect");
     return headline(review.status);
 }
 
@@ -152,11 +156,15 @@ QString ReviewText::explanation(const Review &review)
             return tr("Nothing is missing.");
         if (review.kind == events::RunKind::Bake)
             return tr("No image is due.");
+        if (review.leavesChanges())
+            return tr("There is nothing to apply. What is left needs another step.");
         return review.warnings.isEmpty() ? tr("The deployed resources match the configuration.")
                                          : tr("There is nothing to apply, but see the notes.");
     case Planned:
         return tr("Nothing was applied.");
     case Applied:
+        if (review.remaining && review.remaining->isEmpty())
+            return review::ChangeText::conclusion(*review.remaining).first();
         return std::ranges::all_of(review.items, &ItemChanges::applied)
                    ? QString()
                    : tr("Only some of the changes were applied.");
@@ -169,6 +177,16 @@ QString ReviewText::explanation(const Review &review)
     default:
         return {};
     }
+}
+
+QStringList ReviewText::remainingLines(const Review &review)
+{
+    // If nothing was even tried, the summary has the same list.
+    const bool isUntried =
+        (review.status == Review::Status::Blocked || review.status == Review::Status::Cancelled) &&
+        std::ranges::none_of(review.items, &ItemChanges::applied);
+    return review.remaining && !isUntried ? review::ChangeText::conclusion(*review.remaining).sliced(1)
+                                          : QStringList();
 }
 
 QString ReviewText::action(ReviewAction action)
@@ -206,7 +224,7 @@ QString ReviewText::item(const model::ItemRef &item)
         return item.name;
     if (item.kind == "images"_L1)
         return tr("Image %1").arg(item.name);
-    return (item.kind == "storages"_L1 ? tr("Storage %1") : tr("Instance %1")).arg(item.name);
+    return review::ChangeText::name(item);
 }
 
 QString ReviewText::progress(const events::ResourceProgress &progress)
@@ -297,6 +315,8 @@ QString ReviewText::markdown(const Review &review)
         parts << u"## "_s + markdownText(block.title) << markdownBlock(block.reasons.join(u'\n'), u"text"_s)
               << markdownList(advice);
     }
+    if (const QStringList left = remainingLines(review); !left.isEmpty())
+        parts << u"## "_s + tr("What is left") << markdownList(left);
     QStringList summary;
     for (const SummaryLine &line : review.summary)
         summary.append(ChangeSummary::text(line));

@@ -21,6 +21,8 @@ public:
     static QString explanation(const Review &review);
     /// The heading of `Review::resources`, which lacks the root modules that a run did not finish.
     static QString resourcesTitle(const Review &review);
+    /// What an apply has left, each with its reason and the next step.
+    static QStringList remainingLines(const Review &review);
     static QString action(ReviewAction action);
     /// For example "Destroy 1".
     static QString total(ReviewAction action, int count);

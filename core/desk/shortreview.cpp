@@ -45,7 +45,8 @@ QString dropAllAttributes(Review &review)
 QString dropRoutineItems(Review &review)
 {
     review.items.removeIf(isRoutine);
-    review.summary.removeIf([](const SummaryLine &line) { return line.irreversible.isEmpty(); });
+    review.summary.removeIf(
+        [](const SummaryLine &line) { return line.irreversible.isEmpty() && line.advice.isEmpty(); });
     review.drift.removeIf([](const ResourceDrift &drift) { return !drift.deleted; });
     review.resources.clear();
     return ReviewText::tr("This review is shortened: it lists only blocks, destroys and other changes with "

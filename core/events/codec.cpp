@@ -292,6 +292,11 @@ QJsonObject toJson(const SideEffect &effect)
     return writeObject(effect);
 }
 
+QJsonObject toJson(const Remaining &remaining)
+{
+    return writeObject(remaining);
+}
+
 QString reportedName(EffectKind kind)
 {
     return write(kind).toString();

@@ -20,6 +20,7 @@ QJsonObject toJson(const GateReport &report);
 QJsonObject toJson(const Estate &estate);
 QJsonObject toJson(const ForeignResources &foreign);
 QJsonObject toJson(const SideEffect &effect);
+QJsonObject toJson(const Remaining &remaining);
 QList<Diagnostic> diagnosticsFrom(const QJsonValue &array);
 GateReport gateReportFrom(const QJsonObject &object);
 QList<SideEffect> sideEffectsFrom(const QJsonValue &array);

@@ -231,10 +231,10 @@ struct Incompatible
     QString version;
 };
 
-using Payload =
-    std::variant<RunStarted, Diagnostic, TargetChecked, Blocked, Note, StepsPlanned, StepStarted,
-                 StepFinished, Output, Progress, ResourceProgress, Quiet, FilesWritten, Waiting, Estate, Plan,
-                 Gate, Ask, Answer, RecordWritten, Resources, Stopping, RunFinished, Forecast, Incompatible>;
+using Payload = std::variant<RunStarted, Diagnostic, TargetChecked, Blocked, Note, StepsPlanned, StepStarted,
+                             StepFinished, Output, Progress, ResourceProgress, Quiet, FilesWritten, Waiting,
+                             Estate, Plan, Gate, Ask, Answer, RecordWritten, Resources, Stopping, RunFinished,
+                             Forecast, Remaining, Incompatible>;
 
 struct Event
 {

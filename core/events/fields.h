@@ -51,7 +51,8 @@ inline constexpr std::array eventNames{"run-started",
                                        "resources",
                                        "stop",
                                        "run-finished",
-                                       "forecast"};
+                                       "forecast",
+                                       "remaining"};
 static_assert(eventNames.size() + 1 == std::variant_size_v<Payload>);
 
 /// In the order of the enumerators. An unknown name is read as the field's default value.
@@ -75,7 +76,12 @@ inline constexpr std::array names<gate::Remedy::Kind>{
     "run-again",        "allow-change", "allow-destroy",   "ignore",  "adopt",    "move",
     "replace-instance", "edit-item",    "confirm-unmount", "command", "bootstrap"};
 template<>
-inline constexpr std::array names<Forecast::Item::Action>{"update", "create", "replace", "destroy"};
+inline constexpr std::array names<PendingItem::Action>{"update", "create", "replace", "destroy", "forget"};
+template<>
+inline constexpr std::array names<PendingItem::Power>{"unknown", "running", "stopped", "was-stopped"};
+template<>
+inline constexpr std::array names<Consequence>{"in-place",        "waiting",     "access",  "restart",
+                                               "lost-protection", "replacement", "deletion"};
 template<>
 inline constexpr std::array names<AccessChange::Kind>{"loses-login", "loses-sudo", "loses-key", "renamed",
                                                       "gains-login", "gains-sudo", "gains-key"};
@@ -181,15 +187,19 @@ CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers
             ifSet("destroys", &T::destroys));
 CSIS_FIELDS(AccessChange, always("user", &T::user), always("kind", &T::kind),
             ifSet("formerName", &T::formerName));
-CSIS_FIELDS(Forecast::Setting, always("key", &T::key), ifSet("before", &T::before),
-            always("after", &T::after));
-CSIS_FIELDS(Forecast::Item, always("root", &T::root), always("kind", &T::kind), always("name", &T::name),
+CSIS_FIELDS(SettingChange, always("key", &T::key), ifSet("before", &T::before), always("after", &T::after),
+            always("consequence", &T::consequence), ifSet("owner", &T::owner),
+            ifSet("obstacle", &T::obstacle), ifSet("inside", &T::isInside));
+CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), always("name", &T::name),
             always("action", &T::action), ifSet("type", &T::type), ifSet("formerName", &T::formerName),
             ifSet("settings", &T::settings), ifSet("attached", &T::attached), ifSet("detached", &T::detached),
             ifSet("updates", &T::updates), ifSet("access", &T::access),
-            ifSet("keepsSnapshot", &T::keepsSnapshot), always("monthly", &T::monthly),
+            ifSet("keepsSnapshot", &T::keepsSnapshot), ifSet("startsEmpty", &T::startsEmpty),
+            ifSet("obstacle", &T::obstacle), always("power", &T::power),
+            ifSet("updatesAtBoot", &T::updatesAtBoot), always("monthly", &T::monthly),
             ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice));
 CSIS_FIELDS(Forecast, always("items", &T::items));
+CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),
             ifSet("path", &T::path));
 CSIS_FIELDS(SideEffect, always("step", &T::step), always("kind", &T::kind), always("id", &T::id),

@@ -3,45 +3,65 @@
 #pragma once
 
 #include "core/base/accesschange.h"
+#include "core/base/settingchange.h"
+#include "core/model/item.h"
 
 #include <QStringList>
 
 namespace csis::events {
 
-/// What a run expects to change, from the configuration and meta-state alone. It lets a review show the root
-/// modules that cannot be planned yet. It is not complete: only a plan compares every setting.
+/// How an instance, a storage or a person differs from the YAML. review::pendingChanges() finds these.
+struct PendingItem
+{
+    enum class Action { Update, Create, Replace, Destroy, Forget };
+    /// Of an instance that has `updates`. WasStopped is what the last apply found.
+    enum class Power { Unknown, Running, Stopped, WasStopped };
+
+    QString root; ///< empty for a person
+    QString kind; ///< "instances", "storages" or "users"
+    QString name;
+    Action action = Action::Update;
+    QString type = {}; ///< of a storage: "ebs", "efs" or "s3"
+    QString formerName = {};
+    QList<SettingChange> settings = {};
+    QStringList attached = {};
+    QStringList detached = {};
+    QStringList updates = {}; ///< the work inside a running instance, for people
+    QList<AccessChange> access = {};
+    bool keepsSnapshot = false; ///< of what is destroyed
+    bool startsEmpty = false;   ///< a storage of this name was deleted, and its data does not come back
+    QString obstacle = {};      ///< why an apply stops at this item, and what to do, in sentences
+    Power power = Power::Unknown;
+    bool updatesAtBoot = false; ///< it fetches what an apply has published
+    // Only a forecast has prices.
+    double monthly = 0; ///< the difference in US dollars
+    bool addsUsage = false;
+    bool hasUnknownPrice = false;
+
+    bool operator==(const PendingItem &) const = default;
+    model::ItemRef ref() const { return {kind, name}; }
+    bool waitsForStart() const { return power >= Power::Stopped && !updates.isEmpty(); }
+    const SettingChange *setting(QStringView key) const
+    {
+        const auto found = std::ranges::find(settings, key, &SettingChange::key);
+        return found == settings.end() ? nullptr : &*found;
+    }
+};
+
+/// The pending changes when a run begins to plan. Only a plan sees what was changed in AWS.
 struct Forecast
 {
-    /// A YAML key with its applied and its declared value. `before` is empty for a new item.
-    struct Setting
-    {
-        QString key;
-        QString before;
-        QString after;
-    };
+    QList<PendingItem> items;
+};
 
-    struct Item
-    {
-        enum class Action { Update, Create, Replace, Destroy };
+/// The pending changes after an apply, and in `status`.
+struct Remaining
+{
+    QList<PendingItem> items;
+    QStringList unchecked = {}; ///< the names of the items that could not be compared fully
 
-        QString root;
-        QString kind; ///< "instances" or "storages"
-        QString name;
-        Action action = Action::Update;
-        QString type = {}; ///< of a storage: "ebs", "efs" or "s3"
-        QString formerName = {};
-        QList<Setting> settings = {};
-        QStringList attached = {};
-        QStringList detached = {};
-        QStringList updates = {}; ///< the work inside a running instance, for people
-        QList<AccessChange> access = {};
-        bool keepsSnapshot = false; ///< of what is destroyed
-        double monthly = 0;         ///< the difference in US dollars
-        bool addsUsage = false;
-        bool hasUnknownPrice = false;
-    };
-
-    QList<Item> items;
+    bool operator==(const Remaining &) const = default;
+    bool isEmpty() const { return items.isEmpty() && unchecked.isEmpty(); }
 };
 
 } // namespace csis::events

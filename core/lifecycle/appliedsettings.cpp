@@ -7,6 +7,7 @@
 #include "core/aws/settingstable.h"
 #include "core/aws/storagetype.h"
 #include "core/secrets/opener.h"
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -25,9 +26,7 @@ template<typename Call> struct SettingsReader
     {
         if (declared != encrypted)
             return value == declared && aws::hasEncryptedPart(encrypted) ? encrypted : QString();
-        // Hiding these would give away that some secret has the same value.
-        const bool isCommon = value == "true"_L1 || value == "false"_L1 || value == unsetValue;
-        return isCommon || isPublicValue(configuration, value) ? value : QString();
+        return isPublicSetting(configuration, value) ? value : QString();
     }
 
     QMap<QString, QString> settings(const QList<aws::Setting<Call>> &rows) const
@@ -110,6 +109,12 @@ bool isPublicValue(const config::Configuration &configuration, const QString &va
     const auto &opened = configuration.opened;
     return !std::ranges::contains(configuration.encryptedValues, value, &config::EncryptedValue::plain) &&
            (!opened || (opened->conceal(value) == value && !std::ranges::contains(opened->texts, value)));
+}
+
+bool isPublicSetting(const config::Configuration &configuration, const QString &value)
+{
+    return value == "true"_L1 || value == "false"_L1 || value == unsetValue ||
+           isPublicValue(configuration, value);
 }
 
 const config::EncryptedValue *encryptedSource(const config::Configuration &configuration,

@@ -11,6 +11,9 @@ namespace csis::lifecycle {
 
 /// False for a value that is encrypted in the project, and therefore must not be recorded or shown.
 bool isPublicValue(const config::Configuration &configuration, const QString &value);
+/// The same, but true for "true", "false" and "none": hiding those would give away that some secret has that
+/// value.
+bool isPublicSetting(const config::Configuration &configuration, const QString &value);
 /// The encrypted number, boolean or choice among the keys that decide a setting, or null.
 const config::EncryptedValue *encryptedSource(const config::Configuration &configuration,
                                               const terraform::SourceList &sources);

@@ -10,6 +10,7 @@
 #include "core/lifecycle/appliedsettings.h"
 #include "core/meta/fields.h"
 #include "core/model/instancekeys.h"
+#include "core/secrets/opener.h"
 
 #include <QRegularExpression>
 
@@ -35,18 +36,47 @@ QStringList sortedSet(QStringList values)
     return values;
 }
 
-QMap<QString, meta::AccountRecord> accountRecords(const aws::AccountList &list)
+QMap<QString, meta::AccountRecord> accountRecords(const config::Configuration &configuration,
+                                                  const aws::AccountList &list)
 {
+    constexpr qsizetype keyEnd = 8;
+    const auto shown = [&](const QString &value) {
+        return isPublicValue(configuration, value) ? valueOrUnset(value) : hiddenValue;
+    };
     QMap<QString, meta::AccountRecord> records;
     for (const aws::Login &login : list.logins) {
         meta::AccountRecord &record = records[login.name];
         record.settings = shortDigest(QStringList{login.uid, login.group, login.shell}.join(u' '));
         record.sudo = login.sudo;
-        for (const QString &key : login.keys)
-            record.keys.append(shortDigest(key.section(u' ', 1, 1))); // its comment grants nothing
+        for (const QString &key : login.keys) {
+            const QString material = key.section(u' ', 1, 1); // its comment grants nothing
+            const bool isSecret = configuration.opened &&
+                                  std::ranges::any_of(configuration.opened->texts, [&](const QString &plain) {
+                                      return plain.contains(material);
+                                  });
+            record.keys.append(shortDigest(material));
+            record.keyEnds.append(isSecret ? hiddenValue : u"..."_s + material.right(keyEnd));
+        }
         record.keys = sortedSet(record.keys);
+        record.keyEnds = sortedSet(record.keyEnds);
+        if (list.gid != 0)
+            record.details = QStringList{shown(login.uid), shown(QString::number(list.gid)),
+                                         shown(login.group), shown(login.shell)}
+                                 .join(u' ');
     }
     return records;
+}
+
+void addSetting(PendingUpdate &update, SettingChange change, const QString &person = {})
+{
+    change.isInside = true;
+    change.owner = person;
+    update.settings.append(change);
+}
+
+QString contentsDigest(const InstanceContents &contents)
+{
+    return shortDigest(QString::fromUtf8(yaml::writeRecord(meta::encode(contents))));
 }
 
 bool hasAll(const QStringList &sorted, const QStringList &wanted)
@@ -62,10 +92,12 @@ QList<AccessChange> accessOfNewAccount(const QString &name, bool hasSudo)
     return access;
 }
 
-InstanceContents launchedContents(const QString &id, const QString &script)
+InstanceContents launchedContents(const config::Configuration &configuration, const QString &id,
+                                  const QString &script)
 {
     static const QRegularExpression mountComment(uR"(\A# mount storage (\S+) \()"_s);
-    InstanceContents contents{id, accountRecords(aws::AccountList::fromLaunchScript(script)), {}, false};
+    InstanceContents contents{
+        id, accountRecords(configuration, aws::AccountList::fromLaunchScript(script)), {}, false};
     for (const QString &line : aws::generatedLinesOf(script)) {
         if (const QRegularExpressionMatch match = mountComment.match(line); match.hasMatch())
             contents.fileSystems.insert(match.captured(1), {});
@@ -106,7 +138,7 @@ std::optional<InstanceContents> InstanceUpdates::known(const QString &name, cons
         return recorded;
     if (!launchScripts.contains(id))
         return std::nullopt;
-    return launchedContents(id, launchScripts.value(id));
+    return launchedContents(m_configuration, id, launchScripts.value(id));
 }
 
 bool InstanceUpdates::needsLaunchScript(const model::Instance &instance, const QString &id)
@@ -165,8 +197,9 @@ InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const 
                               known.managesAccounts};
     if (const std::optional<aws::AccountList> accounts = declaredAccounts(view, known)) {
         if (!view.users && !m_accountsByImage.contains(view.image))
-            m_accountsByImage.insert(view.image, accountRecords(*accounts));
-        contents.accounts = view.users ? accountRecords(*accounts) : m_accountsByImage.value(view.image);
+            m_accountsByImage.insert(view.image, accountRecords(m_configuration, *accounts));
+        contents.accounts =
+            view.users ? accountRecords(m_configuration, *accounts) : m_accountsByImage.value(view.image);
     }
     for (const aws::ScriptPart &entry : aws::upkeepEntries(view))
         contents.upkeep.append(entry.text);
@@ -181,6 +214,8 @@ InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const 
 void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRecord &known,
                                      const meta::AccountRecord &declared, PendingUpdate &update)
 {
+    if (known == declared && known.details == declared.details)
+        return;
     const bool losesKey = !hasAll(declared.keys, known.keys);
     const bool losesSudo = known.sudo && !declared.sudo;
     if (losesKey || losesSudo)
@@ -198,7 +233,28 @@ void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRec
         add(GainsKey, tr("add a key of %1"));
     if (declared.sudo && !known.sudo)
         add(GainsSudo, tr("give sudo to %1"));
-    if (known.settings != declared.settings && !(known.settings.isEmpty() && (losesKey || losesSudo)))
+    if (known.sudo != declared.sudo)
+        addSetting(update, {u"admin"_s, flagValue(known.sudo), flagValue(declared.sudo), Consequence::Access},
+                   name);
+    if (known.keys != declared.keys) {
+        const bool areNamed = known.keyEnds.size() == known.keys.size() && known.keyEnds != declared.keyEnds;
+        addSetting(update,
+                   {u"public_keys"_s, listValue(areNamed ? known.keyEnds : known.keys),
+                    listValue(areNamed ? declared.keyEnds : declared.keys), Consequence::Access},
+                   name);
+    }
+    bool isEdited = known.settings != declared.settings;
+    for (int index = 0; const QString &key : {u"uid"_s, u"gid"_s, u"group"_s, u"shell"_s}) {
+        const QString before = known.details.section(u' ', index, index);
+        const QString after = declared.details.section(u' ', index, index);
+        ++index;
+        if (before == after || before.isEmpty() || after.isEmpty() || before == hiddenValue ||
+            after == hiddenValue)
+            continue;
+        addSetting(update, {key, before, after}, name);
+        isEdited = true;
+    }
+    if (isEdited && !(known.settings.isEmpty() && (losesKey || losesSudo)))
         update.changes.append(
             (known.settings.isEmpty() ? tr("set up the account of %1") : tr("update the account of %1"))
                 .arg(name));
@@ -215,18 +271,29 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
             update.changes.append(tr("rename the account and home of %1 to %2, and end their sessions")
                                       .arg(former, login.name));
             update.access.append({login.name, AccessChange::Kind::IsRenamed, former});
+            addSetting(update, {u"name"_s, former, login.name, Consequence::Access}, former);
             const meta::AccountRecord account = known.accounts.take(former);
             known.accounts.insert(login.name, known.accounts.contains(login.name)
                                                   ? unconfirmed(account, known.accounts[login.name])
                                                   : account);
         }
     }
+    QStringList users = known.accounts.keys();
     for (const QString &name : known.accounts.keys()) {
         if (wanted.accounts.contains(name))
             continue;
+        if (const model::User *user = m_configuration.user(name); user && !user->isEnabled) {
+            addSetting(update, {u"is_enabled"_s, flagValue(true), flagValue(false), Consequence::Access},
+                       name);
+            users.removeOne(name);
+        }
         update.revoked.append(name);
         update.access.append({name, AccessChange::Kind::LosesLogin});
         update.changes.append(tr("remove the access of %1 and end their sessions").arg(name));
+    }
+    if (users != wanted.accounts.keys()) {
+        addSetting(update, listChange(u"users"_s, users, wanted.accounts.keys()));
+        update.settings.last().consequence = Consequence::Access;
     }
     for (const auto &[name, account] : wanted.accounts.asKeyValueRange()) {
         if (known.accounts.contains(name)) {
@@ -246,28 +313,42 @@ QList<AccessChange> InstanceUpdates::accessAtLaunch(const aws::InstanceView &vie
     return access;
 }
 
-QStringList InstanceUpdates::upkeepChanges(const aws::InstanceView &view, const QStringList &known)
+void InstanceUpdates::compareUpkeep(const aws::InstanceView &view, const QStringList &known,
+                                    PendingUpdate &update)
 {
-    QStringList changes;
-    QStringList packages = view.packages;
-    packages.removeIf([&](const QString &name) { return known.contains(aws::packageEntry(name)); });
-    if (!packages.isEmpty())
-        changes.append(tr("install %1").arg(packages.join(u", "_s)));
-    if (view.securityUpdates != known.contains(aws::updatesEntry))
-        changes.append(view.securityUpdates ? tr("turn on security updates")
-                                            : tr("turn off security updates"));
-    if (view.idleMinutes > 0 && !known.contains(aws::idleEntry + QString::number(view.idleMinutes)))
-        changes.append(tr("stop it after %1 idle minutes").arg(view.idleMinutes));
-    else if (view.idleMinutes == 0 &&
-             std::ranges::any_of(known, [](const QString &one) { return one.startsWith(aws::idleEntry); }))
-        changes.append(tr("turn off idle stop"));
-    return changes;
+    model::InstanceOptions applied;
+    aws::readUpkeepEntries(known, applied);
+    const auto without = [](QStringList names, const QStringList &others) {
+        names.removeIf([&](const QString &name) { return others.contains(name); });
+        return names.join(u", "_s);
+    };
+    const QString added = without(view.packages, applied.packages);
+    const QString dropped = without(applied.packages, view.packages);
+    if (!added.isEmpty())
+        update.changes.append(tr("install %1").arg(added));
+    if (!dropped.isEmpty())
+        update.changes.append(tr("stop managing %1, without uninstalling anything").arg(dropped));
+    if (!added.isEmpty() || !dropped.isEmpty())
+        addSetting(update, listChange(u"packages"_s, applied.packages, view.packages));
+    if (view.securityUpdates != applied.securityUpdates) {
+        const auto text = [](bool isOn) { return isOn ? u"security"_s : unsetValue; };
+        update.changes.append(view.securityUpdates ? tr("turn on security updates")
+                                                   : tr("turn off security updates"));
+        addSetting(update, {u"updates"_s, text(applied.securityUpdates), text(view.securityUpdates)});
+    }
+    if (view.idleMinutes != applied.idleMinutes) {
+        update.changes.append(view.idleMinutes > 0 ? tr("stop it after %1 idle minutes").arg(view.idleMinutes)
+                                                   : tr("turn off idle stop"));
+        addSetting(update, {u"idle_stop"_s, model::idleStopValue(applied.idleMinutes),
+                            model::idleStopValue(view.idleMinutes)});
+    }
 }
 
 PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const InstanceContents &known)
 {
     const InstanceContents wanted = declared(view, known);
     PendingUpdate update{view.name, view.isLive, {}, {}};
+    update.isPostponed = !known.postponed.isEmpty() && known.postponed == contentsDigest(wanted);
     compareAccounts(view, known, wanted, update);
     if (!view.isLive)
         return update;
@@ -294,7 +375,7 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
         else
             update.changes.append(tr("mount %1").arg(name));
     }
-    update.changes += upkeepChanges(view, known.upkeep);
+    compareUpkeep(view, known.upkeep, update);
     if (wanted.fetchesAccounts && !known.fetchesAccounts)
         update.changes.append(tr("set up fetching the accounts at boot"));
     if (!known.hasReconciler)
@@ -310,7 +391,7 @@ QString InstanceUpdates::uidConflict(const aws::InstanceView &view, const Instan
                                      bool isRunning) const
 {
     const aws::AccountList list = declaredAccounts(view, known).value_or(aws::AccountList());
-    const QMap<QString, meta::AccountRecord> wanted = accountRecords(list);
+    const QMap<QString, meta::AccountRecord> wanted = accountRecords(m_configuration, list);
     for (const auto &[former, account] : known.accounts.asKeyValueRange()) {
         for (const aws::Login &login : list.logins) {
             const bool isRenamed = login.formerNames.contains(former);
@@ -333,16 +414,30 @@ QString InstanceUpdates::uidConflict(const aws::InstanceView &view, const Instan
 meta::AccountRecord InstanceUpdates::unconfirmed(const meta::AccountRecord &known,
                                                  const meta::AccountRecord &declared)
 {
-    return {{}, known.sudo || declared.sudo, sortedSet(known.keys + declared.keys)};
+    return {{},
+            known.sudo || declared.sudo,
+            sortedSet(known.keys + declared.keys),
+            known.details,
+            sortedSet(known.keyEnds + declared.keyEnds)};
 }
 
 InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, InstanceContents known,
-                                             bool isComplete)
+                                             bool isComplete, bool isStopped)
 {
     const InstanceContents wanted = declared(view, known);
     if (isComplete)
         known.fileSystems.removeIf(
             [&](const auto &entry) { return !wanted.fileSystems.contains(entry.key()); });
+    known.postponed =
+        isComplete && isStopped && !compare(view, known).isEmpty() ? contentsDigest(wanted) : QString();
+    // The digests vouch for the names of the values, except for the gid.
+    for (auto [name, record] : known.accounts.asKeyValueRange()) {
+        if (const meta::AccountRecord account = wanted.accounts.value(name); record == account) {
+            record.keyEnds = account.keyEnds;
+            if (record.details.isEmpty() || account.details.contains(hiddenValue))
+                record.details = account.details;
+        }
+    }
     if (!wanted.fetchesAccounts)
         return known;
     // The instance may fetch this list at any boot, so a later removal must count as pending.
@@ -352,22 +447,6 @@ InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, Inst
             record = unconfirmed(record, account);
     }
     return known;
-}
-
-QList<PendingUpdate> InstanceUpdates::pending(const QMap<QString, QString> &launchScripts)
-{
-    QList<PendingUpdate> updates;
-    for (const QString &name : m_meta.launchParams.keys()) {
-        const model::Instance *instance = m_configuration.instance(name);
-        const std::optional<InstanceContents> contents =
-            instance ? known(name, meta::instanceId(m_meta, name), launchScripts) : std::nullopt;
-        const std::optional<aws::InstanceView> view = contents ? viewOf(*instance) : std::nullopt;
-        if (!contents || !view || !view->launched || view->replaced)
-            continue;
-        if (PendingUpdate update = compare(*view, *contents); !update.isEmpty())
-            updates.append(std::move(update));
-    }
-    return updates;
 }
 
 QString InstanceUpdates::describe(const PendingUpdate &update)

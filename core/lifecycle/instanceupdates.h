@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/base/accesschange.h"
+#include "core/base/settingchange.h"
 #include "core/meta/resources.h"
 
 #include <QCoreApplication>
@@ -20,6 +21,8 @@ struct PendingUpdate
     QStringList changes; ///< for people
     QStringList revoked; ///< the accounts that keep a login, a key or sudo which the configuration took away
     QList<AccessChange> access = {};
+    QList<SettingChange> settings = {}; ///< the keys behind `changes`, except for mounts and sizes
+    bool isPostponed = false;           ///< the last apply had the same to do, but the instance was stopped
 
     bool isEmpty() const { return changes.isEmpty(); }
 };
@@ -53,14 +56,10 @@ public:
     PendingUpdate compare(const aws::InstanceView &view, const meta::InstanceContents &known);
     /// The accounts that an instance gets when it is launched.
     static QList<AccessChange> accessAtLaunch(const aws::InstanceView &view);
-    /// What differs in packages, security updates and idle stop. `known` are the entries in effect.
-    static QStringList upkeepChanges(const aws::InstanceView &view, const QStringList &known);
     /// What to record after an apply, which may have detached storages and published the account list.
     meta::InstanceContents afterApply(const aws::InstanceView &view, meta::InstanceContents known,
-                                      bool isComplete);
+                                      bool isComplete, bool isStopped);
 
-    /// The updates of all launched instances whose contents are known.
-    QList<PendingUpdate> pending(const QMap<QString, QString> &launchScripts = {});
     static QString describe(const PendingUpdate &update);
 
     /// Says why an update would lock out a user who takes over the uid of a removed one. Empty if none does.
@@ -73,6 +72,7 @@ public:
 private:
     void compareAccounts(const aws::InstanceView &view, meta::InstanceContents known,
                          const meta::InstanceContents &wanted, PendingUpdate &update) const;
+    static void compareUpkeep(const aws::InstanceView &view, const QStringList &known, PendingUpdate &update);
     static void compareAccount(const QString &name, const meta::AccountRecord &known,
                                const meta::AccountRecord &declared, PendingUpdate &update);
     meta::FileSystemRecord fileSystem(const aws::InstanceView &view, const QString &storage) const;

@@ -264,6 +264,9 @@ private:
             }
         }
         const std::optional<StateMachine> machine = seen(name);
+        // A pin that did not hold for the new instance ends here.
+        if (const QString old = m_pins.instances.value(name, now.build); old != now.build && machine && machine->image != old)
+            m_pins.instances.remove(name);
         if (m_pins.instances.contains(name) || !machine || machine->image.isEmpty())
             return;
         const bool known = std::ranges::any_of(m_meta.lineage, [&](const meta::BuildRecord &build) { return build.buildId == machine->image; });

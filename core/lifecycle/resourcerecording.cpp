@@ -128,8 +128,12 @@ private:
             return;
         const std::optional<meta::InstanceContents> known =
             updates.known(name, record.id, m_run.launchScripts);
+        const bool isStopped = m_run.state && m_run.state->modules.value(view->module())
+                                                  .state.at(u"aws_instance.this.instance_state"_s)
+                                                  .toString()
+                                                  .startsWith("stop"_L1);
         record.contents =
-            known ? updates.afterApply(*view, *known, !m_run.partial) : meta::InstanceContents();
+            known ? updates.afterApply(*view, *known, !m_run.partial, isStopped) : meta::InstanceContents();
         recordSettings(record, m_decrypted, *view, m_run);
     }
 

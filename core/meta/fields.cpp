@@ -177,7 +177,9 @@ CSIS_STORED(InstanceReport,
 CSIS_STORED(AccountRecord,
     field("settings", &T::settings),
     field("sudo", &T::sudo),
-    field("keys", &T::keys))
+    field("keys", &T::keys),
+    field("details", &T::details, OmitEmpty),
+    field("key_ends", &T::keyEnds, OmitEmpty))
 CSIS_STORED(FileSystemRecord,
     field("volume", &T::volume),
     field("size", &T::size))
@@ -188,7 +190,8 @@ CSIS_STORED(InstanceContents,
     field("fetches_accounts", &T::fetchesAccounts),
     field("reconciler", &T::hasReconciler, OmitEmpty),
     field("report", &T::report, OmitEmpty),
-    field("upkeep", &T::upkeep, OmitEmpty))
+    field("upkeep", &T::upkeep, OmitEmpty),
+    field("postponed", &T::postponed, OmitEmpty))
 CSIS_STORED(SnapshotRecord,
     field("id", &T::id),
     field("name", &T::name),

@@ -10,14 +10,23 @@
 
 namespace csis::meta {
 
-/// A login account on an instance. Its values may be encrypted in the project, so only digests are recorded.
+/// A login account on an instance. Its values may be encrypted in the project, so they are compared by their
+/// digests.
 struct AccountRecord
 {
     QString settings; ///< of uid, group and shell; empty while a change is unconfirmed
     bool sudo = false;
     QStringList keys; ///< sorted
 
-    friend bool operator==(const AccountRecord &, const AccountRecord &) = default;
+    // These name the old values of a change. They are empty up to format 4, and have `***` in place of a
+    // secret.
+    QString details = {};     ///< the uid, the gid, the group and the shell, with spaces between them
+    QStringList keyEnds = {}; ///< the last characters of each key, sorted
+
+    friend bool operator==(const AccountRecord &a, const AccountRecord &b)
+    {
+        return a.settings == b.settings && a.sudo == b.sudo && a.keys == b.keys;
+    }
 };
 
 /// A mounted storage, or the root volume.
@@ -43,6 +52,8 @@ struct InstanceContents
     bool hasReconciler = false;
     InstanceReport report = {};
     QStringList upkeep = {}; ///< the entries for packages, updates and idle stop that are in effect
+    QString postponed =
+        {}; ///< a digest of what the last apply declared, if it found the instance stopped and behind
 
     bool isEmpty() const { return instance.isEmpty(); }
     friend bool operator==(const InstanceContents &, const InstanceContents &) = default;

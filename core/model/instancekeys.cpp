@@ -183,6 +183,13 @@ void addImpliedMounts(Instance &instance)
                                   .isHome = true});
 }
 
+QString idleStopValue(int minutes)
+{
+    if (minutes == 0)
+        return noneWord;
+    return minutes % 60 == 0 ? u"%1h"_s.arg(minutes / 60) : u"%1m"_s.arg(minutes);
+}
+
 bool isArmType(const QString &machineType)
 {
     static const QRegularExpression graviton(uR"(\A(a1\.|[a-z]+\d+g|p\d+e-gb))"_s);

@@ -20,4 +20,7 @@ yaml::Node homeAttachment(const Instance &instance);
 /// Whether instances of this type need an arm64 image.
 bool isArmType(const QString &machineType);
 
+/// As one would write it: "none", "45m" or "2h".
+QString idleStopValue(int minutes);
+
 } // namespace csis::model

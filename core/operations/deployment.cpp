@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/deployment.h"
 
+#include "core/events/codec.h"
 #include "core/operations/say.h"
 
 #include <QJsonArray>
@@ -126,6 +127,7 @@ BilledResource decodeBilled(const QJsonValue &one)
 QJsonObject toJson(const StatusReport &report)
 {
     return {{u"instances"_s, arrayOf(report.instances, encodeInstance)},
+            {u"changes"_s, events::toJson(report.changes)},
             {u"problems"_s, QJsonArray::fromStringList(report.problems)}};
 }
 
@@ -133,6 +135,7 @@ QJsonObject toJson(const DeploymentStatus &status)
 {
     QJsonObject object{{u"instances"_s, arrayOf(status.instances, encodeInstanceWithAddress)},
                        {u"storages"_s, arrayOf(status.storages, encodeStorage)},
+                       {u"changes"_s, events::toJson(status.changes)},
                        {u"applied_elsewhere"_s, QJsonArray::fromStringList(status.appliedElsewhere)},
                        {u"problems"_s, QJsonArray::fromStringList(status.problems)},
                        {u"warnings"_s, QJsonArray::fromStringList(status.warnings)},

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/events/forecast.h"
 #include "core/meta/instancereport.h"
 #include "core/operations/stopreason.h"
 
@@ -66,6 +67,7 @@ struct StatusReport
 {
     QList<InstanceStatus> instances;
     QStringList problems; ///< why an instance is missing or unknown
+    events::Remaining changes = {};
 };
 
 /// The result of `status --all`: what is deployed, as AWS and the backends report it.
@@ -78,7 +80,8 @@ struct DeploymentStatus
     QDateTime read;
     QStringList warnings = {}; ///< what could not be checked
     std::optional<QList<BilledResource>> billed =
-        {}; ///< with `--billed`; `warnings` says if it is incomplete
+        {};                         ///< with `--billed`; `warnings` says if it is incomplete
+    events::Remaining changes = {}; ///< not read back from JSON: Studio compares the unsaved text
 
     bool operator==(const DeploymentStatus &) const = default;
 };

@@ -76,9 +76,11 @@ void checkArchitectures(const Subject &subject, Findings &findings)
             instance.machineType.isEmpty() ? runtime->defaultMachineType : instance.machineType);
         if (!type || type->architecture.isEmpty() || type->architecture.endsWith("_mac"_L1))
             continue;
-        const QString pin = instance.imagePolicy == "follow"_L1
-                                ? QString()
-                                : subject.meta.pins.instances.value(instance.name);
+        const bool isKept = subject.meta.launchParams.value(instance.name).launched &&
+                            !subject.meta.pins.pendingReplacements.contains(instance.name);
+        const QString pin = instance.imagePolicy == "follow"_L1 ? QString()
+                            : isKept ? subject.meta.pins.instances.value(instance.name)
+                                     : aws::heldPin(configuration, subject.meta, instance, runtime->name);
         const auto [known, isNew] = architectures.try_emplace({image, runtime, pin});
         QString &architecture = known->second;
         if (isNew)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/rules.h"
 
+#include "core/review/pendingchanges.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -55,10 +56,10 @@ QString listText(const QStringList &names)
 const QList<Rule> &allRules()
 {
     static const QList<Rule> rules = peopleRules() + storageRules() + dataLifecycleRules() + storageStateRules()
-        + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + launchRules() + aliasRules()
+        + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + aliasRules()
         + releaseRules() + reportRules() + readingRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
-        + operationRules() + machineTypeRules() + pendingUpdateRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
+        + operationRules() + machineTypeRules() + pendingChangeRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
         + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules();
     return rules;
 }
@@ -79,6 +80,9 @@ QList<Diagnostic> validate(const Subject &asked)
     const Facts facts(asked.configuration);
     Subject subject = asked;
     subject.facts = &facts;
+    review::PendingChanges pending;
+    if (!subject.pending)
+        subject.pending = &(pending = review::pendingChanges(subject.configuration, subject.meta));
     QList<Diagnostic> found;
     for (const Rule &rule : allRules()) {
         if (!rule.judge)
@@ -86,6 +90,13 @@ QList<Diagnostic> validate(const Subject &asked)
         Findings findings(subject, rule, found);
         rule.judge(subject, findings);
     }
+    // An edit that is an error is not pending.
+    QSet<std::pair<QString, qsizetype>> invalid;
+    for (const Diagnostic &one : std::as_const(found)) {
+        if (one.severity == Severity::Error && one.id != "launch.immutable"_L1)
+            invalid.insert({one.where.file, one.where.range.begin.offset});
+    }
+    found.removeIf([&](const Diagnostic &one) { return one.id == "change.pending"_L1 && invalid.contains({one.where.file, one.where.range.begin.offset}); });
     if (subject.configuration.opened)
         subject.configuration.opened->tidy(found);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {

@@ -7,6 +7,10 @@
 #include "core/live/executables.h"
 #include "core/meta/records.h"
 
+namespace csis::review {
+struct PendingChanges;
+}
+
 namespace csis::rules {
 
 class Facts;
@@ -22,6 +26,9 @@ struct Subject {
     const live::AccountLook *account = nullptr;        ///< what the account answered; null: not asked
     const Facts *facts = nullptr; ///< looked up by validate for all rules
     QMap<QString, QByteArray> moduleVariables = {}; ///< variables.tf of the project's modules, by module; absent if not read
+    const review::PendingChanges *pending = nullptr; ///< found by validate, unless the caller has them
+    bool loads = true; ///< otherwise entries and values may be missing, which looks like a change
+    bool listsEdits = false; ///< harmless ones too, as Studio does; scripts expect `validate` to be quiet about them
 };
 
 class Findings;
@@ -42,6 +49,8 @@ const Rule *rule(const QString &id);
 /// All findings, sorted by file and place.
 QList<Diagnostic> validate(const Subject &subject);
 
+/// Whether a finding only repeats an entry of the list of pending changes.
+bool isPendingChange(const Diagnostic &finding);
 /// The findings of the rules about the account alone.
 QList<Diagnostic> judgeAccount(const config::Configuration &configuration, const live::AccountLook &account);
 

@@ -77,15 +77,18 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
     if (verdict.loaded.configuration) {
         const config::Configuration &configuration = *verdict.loaded.configuration;
         const meta::MetaState moved = lifecycle::withDeclaredMoves(configuration, verdict.meta);
-        const Subject subject{configuration, moved, run.dryRun, tree.files.value(config::stateReportFile), {},
-                              outside.executables.get(), outside.account.get()};
-        verdict.diagnostics += validate(subject);
         // A run refuses a tree with errors before it writes anything, and the preview is what a run would write. That a
         // key is missing here is no fault of the tree: generated files hold what is encrypted as it is.
         const auto stops = [](const Diagnostic &finding) {
             return finding.severity == Severity::Error && finding.id != "secrets.no-identity"_L1
                 && !finding.id.startsWith("account."_L1); // a run asks no account before its plan
         };
+        verdict.pending = review::pendingChanges(configuration, moved);
+        const Subject subject{configuration, moved, run.dryRun, tree.files.value(config::stateReportFile), {}, outside.executables.get(),
+                              outside.account.get(), nullptr, {}, &verdict.pending, std::ranges::none_of(verdict.diagnostics, stops), true};
+        verdict.diagnostics += validate(subject);
+        if (!subject.loads)
+            verdict.pending = {};
         if (std::ranges::none_of(verdict.diagnostics, stops)) {
             verdict.emission = m_memory->emitter.emit(configuration, moved, run);
             verdict.emitted = true;

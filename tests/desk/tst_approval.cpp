@@ -44,7 +44,7 @@ Review firstReview()
     review.expected = {{.root = u"machines"_s,
                         .kind = u"instances"_s,
                         .name = u"web"_s,
-                        .action = events::Forecast::Item::Action::Create,
+                        .action = events::PendingItem::Action::Create,
                         .settings = {{u"machine_type"_s, {}, u"t3.large"_s}},
                         .access = {{u"owner"_s, AccessChange::Kind::GainsSudo}},
                         .monthly = 60}};
@@ -123,10 +123,11 @@ private Q_SLOTS:
     void theSummaryLeadsWithWhatCannotBeUndone()
     {
         Review review = firstReview();
-        desk::ChangeSummary::addTo(review, {review.expected.value_or(QList<events::Forecast::Item>())});
+        desk::ChangeSummary::addTo(review, {review.expected.value_or(QList<events::PendingItem>())});
         QCOMPARE(review.summary.size(), 2);
-        QCOMPARE(desk::ChangeSummary::text(review.summary[0]),
-                 u"Storage data: Update – grows from 20 to 100 GiB. The volume cannot shrink again."_s);
+        QCOMPARE(
+            desk::ChangeSummary::text(review.summary[0]),
+            u"Storage data: Update – the plan also changes size: 20 → 100. The volume cannot shrink again."_s);
         QCOMPARE(desk::ChangeSummary::text(review.summary[1]),
                  u"Instance web: Create – t3.large (+$60.00/month). Not planned yet."_s);
         QCOMPARE(review.access, QStringList{u"owner gains sudo on web."_s});
@@ -134,7 +135,7 @@ private Q_SLOTS:
 
     void aTaintedVolumeHoldsNoDataOnlyIfItWasNeverApplied()
     {
-        using Action = events::Forecast::Item::Action;
+        using Action = events::PendingItem::Action;
         for (const Action expected : {Action::Create, Action::Update}) {
             events::Gate plan;
             plan.root = u"disks"_s;

@@ -23,6 +23,7 @@ ERRORS = {
     "secrets.unreadable": "encrypt", "version.": "provider.* and executable.* of the tree",
     "packer.sources": "packer.requirements of the tree", "packer.versions": "packer.requirements of the tree",
     "packer.version-syntax": "packer.requirements of the tree", "packer.variable-redefined": "packer.requirements of the tree",
+    "lifecycle.prefix": "a YAML key",
     "lifecycle.unknown": "run", "state.unreadable": "run", "commit.": "run", "materialize.": "materialize",
 }
 ROW = re.compile(r'\{u"([a-z]+\.[a-z0-9-]+)"_s, Severity::\w+(?:, \w+)?\}', re.MULTILINE)

@@ -15,13 +15,14 @@ namespace {
 
 const QByteArray resource = R"(
     contents:
-      accounts: {first: {settings: 1f, sudo: true, keys: [2e]}}
+      accounts: {first: {settings: 1f, sudo: true, keys: [2e], details: d, key_ends: [k]}}
       fetches_accounts: true
       reconciler: true
       report: {time: t, userdata: running, confirmed: true, simulated: true, problems: [p], notices: [note], disks: {data: {used: 1, total: 2}}}
       file_systems: {data: {volume: vol-1, size: '20'}}
       instance: i-1
       upkeep: [idle 60]
+      postponed: 3d
     created_as: old
     lost: vol-0
     created_empty: vol-0

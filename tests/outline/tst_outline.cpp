@@ -93,7 +93,7 @@ private Q_SLOTS:
         OutlineContent shown = content({u"data_vol"_s, u"site"_s});
         shown.diagnostics = {finding(Severity::Error, 3), finding(Severity::Warning, 4), finding(Severity::Error, 4)};
         shown.unsaved = {u"instances/web.yaml"_s};
-        shown.pending = {u"storages:data_vol"_s};
+        shown.pending = {{u"storages:data_vol"_s, u"size: 1 → 2"_s}};
         model.setContent(shown);
         QCOMPARE(printed(model), u"Storages\n"
                                  "  data_vol, aws-ebs, has pending changes\n"

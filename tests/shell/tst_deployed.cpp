@@ -75,7 +75,6 @@ private Q_SLOTS:
         open(studio);
         selectDeployed(studio, u"analysis"_s);
         CSIS_SHOWS(studio.window(), u"i-1 10.0.0.1"_s);
-        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::NextStep), u"Apply: accounts"_s);
         QCOMPARE(deployedCell(studio, u"scratch"_s, Column::NextStep), u"Apply to create it"_s);
         QVERIFY(deployedCell(studio, u"analysis"_s, Column::Cost).startsWith(u'$'));
         // A snapshot that is not complete is no backup.

@@ -445,8 +445,8 @@ private Q_SLOTS:
             u"resources.yaml"_s,
             "{id: i-1, contents: {instance: i-1, fetches_accounts: true, accounts: {erin: {settings: a}}}}"));
         openActive(studio);
-        QVERIFY(studio.window().editPage()->effect()->sentences().value(0).startsWith(
-            "Access to instance 'notebook' is not yet revoked for erin."_L1));
+        QVERIFY(studio.window().editPage()->effect()->sentences().join(u'\n').contains(
+            QRegularExpression(u"Instance notebook – .*users: [^→]*erin"_s)));
         clickTab(studio.window(), u"Effect"_s);
         keepPictures(&studio.window(), u"pending-access"_s);
     }
@@ -593,8 +593,8 @@ private Q_SLOTS:
             "'false'}\n    history: [{to: active, run: 2026_11_29t17_02_44_120034}]\n"));
         openActive(studio);
         const QStringList effects = studio.window().editPage()->effect()->sentences();
-        QCOMPARE(effects.value(0), u"Storage results will be resized from 10 GiB to 20 GiB."_s);
-        QVERIFY(effects.value(1).contains("would have to be replaced"_L1));
+        QVERIFY(effects.value(0).startsWith(
+            u"Storage results – encrypted: false → true, which no apply does; size: 10 → 20."));
         const QTableWidget *table = studio.window().statePage()->view()->storages();
         QCOMPARE(table->rowCount(), 1);
         QCOMPARE(table->item(0, 5)->text(), u"29 Nov 2026, 17:02"_s);

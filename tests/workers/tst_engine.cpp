@@ -116,7 +116,7 @@ private Q_SLOTS:
         lifecycle::Root disks;
         disks.lifecycle = u"storage"_s;
         disks.name = u"disks"_s;
-        QVERIFY(lifecycle::recordApplied(*again->configuration, again->meta, disks, {}).files.isEmpty());
+        QVERIFY(lifecycle::recordApplied(*again->configuration, again->meta, disks, {}).files.value(meta::file::storageState).isEmpty());
     }
 
     // What was confirmed for a mount that was declared again since says nothing of its next detach.

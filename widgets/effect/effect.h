@@ -30,22 +30,14 @@ struct EffectLine {
 struct Effects {
     QList<EffectLine> lines;
     int count = 0; ///< of all sentences
-    /// "kind:name" of what differs from its record. Nothing of a kind of which nothing is recorded: all of it would be new.
-    QSet<QString> pending;
+    /// The sentence of each item that differs, by "kind:name". Nothing of a kind of which nothing is recorded: all of it would be new.
+    QHash<QString, QString> pending;
 
     friend bool operator==(const Effects &, const Effects &) = default;
 };
 
 inline constexpr int readSentences = 200;
 inline constexpr int everySentence = std::numeric_limits<int>::max();
-/// From records and configuration alone; the first `most` sentences are made.
-Effects effectsOf(const rules::Verdict &verdict, int most = readSentences);
-
-/// The same changes, for the map.
-QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict);
-
-/// True when a machine is what it was recorded as.
-bool isAsRecorded(const meta::LaunchParameters &recorded, const meta::LaunchParameters &declared);
 /// "kind:name" of the externally managed items.
 QSet<QString> elsewhereItems(const config::Configuration &tree);
 

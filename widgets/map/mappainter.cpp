@@ -76,6 +76,8 @@ QString statusText(desk::MapStatus status)
         return MapLabels::tr("Will be updated");
     case Warning:
         return MapLabels::tr("Has warnings");
+    case Differs:
+        return MapLabels::tr("Not in effect");
     case Drifted:
         return MapLabels::tr("Drifted");
     case Replaced:
@@ -107,6 +109,7 @@ look::Role statusRole(desk::MapStatus status)
         return look::Role::Create;
     case Changed:
     case Warning:
+    case Differs:
         return look::Role::Change;
     case Drifted:
         return look::Role::Info;

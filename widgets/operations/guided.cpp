@@ -4,6 +4,7 @@
 
 #include "core/yaml/textmap.h"
 #include "widgets/effect/effect.h"
+#include "widgets/effect/pendinglines.h"
 
 #include <QCoreApplication>
 

@@ -217,8 +217,9 @@ QVariant OutlineModel::data(const QModelIndex &index, int role) const
             return parts.join(u", "_s);
         if (!row.target.item.name.isEmpty())
             parts.append(row.target.file);
-        return (row.note.isEmpty() ? QStringList() : QStringList{row.note}).join(u'\n')
-            + (row.note.isEmpty() ? QString() : u"\n"_s) + parts.join(u"\n"_s);
+        if (!row.note.isEmpty())
+            parts.prepend(row.note);
+        return u"<p>%1</p>"_s.arg(parts.join(u'\n').toHtmlEscaped().replace(u'\n', u"<br>"_s));
     }
     default: return {};
     }

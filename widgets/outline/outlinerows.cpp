@@ -61,13 +61,16 @@ public:
         const SourceRange &range = item.node.range();
         Badges badges;
         badges.setFlag(Transient, item.transient);
+        QString note = item.description;
         if (!m_content.pending.isEmpty() || !m_content.elsewhere.isEmpty()) {
             const QString key = item.kind + u':' + item.name;
             badges.setFlag(Pending, m_content.pending.contains(key));
+            if (badges.testFlag(Pending))
+                note = QString(note + u'\n' + m_content.pending[key]).trimmed();
             badges.setFlag(Elsewhere, m_content.elsewhere.contains(key));
         }
         add({.kind = item.kind, .name = item.name, .file = item.file, .text = item.displayName.isEmpty() ? item.name : item.displayName,
-             .detail = detail, .note = item.description, .place = range.begin, .lastLine = std::max(range.begin.line, range.end.line),
+             .detail = detail, .note = note, .place = range.begin, .lastLine = std::max(range.begin.line, range.end.line),
              .badges = badges});
     }
     void file(const QString &path, const QString &kind)

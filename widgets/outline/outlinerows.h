@@ -19,7 +19,7 @@ struct OutlineContent {
     QStringList metaFiles;                  ///< under meta-state/
     QList<Diagnostic> diagnostics;
     QSet<QString> unsaved; ///< files with unsaved text
-    QSet<QString> pending; ///< "kind:name" of items that differ from their record
+    QHash<QString, QString> pending; ///< how an item differs from its record, by "kind:name"
     QSet<QString> elsewhere; ///< "kind:name" of items that are declared here and realised elsewhere
 };
 
@@ -43,7 +43,7 @@ struct OutlineRow {
     QString text;
     QString kind;
     QString detail;
-    QString note;  ///< description
+    QString note;  ///< description, and pending changes
     Badges badges; ///< all but Unsaved, which is no matter of a verdict
     int errors = 0;
     int warnings = 0;

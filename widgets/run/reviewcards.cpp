@@ -180,6 +180,12 @@ void ReviewCards::rebuild()
     layout->setSpacing(look::spaceSmall);
     for (const desk::RunBlock &block : std::as_const(m_review.blocks))
         layout->addWidget(blockCard(block));
+    const QStringList left = ReviewText::remainingLines(m_review);
+    if (!left.isEmpty()) {
+        auto *card = new look::Card(u"waiting"_s, ReviewText::tr("What is left"), look::Role::Warning);
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(left.mid(0, m_limit))));
+        layout->addWidget(card);
+    }
     if (!m_review.summary.isEmpty())
         layout->addWidget(new SummaryCard(m_review, m_limit));
     if (!m_review.warnings.isEmpty()) {
@@ -205,8 +211,9 @@ void ReviewCards::rebuild()
         layout->addWidget(itemCard(item));
     if (!m_review.drift.isEmpty())
         layout->addWidget(driftCard());
-    const qsizetype longest = std::max({items.size(), m_review.summary.size(), m_review.warnings.size(),
-                                        m_review.drift.size(), m_review.resources.size()});
+    const qsizetype longest =
+        std::max({items.size(), left.size(), m_review.summary.size(), m_review.warnings.size(),
+                  m_review.drift.size(), m_review.resources.size()});
     if (longest > m_limit) {
         auto *more = new QPushButton(tr("Show more (%1 of %2 shown)").arg(m_limit).arg(longest));
         connect(more, &QPushButton::clicked, this, [this] {

@@ -26,7 +26,7 @@ look::Role headlineRole(const desk::Review &review)
 {
     using enum desk::Review::Status;
     const desk::Review::Status status = review.status;
-    if (status == AwaitingApproval && review.isOutdated)
+    if ((status == AwaitingApproval && review.isOutdated) || review.leavesChanges())
         return look::Role::Warning;
     if (status == Blocked || status == Failed)
         return look::Role::Error;

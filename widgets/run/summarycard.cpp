@@ -3,6 +3,7 @@
 #include "widgets/run/summarycard.h"
 
 #include "core/cost/costtext.h"
+#include "core/desk/changesummary.h"
 #include "core/desk/reviewtext.h"
 #include "widgets/look/textblock.h"
 #include "widgets/run/reviewcards.h"
@@ -30,9 +31,11 @@ QString summaryRow(const desk::SummaryLine &line)
         text +=
             u' ' + inColor(line.applied ? SummaryCard::tr("(applied)") : SummaryCard::tr("(not planned yet)"),
                            look::Role::Muted);
+    if (!line.advice.isEmpty())
+        text += u"<br>"_s + inColor(line.advice, look::Role::Warning);
     return u"<tr><td style=\"white-space:nowrap;padding-right:8px\"><b>%1</b></td><td>%2</td>"
            u"<td align=\"right\" style=\"white-space:nowrap\">%3</td></tr>"_s.arg(
-               inColor(ReviewText::action(line.action),
+               inColor(desk::ChangeSummary::actionText(line),
                        line.applied ? look::Role::Muted : actionRole(line.action)),
                text, line.cost.isEmpty() ? QString() : cost::CostText::difference(line.cost).toHtmlEscaped());
 }

@@ -44,7 +44,11 @@ QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
                           RunsPage::tr("Latest plan: %1").arg(desk::ReviewText::action(item.action))});
     }
     for (const desk::ResourceDrift &drift : review.drift) {
-        if (!applied.contains(drift.item))
+        // A state also lags after a stopped or failed apply, and has values that AWS computes. No plan
+        // reverts those.
+        const auto line = std::ranges::find(review.summary, drift.item, &desk::SummaryLine::item);
+        if (!applied.contains(drift.item) &&
+            (drift.deleted || (line != review.summary.end() && line->exceedsList)))
             marks.append({drift.item, MapStatus::Drifted,
                           RunsPage::tr("%1 changed outside this project.").arg(drift.address)});
     }

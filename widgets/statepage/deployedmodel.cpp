@@ -3,6 +3,7 @@
 #include "widgets/statepage/deployedmodel.h"
 
 #include "core/cost/costtext.h"
+#include "core/review/changetext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 
@@ -51,12 +52,14 @@ QString daysText(const QStringList &days)
 QString scheduleText(const DeployedRow &row)
 {
     QStringList parts;
+    if (row.isInstance() && !row.areSettingsKnown)
+        parts.append(DeployedModel::tr("not recorded"));
     if (row.schedule)
         parts.append(u"%1 %2–%3"_s.arg(daysText(row.schedule->days), row.schedule->start, row.schedule->stop)
                          .trimmed());
     if (row.idleMinutes > 0)
         parts.append(DeployedModel::tr("idle stop %1 min").arg(row.idleMinutes));
-    if (parts.isEmpty() && row.type == "instance"_L1)
+    if (parts.isEmpty() && row.isInstance())
         return DeployedModel::tr("always on");
     return parts.join(u", "_s);
 }
@@ -69,7 +72,40 @@ QString backupText(const DeployedRow &row)
         return DeployedModel::timeText(row.snapshots->first().taken);
     if (!row.snapshots && (row.isVolume() || row.hasBackups))
         return DeployedModel::tr("not read");
+    if (!row.areSettingsKnown)
+        return DeployedModel::tr("not recorded");
     return row.hasBackups ? DeployedModel::tr("none yet") : DeployedModel::tr("backups off");
+}
+
+QString pendingStep(const events::PendingItem &item)
+{
+    using review::ChangeText;
+    const QString edits = ChangeText::phrases(item).join(u"; "_s);
+    const QString advice = ChangeText::advice(item);
+    if (item.action != events::PendingItem::Action::Update || edits.isEmpty())
+        return ChangeText::describe(item);
+    if (!review::isApplicable(item))
+        return advice + u' ' + ChangeText::tr("Changes: %1.").arg(edits);
+    return DeployedModel::tr("Apply: %1").arg(advice.isEmpty() ? edits : edits + u". "_s + advice);
+}
+
+QString stepOfPerson(const DeployedRow &row)
+{
+    QStringList steps;
+    for (const events::PendingItem &item : row.pending) {
+        const bool losesLogin =
+            item.access.contains(AccessChange{row.item.name, AccessChange::Kind::LosesLogin});
+        if (item.ref() == row.item)
+            steps.append(pendingStep(item));
+        else if (item.access.isEmpty() || item.waitsForStart() || !item.obstacle.isEmpty())
+            steps.append(review::ChangeText::advice(item));
+        else
+            steps.prepend(losesLogin ? DeployedModel::tr("Apply to revoke the access")
+                                     : DeployedModel::tr("Apply to change the access"));
+    }
+    if (!row.hasKey && row.isDeclared)
+        steps.append(DeployedModel::tr("Add an SSH key"));
+    return steps.value(0);
 }
 
 int percentUsed(const DeployedRow &row)
@@ -123,23 +159,14 @@ QString DeployedModel::nextStep(const DeployedRow &row) const
     constexpr int nearlyFull = 90;
     if (const auto activity = m_live->activity(row.item); activity && !activity->cause.isEmpty())
         return activity->cause;
-    if (!row.formerName.isEmpty())
+    if (!row.formerName.isEmpty() && (row.isPerson() || row.pending.isEmpty()))
         return tr("Apply to rename it from %1").arg(row.formerName);
-    if (row.isPerson() && !row.isDeclared)
-        return tr("Apply to revoke the access");
     if (row.isPerson())
-        return row.hasKey ? QString() : tr("Add an SSH key");
-    if (!row.isDeployed)
+        return stepOfPerson(row);
+    if (!row.isDeployed && row.pending.value(0).obstacle.isEmpty())
         return tr("Apply to create it");
     if (!row.pending.isEmpty())
-        return tr("Apply: %1").arg(row.pending.join(u", "_s));
-    if (m_views) {
-        const auto line = std::ranges::find(m_views->effects.lines, row.item, &EffectLine::item);
-        if (line != m_views->effects.lines.end())
-            return line->text;
-        if (m_views->effects.pending.contains(row.item.kind + u':' + row.item.name))
-            return tr("Apply the changes");
-    }
+        return pendingStep(row.pending.first());
     if (row.report.hasUserdataFailed() || !row.report.problems.isEmpty())
         return tr("Read its report: %1").arg(row.report.summary());
     if (percentUsed(row) >= nearlyFull)
@@ -168,6 +195,8 @@ QString DeployedModel::text(const DeployedRow &row, int column) const
         return nextStep(row);
     default: {
         const cost::ItemCost *found = m_views ? m_views->cost.find(row.item) : nullptr;
+        if (const cost::ItemCost *applied = m_views ? m_views->appliedCost.find(row.item) : nullptr)
+            found = applied;
         return found ? cost::CostText::amount(*found) : row.isPerson() ? QString() : tr("unknown");
     }
     }

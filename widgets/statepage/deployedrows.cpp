@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/statepage/deployedrows.h"
 
+#include "core/aws/recordedsettings.h"
 #include "core/lifecycle/moves.h"
 #include "core/meta/resources.h"
 
@@ -23,11 +24,11 @@ public:
     {
     }
 
-    QList<DeployedRow> rows()
+    QList<DeployedRow> rows(const review::PendingChanges &pending)
     {
         for (const auto &[name, launch] : m_meta.launchParams.asKeyValueRange()) {
             if (launch.launched)
-                addInstance(name, launch);
+                addInstance(name);
         }
         for (const auto &[name, storage] : m_meta.storageState.asKeyValueRange()) {
             if (storage.state != "destroyed"_L1)
@@ -36,6 +37,8 @@ public:
         if (m_instances.isEmpty() && m_storages.isEmpty())
             return {};
         addDeclared();
+        for (const review::Pending &item : pending.items)
+            addPending(item);
         return m_instances.values() + m_storages.values() + m_people.values();
     }
 
@@ -65,11 +68,17 @@ private:
         return row;
     }
 
-    void addInstance(const QString &name, const meta::LaunchParameters &launch)
+    void addInstance(const QString &name)
     {
         DeployedRow &row = rowOf(m_instances, {u"instances"_s, name}, u"instance"_s);
         const meta::ResourceRecord record = m_resources.find(row.item.kind, name);
-        row.size = launch.machineType;
+        const aws::RecordedSettings recorded(m_meta, row.item, record, nullptr);
+        model::InstanceOptions applied;
+        recorded.readInto(applied);
+        row.size = applied.machineType;
+        row.schedule = applied.schedule;
+        row.idleMinutes = applied.idleMinutes;
+        row.areSettingsKnown = !recorded.value(u"schedule.time_zone"_s).isEmpty();
         row.id = meta::instanceId(m_meta, name);
         row.formerName = record.movedFrom.value(0);
         if (record.contents.instance == row.id) {
@@ -78,9 +87,8 @@ private:
                 addLogin(user, name, account.sudo);
         }
         if (const operations::InstanceStatus *live = addStatus(row, m_status.instances)) {
-            row.pending = live->pending;
             row.stopReason = live->stopReason.text();
-            row.report.confirmed &= row.pending.isEmpty();
+            row.report.confirmed &= live->pending.isEmpty();
         }
         m_disks.insert(row.report.disks);
         if (const auto root = row.report.disks.constFind(u"/"_s); root != row.report.disks.cend())
@@ -107,7 +115,10 @@ private:
         row.id = record.id;
         row.formerName = record.movedFrom.value(0);
         row.archived = storage.state == "archived"_L1;
-        if (const QString size = record.settings.value(u"size"_s); !size.isEmpty())
+        const aws::RecordedSettings recorded(m_meta, row.item, record, nullptr);
+        row.hasBackups = recorded.value(u"backup"_s) == "true"_L1;
+        row.areSettingsKnown = row.archived || !recorded.value(u"backup"_s).isEmpty();
+        if (const QString size = recorded.value(u"size"_s); !size.isEmpty())
             row.size = size + u" GiB"_s;
         if (const auto disk = m_disks.constFind(m_disks.contains(name) ? name : row.formerName);
             disk != m_disks.cend())
@@ -127,19 +138,35 @@ private:
         return rows[item.name];
     }
 
+    void addPending(const review::Pending &found)
+    {
+        using enum events::PendingItem::Power;
+        QMap<QString, DeployedRow> &rows = found.kind == "instances"_L1  ? m_instances
+                                           : found.kind == "storages"_L1 ? m_storages
+                                                                         : m_people;
+        const auto row = rows.find(found.name);
+        if (row == rows.end())
+            return;
+        events::PendingItem &item = row->pending.emplace_back(found);
+        // Until an apply has published the change, that is the next step even for a stopped instance.
+        if (item.power == WasStopped && !row->state.isEmpty() && row->state != "unknown"_L1)
+            item.power = row->state.startsWith("stop"_L1) ? Stopped : Running;
+        for (const AccessChange &change : found.inside.access + found.access) {
+            if (const auto person = m_people.find(change.user);
+                person != m_people.end() && !person->pending.contains(item))
+                person->pending.append(item);
+        }
+    }
+
     void addDeclared()
     {
-        for (const model::Instance &instance : m_project.instances) {
-            DeployedRow &row = declaredRow(m_instances, instance, u"instance"_s);
-            row.schedule = instance.schedule;
-            row.idleMinutes = instance.idleMinutes;
-        }
+        for (const model::Instance &instance : m_project.instances)
+            declaredRow(m_instances, instance, u"instance"_s);
         for (const model::Storage &storage : m_project.storages) {
             const auto *builder =
                 m_project.builderAs<model::StorageBuilder>(config::BuilderClass::Storage, storage.type);
             if (builder && storage.state != "destroyed"_L1)
-                declaredRow(m_storages, storage, builder->traits().capability).hasBackups =
-                    storage.backup && storage.backup->enabled;
+                declaredRow(m_storages, storage, builder->traits().capability);
         }
         for (const model::User &user : m_project.users)
             declaredRow(m_people, user, u"user"_s).hasKey = !user.publicKeys.isEmpty();
@@ -167,7 +194,8 @@ QList<DeployedRow> deployedRows(const rules::Verdict &verdict, const operations:
 {
     static const config::Configuration nothingDeclared;
     const config::ConfigurationPtr &project = verdict.loaded.configuration;
-    return RowBuilder(project ? project->forEmission() : nothingDeclared, verdict.meta, status).rows();
+    return RowBuilder(project ? project->forEmission() : nothingDeclared, verdict.meta, status)
+        .rows(verdict.pending);
 }
 
 } // namespace csis::shell

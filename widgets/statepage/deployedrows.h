@@ -17,7 +17,9 @@ struct DeployedRow
     QString state; ///< as AWS reported it; empty if it was not read
     QString id;
     QString address;
-    QStringList pending;
+    /// Its entry in the list of pending changes. A person also has those of the instances on which their
+    /// access changes.
+    QList<events::PendingItem> pending;
     /// The complete ones, newest first. Nothing if they are unknown.
     std::optional<QList<operations::SnapshotStatus>> snapshots;
     bool archived = false;
@@ -27,6 +29,7 @@ struct DeployedRow
     bool isDeclared = true;
     QString formerName;                                ///< under which it is still deployed
     std::optional<meta::InstanceReport::DiskUse> disk; ///< as an instance last reported it
+    bool areSettingsKnown = true;                      ///< the following three, which are those in effect
     std::optional<model::Schedule> schedule;
     int idleMinutes = 0;
     bool hasBackups = false;

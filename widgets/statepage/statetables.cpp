@@ -6,6 +6,7 @@
 #include "core/base/plainmessage.h"
 #include "core/meta/fields.h"
 #include "core/model/registry.h"
+#include "core/review/changetext.h"
 #include "widgets/effect/effect.h"
 
 #include <QCoreApplication>
@@ -126,31 +127,6 @@ StateTable storages(const meta::MetaState &state, const config::Configuration *t
     return table;
 }
 
-struct Parameter {
-    QString name;
-    QString recorded;
-    QString declared;
-};
-
-QString mountsText(const QList<meta::LaunchMount> &mounts)
-{
-    QStringList texts;
-    for (const meta::LaunchMount &mount : mounts)
-        texts.append(u"%1 → %2"_s.arg(mount.storage, mount.mountPoint));
-    return texts.join(u", "_s);
-}
-
-QList<Parameter> parametersOf(const meta::LaunchParameters &recorded, const meta::LaunchParameters &declared)
-{
-    return {{StateWords::tr("image"), recorded.image, declared.image},
-            {StateWords::tr("machine type"), recorded.machineType, declared.machineType},
-            {StateWords::tr("group"), recorded.group, declared.group},
-            {StateWords::tr("storages"), mountsText(recorded.mounts), mountsText(declared.mounts)},
-            {StateWords::tr("session"), recorded.session, declared.session},
-            {StateWords::tr("host name"), recorded.hostname, declared.hostname},
-            {StateWords::tr("launch script"), recorded.userDataSha256.left(12), declared.userDataSha256.left(12)}};
-}
-
 StateTable instances(const meta::MetaState &state, const config::Configuration *tree)
 {
     StateTable table{u"instances"_s, StateWords::tr("Instances"),
@@ -191,26 +167,20 @@ StateTable instances(const meta::MetaState &state, const config::Configuration *
     return table;
 }
 
-StateTable launchParameters(const meta::MetaState &state, const config::Configuration *tree, const lifecycle::DeclaredLaunches &declared)
+StateTable pendingTable(const review::PendingChanges &pending)
 {
-    StateTable table{u"parameters"_s, StateWords::tr("Launch parameters"),
-                     {StateWords::tr("Instance"), StateWords::tr("Parameter"), StateWords::tr("Recorded"), StateWords::tr("Declared")}, {}};
-    for (auto it = state.launchParams.cbegin(); it != state.launchParams.cend(); ++it) {
-        const meta::LaunchParameters *now = declared.contains(it.key()) ? &*declared.find(it.key()) : nullptr;
-        if (!now || isAsRecorded(*it, *now))
-            continue;
-        for (const Parameter &one : parametersOf(*it, *now)) {
-            if (one.recorded == one.declared)
-                continue;
+    StateTable table{u"parameters"_s, StateWords::tr("Pending changes"),
+                     {StateWords::tr("Item"), StateWords::tr("Key"), StateWords::tr("In effect"), StateWords::tr("Declared")}, {}};
+    for (const review::Pending &item : pending.items) {
+        for (const SettingChange &change : item.settings) {
             StateRow row;
-            row.cells = {it.key(), one.name, one.recorded, one.declared};
+            row.cells = {item.name, review::ChangeText::key(change), change.before, change.after};
             row.role = look::Role::Change;
             row.icon = u"chip-change"_s;
-            if (const model::Instance *item = tree ? tree->instance(it.key()) : nullptr)
-                row.item = item->ref();
-            row.may = StateWords::tr("This value differs from the deployed instance. Revert it to leave the instance unchanged.");
-            row.details = [one](const meta::MetaState &) {
-                return section(StateWords::tr("Recorded"), one.recorded) + section(StateWords::tr("Declared"), one.declared);
+            row.item = item.ref();
+            row.may = review::ChangeText::describe(item);
+            row.details = [change](const meta::MetaState &) {
+                return section(StateWords::tr("In effect"), change.before) + section(StateWords::tr("Declared"), change.after);
             };
             table.rows.append(row);
         }
@@ -341,9 +311,9 @@ StateTable verifications(const meta::MetaState &state)
 
 } // namespace
 
-QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree, const lifecycle::DeclaredLaunches &declared)
+QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree, const review::PendingChanges &pending)
 {
-    return {storages(state, tree), instances(state, tree), launchParameters(state, tree, declared), pins(state),
+    return {storages(state, tree), instances(state, tree), pendingTable(pending), pins(state),
         builds(state), locations(state), runs(state),
             verifications(state)};
 }

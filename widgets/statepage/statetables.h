@@ -4,6 +4,7 @@
 
 #include "core/config/configuration.h"
 #include "core/lifecycle/emit.h"
+#include "core/review/pendingchanges.h"
 #include "widgets/look/look.h"
 
 #include <QSet>
@@ -34,6 +35,6 @@ struct StateTable {
 
 /// The records as tables. `tree` may be null; `declared` are the launch parameters as the configuration has them now.
 QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree,
-                              const lifecycle::DeclaredLaunches &declared);
+                              const review::PendingChanges &pending);
 
 } // namespace csis::shell

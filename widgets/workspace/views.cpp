@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "widgets/effect/pendinglines.h"
 #include "widgets/workspace/views.h"
 
 
@@ -15,6 +16,12 @@ ViewsPtr viewsOf(const rules::Verdict &verdict, const QStringList &files, const 
         made->machineTypes = before->machineTypes;
     if (const auto &project = verdict.loaded.configuration) {
         made->cost = cost::estimate(*project, verdict.meta, prices);
+        QList<model::ItemRef> changed;
+        for (const review::Pending &item : verdict.pending.items) {
+            if (item.action != review::Pending::Action::Create)
+                changed.append(item.ref());
+        }
+        made->appliedCost = cost::estimateApplied(*project, verdict.meta, prices, changed);
         made->machineTypes = MachineTypeLists(*project, prices, made->machineTypes);
     }
     outline::OutlineContent content;

@@ -17,6 +17,7 @@ struct Views {
     outline::OutlineRowsPtr outline;
     Effects effects;
     cost::Estimate cost;
+    cost::Estimate appliedCost; ///< of the deployed items that have pending changes
     MachineTypeLists machineTypes;
     preview::ComparisonPtr preview; ///< of the last verdict that had an emission; null: there was none yet
 };

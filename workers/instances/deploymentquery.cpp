@@ -175,6 +175,7 @@ operations::DeploymentStatus queryDeployment(const TreeOptions &options)
     const operations::StatusReport instances = instanceStatus(renamed, {});
     status.instances = instances.instances;
     status.problems = instances.problems;
+    status.changes = instances.changes;
     StorageQuery(renamed, status).run();
     checkScheduledWork(renamed, status);
     const BackendComparison backends = compareWithBackends(*tree, options);

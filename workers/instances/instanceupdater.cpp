@@ -296,18 +296,13 @@ LaunchScripts readLaunchScripts(const config::Configuration &configuration, cons
     return scripts;
 }
 
-QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta,
-                                   const QProcessEnvironment &environment)
+LaunchScripts readLaunchScripts(const config::Configuration &configuration, const meta::MetaState &meta,
+                                const QProcessEnvironment &environment)
 {
     QMap<QString, QString> instances;
     for (const QString &name : meta.launchParams.keys())
         instances.insert(name, meta::instanceId(meta, name));
-    const LaunchScripts scripts = readLaunchScripts(configuration, meta, instances, environment);
-    QStringList sentences = scripts.problems;
-    for (const lifecycle::PendingUpdate &update :
-         lifecycle::InstanceUpdates(configuration, meta).pending(scripts.byId))
-        sentences.append(lifecycle::InstanceUpdates::describe(update));
-    return sentences;
+    return readLaunchScripts(configuration, meta, instances, environment);
 }
 
 } // namespace csis::runs

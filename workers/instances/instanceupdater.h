@@ -54,8 +54,8 @@ LaunchScripts readLaunchScripts(const config::Configuration &configuration, cons
                                 const QMap<QString, QString> &instances,
                                 const QProcessEnvironment &environment);
 
-/// The pending updates of all instances, and why some could not be checked, as sentences.
-QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta,
-                                   const QProcessEnvironment &environment);
+/// The same for all launched instances.
+LaunchScripts readLaunchScripts(const config::Configuration &configuration, const meta::MetaState &meta,
+                                const QProcessEnvironment &environment);
 
 } // namespace csis::runs

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/power.h"
 
-#include "core/lifecycle/instanceupdates.h"
+#include "core/review/pendingchanges.h"
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/runs/say.h"
@@ -107,24 +107,24 @@ QString question(PowerRequest::Action action, const QList<FoundInstance> &instan
 operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names)
 {
     InstanceFinder finder(u"status"_s, tree, SessionUse::None);
-    QMap<QString, QStringList> pending;
-    for (const lifecycle::PendingUpdate &update :
-         lifecycle::InstanceUpdates(*tree.configuration, tree.meta).pending())
-        pending.insert(update.instance, update.changes);
+    review::Observations observed;
     operations::StatusReport report;
     for (const QString &name : names.isEmpty() ? declaredAndLaunched(tree) : names) {
         const Result<FoundInstance> found = finder.find(name);
         if (found) {
             const QString &declared = found->access.instance->name;
-            report.instances.append({declared, found->machine.state, found->machine.id,
-                                     tree.meta.launchParams.value(declared).hostname, pending.value(declared),
+            report.instances.append({declared,
+                                     found->machine.state,
+                                     found->machine.id,
+                                     tree.meta.launchParams.value(declared).hostname,
+                                     {},
                                      found->machine.settings.value(u"address"_s)});
             const meta::InstanceContents contents =
                 meta::Resources(tree.meta).find(u"instances"_s, declared).contents;
             meta::InstanceReport &shown = report.instances.last().report;
             if (contents.instance == found->machine.id)
                 shown = contents.report;
-            shown.confirmed &= !pending.contains(declared);
+            observed.isStopped.insert(declared, found->machine.state.startsWith("stop"_L1));
             report.instances.last().stopReason = stopReasonOf(*found);
         } else if (found.error().id == "machine.not-launched"_L1) {
             report.instances.append({name, u"not-launched"_s, {}, {}, {}, {}});
@@ -139,6 +139,25 @@ operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringLis
         }
     }
     report.problems.removeDuplicates();
+    const review::PendingChanges pending =
+        review::pendingChanges(*configurationForTarget(tree), tree.meta, observed);
+    for (operations::InstanceStatus &instance : report.instances) {
+        if (const review::Pending *item = pending.find({u"instances"_s, instance.name});
+            item && !instance.id.isEmpty())
+            instance.pending = item->inside.changes;
+        instance.report.confirmed &= instance.pending.isEmpty();
+    }
+    const auto isAsked = [&](const model::ItemRef &item) {
+        return names.isEmpty() || (item.kind == "instances"_L1 && observed.isStopped.contains(item.name));
+    };
+    for (const events::PendingItem &item : pending.items) {
+        if (isAsked(item.ref()))
+            report.changes.items.append(item);
+    }
+    for (const model::ItemRef &item : pending.unknown) {
+        if (isAsked(item))
+            report.changes.unchecked.append(item.name);
+    }
     return report;
 }
 

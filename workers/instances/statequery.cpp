@@ -6,6 +6,7 @@
 #include "core/aws/projecttag.h"
 #include "core/config/runtimes.h"
 #include "core/config/sourcetree.h"
+#include "core/review/pendingchanges.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
@@ -306,7 +307,8 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
     answer.out = report->lines();
-    answer.err += describePendingUpdates(*tree->configuration, tree->meta, *environment);
+    const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
+    answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
     if (json)
         *json = QJsonDocument::fromJson(report->encode()).object();
     answer.exit = report->isHard() || (request.strict && (report->isStrictlyWrong() || !lasting)) ? 1 : 0;

@@ -100,7 +100,7 @@ bool checkReadiness(RunContext &context)
     return context.block({u"account"_s, lines.join(u'\n'), remedies});
 }
 
-QMap<QString, QString> typesOfStoppedInstances(const RunContext &context)
+QMap<QString, QString> typesOfStoppedInstances(RunContext &context)
 {
     QMap<QString, QString> types;
     if (!context.request.plans() || context.request.isShutdown ||
@@ -121,11 +121,18 @@ QMap<QString, QString> typesOfStoppedInstances(const RunContext &context)
                                            cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
                 });
         });
-        for (const live::Element &reservation : stopped.value_or(QList<live::Element>())) {
+        if (!stopped)
+            continue;
+        for (const model::Instance *instance : std::as_const(byId))
+            context.isStopped.insert(instance->name, false);
+        for (const live::Element &reservation : *stopped) {
             for (const live::Element &found : reservation["instancesSet"_L1].children) {
                 const model::Instance *instance = byId.value(found["instanceId"_L1].text);
+                if (!instance)
+                    continue;
+                context.isStopped.insert(instance->name, true);
                 if (const QString &type = found["instanceType"_L1].text;
-                    instance && type != aws::machineTypeOf(*context.emitted, *instance))
+                    type != aws::machineTypeOf(*context.emitted, *instance))
                     types.insert(instance->name, type);
             }
         }

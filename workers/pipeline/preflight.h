@@ -11,7 +11,7 @@ namespace csis::runs {
 bool checkReadiness(RunContext &context);
 
 /// The types that stopped instances have in AWS, where the project declares others. If the request fails,
-/// the plan's check blocks the change instead.
-QMap<QString, QString> typesOfStoppedInstances(const RunContext &context);
+/// the plan's check blocks the change instead. It also fills `context.isStopped`.
+QMap<QString, QString> typesOfStoppedInstances(RunContext &context);
 
 } // namespace csis::runs

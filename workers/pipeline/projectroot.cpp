@@ -266,6 +266,8 @@ Result<void> ProjectRoot::record()
     if (!recorded)
         return failure(recorded.error().id,
                        tr("%1 was applied but not recorded: %2").arg(name(), recorded.error().message));
+    if (m_outcome != Partial && status() == Status::Ok)
+        m_context.appliedRoots.append(name());
     if (m_outcome != Partial)
         m_termination.lift();
     m_termination.enforce();

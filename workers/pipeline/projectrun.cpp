@@ -5,12 +5,12 @@
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
-#include "core/operations/forecaster.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/atomic.h"
 #include "workers/instances/images.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/buildlifecycles.h"
+#include "workers/pipeline/pendingreports.h"
 #include "workers/pipeline/preflight.h"
 #include "workers/pipeline/removalreview.h"
 #include "workers/pipeline/restorecheck.h"
@@ -42,15 +42,6 @@ void noteExceededBudget(const RunContext &run)
     const cost::Estimate estimate = cost::estimate(configuration, run.tree.meta, cloud::cachedPrices());
     if (estimate.isOverBudget())
         run.note(cost::CostText::budgetWarning(estimate));
-}
-
-void sendForecast(const RunContext &run, const QList<PlannedRoot> &roots)
-{
-    QStringList names;
-    for (const PlannedRoot &planned : roots)
-        names.append(planned.root->name);
-    run.events.send(
-        operations::forecastChanges(*run.emitted, run.tree.meta, names, run.removals, cloud::cachedPrices()));
 }
 
 } // namespace
@@ -137,7 +128,7 @@ bool ProjectRun::sequence()
     const bool applied = m_generation.prepare() && m_generation.write() && checkIntent(m_run) && runRoots() &&
                          runBuildLifecycles(m_run);
     removals.saveSightings();
-    notePendingUpdates(m_run);
+    reportRemaining(m_run);
     return applied && saveReview() && m_generation.regenerate();
 }
 
@@ -243,7 +234,9 @@ bool ProjectRun::runRoots()
     using Status = RootRun::Status;
     RootScheduler scheduler(m_run, m_generation.roots());
     if (m_request.plans()) {
-        sendForecast(m_run, m_generation.roots());
+        for (const PlannedRoot &planned : m_generation.roots())
+            m_run.plannedRoots.append(planned.root->name);
+        sendForecast(m_run);
         scheduler.run();
     }
     bool ok = true;

@@ -11,7 +11,6 @@
 #include "core/operations/planchecks.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapsurvey.h"
-#include "workers/instances/instanceupdater.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/applyrecorder.h"
 #include "workers/process/aside.h"
@@ -126,19 +125,6 @@ bool checkBackends(RunContext &context)
                      (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
                                                       : tr("meta-state is now up to date.")));
     return true;
-}
-
-void notePendingUpdates(const RunContext &context)
-{
-    if (context.request.plans() && !context.stopped()) {
-        for (const QString &sentence :
-             describePendingUpdates(*context.emitted, context.tree.meta, context.target.environment))
-            context.note(sentence);
-        return;
-    }
-    for (const lifecycle::PendingUpdate &update :
-         lifecycle::InstanceUpdates(*context.emitted, context.tree.meta).pending())
-        context.note(lifecycle::InstanceUpdates::describe(update));
 }
 
 bool checkProject(RunContext &context)

@@ -24,9 +24,6 @@ bool checkProject(RunContext &context);
 /// otherwise.
 bool checkIntent(RunContext &context);
 
-/// Adds a note for each instance that does not have the declared accounts and file systems.
-void notePendingUpdates(const RunContext &context);
-
 // Checks of a project's plan that ask AWS.
 
 /// Blocks each create for which AWS already has an untracked resource.

@@ -41,7 +41,10 @@ struct RunContext : RunSession
     QMap<QString, lifecycle::SharedRecords> sharedRecords; ///< as the backends had them at the start
     QMap<model::ItemRef, QString> proofs;
     QList<lifecycle::RemovalDecision> removals;
-    bool needsBootstrap = false; ///< that is why the run was blocked
+    QHash<QString, bool> isStopped; ///< by instance, as AWS reported it before the plans
+    QStringList plannedRoots;       ///< empty until the run begins to plan
+    QStringList appliedRoots;       ///< those that this run has applied completely, or found unchanged
+    bool needsBootstrap = false;    ///< that is why the run was blocked
 
     bool blockFor(const lifecycle::Block &reason);
     /// Whether the run includes the lifecycle of a storage or an instance.

@@ -3,6 +3,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/table.h"
+#include "core/review/changetext.h"
 #include "workers/files/system.h"
 #include "workers/instances/deploymentquery.h"
 #include "workers/instances/power.h"
@@ -53,10 +54,17 @@ QStringList storageTable(const QList<operations::StorageStatus> &storages)
     return tableLines(rows);
 }
 
+QStringList changeLines(const events::Remaining &changes)
+{
+    return changes.isEmpty()
+               ? QStringList()
+               : QStringList{QString(), review::ChangeText::conclusion(changes).join(u"\n  "_s)};
+}
+
 QStringList deploymentLines(const operations::DeploymentStatus &status)
 {
     QStringList lines = instanceTable(status.instances, true);
-    lines << QString() << storageTable(status.storages) << QString();
+    lines << QString() << storageTable(status.storages) << changeLines(status.changes) << QString();
     if (status.billed) {
         QList<QStringList> rows{{u"ALSO BILLED"_s, u"ID"_s, u"NAME"_s, u"USD/MONTH"_s}};
         for (const operations::BilledResource &one : *status.billed)
@@ -121,7 +129,9 @@ public:
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
         const operations::StatusReport report = runs::instanceStatus(*tree, m_names);
-        return printStatus(global, toJson(report), instanceTable(report.instances, false), report.problems);
+        return printStatus(global, toJson(report),
+                           instanceTable(report.instances, false) + changeLines(report.changes),
+                           report.problems);
     }
 
 private:

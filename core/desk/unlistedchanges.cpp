@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/desk/unlistedchanges.h"
+
+#include "core/aws/membertags.h"
+#include "core/aws/settingstable.h"
+#include "core/desk/reviewtext.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::desk {
+namespace {
+
+/// Where a tracked setting shows in a plan.
+struct PlanPath
+{
+    QString key;
+    QString path;
+    bool isValue = false;
+};
+
+const QList<PlanPath> &planPaths()
+{
+    static const QList<PlanPath> all = [] {
+        QList<PlanPath> paths;
+        const auto add = [&](const auto &rows) {
+            for (const auto &row : rows) {
+                for (const auto &tracked : row.tracked) {
+                    if (!tracked.attribute.isEmpty())
+                        paths.append({tracked.key, tracked.attribute, true});
+                    for (const QString &path : tracked.plan)
+                        paths.append({tracked.key, path});
+                }
+            }
+        };
+        add(aws::instanceSettings());
+        for (const model::StorageKind kind :
+             {model::StorageKind::Ebs, model::StorageKind::Efs, model::StorageKind::S3})
+            add(aws::storageSettings(kind));
+        return paths;
+    }();
+    return all;
+}
+
+QString addressInModule(const ResourceChange &change)
+{
+    return change.address.startsWith("module."_L1) ? change.address.section(u'.', 2)
+                                                   : change.type + u".this"_s;
+}
+
+// As in "tags.team"; empty for any other attribute.
+QString tagKey(const QString &path)
+{
+    static const QRegularExpression tag(uR"((?:^|\.)(?:tags|tags_all|tags_to_add|target_tags)\.(.*))"_s);
+    const QRegularExpressionMatch match = tag.match(path);
+    return match.hasMatch() ? u"tags."_s + match.captured(1) : QString();
+}
+
+bool isListedPath(const QString &path, bool isResource, const events::PendingItem &listed)
+{
+    return std::ranges::any_of(planPaths(), [&](const PlanPath &one) {
+        return !one.isValue && listed.setting(one.key) &&
+               (path.startsWith(one.path) || (isResource && one.path.startsWith(path)));
+    });
+}
+
+// What follows from a rename, from mounts and from the work inside an instance, none of which the table
+// tracks.
+bool followsFromItem(const QString &path, const events::PendingItem &listed)
+{
+    const bool changesMounts = !listed.attached.isEmpty() || !listed.detached.isEmpty();
+    if (path.startsWith("aws_ssm_parameter.accounts"_L1))
+        return changesMounts || !listed.updates.isEmpty();
+    if (path.startsWith("aws_instance.this.vpc_security_group_ids"_L1))
+        return changesMounts;
+    if (path.startsWith(u"tags."_s + aws::memberTagPrefix))
+        return !listed.access.isEmpty();
+    if (path == "aws_instance.this.instance_initiated_shutdown_behavior"_L1)
+        return listed.setting(u"idle_stop") != nullptr;
+    static const QStringList named{u"tags.Name"_s, u"tags.csis_backup"_s, u"tags.csis_storage"_s,
+                                   u"aws_dlm_lifecycle_policy.this[0].description"_s};
+    return !listed.formerName.isEmpty() && named.contains(path);
+}
+
+bool isListedResource(const ResourceChange &change, const events::PendingItem &listed)
+{
+    const QString address = addressInModule(change);
+    if (change.type == "aws_volume_attachment"_L1) {
+        const QString storage = address.section(u'"', 1, -2);
+        return (change.action == ReviewAction::Create && listed.attached.contains(storage)) ||
+               (change.action == ReviewAction::Destroy && listed.detached.contains(storage));
+    }
+    return isListedPath(address, true, listed) || followsFromItem(address, listed);
+}
+
+// A value that a resource lacks can be anything in a plan, as the IOPS of a gp2 volume are.
+bool isListedValue(const SettingChange &planned, const events::PendingItem &listed)
+{
+    const SettingChange *change = listed.setting(planned.key);
+    return change && change->after == planned.after &&
+           (change->before == planned.before || change->before == unsetValue);
+}
+
+} // namespace
+
+QString keyOfAttribute(const ResourceChange &change, const QString &path)
+{
+    const QString whole = addressInModule(change) + u'.' + path;
+    const auto found = std::ranges::find_if(
+        planPaths(), [&](const PlanPath &one) { return one.isValue && one.path == whole; });
+    return found == planPaths().end() ? QString() : found->key;
+}
+
+QList<SettingChange> unlistedChanges(const ItemChanges &planned, const events::PendingItem &listed)
+{
+    QList<SettingChange> found;
+    for (const ResourceChange &change : planned.resources) {
+        if (change.action != ReviewAction::Update || change.attributes.isEmpty()) {
+            // An update without attributes has a plan that could not be read.
+            if (change.action != ReviewAction::Move &&
+                (change.action == ReviewAction::Update || !isListedResource(change, listed)))
+                found.append({addressInModule(change), {}, ReviewText::action(change.action)});
+            continue;
+        }
+        for (const gate::Attribute &attribute : change.attributes) {
+            const QString tag = tagKey(attribute.path);
+            const QString path = tag.isEmpty() ? addressInModule(change) + u'.' + attribute.path : tag;
+            const QString key = keyOfAttribute(change, attribute.path);
+            const SettingChange one{key.isEmpty() ? path : key, valueOrUnset(ReviewText::before(attribute)),
+                                    valueOrUnset(ReviewText::after(attribute))};
+            const bool isNewAddress =
+                attribute.unknown && attribute.path.startsWith("public_"_L1); // after a restart
+            if (!isNewAddress && !isListedValue(one, listed) && !isListedPath(path, false, listed) &&
+                !followsFromItem(path, listed) && !found.contains(one))
+                found.append(one);
+        }
+    }
+    return found;
+}
+
+} // namespace csis::desk

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/review.h"
+
+namespace csis::desk {
+
+/// What the plan of an item holds beyond its pending changes, such as the repair of a change made in AWS.
+/// Each has its YAML key if there is one, and else the name of the attribute or resource. The review shows
+/// these, and they ask again.
+QList<SettingChange> unlistedChanges(const ItemChanges &planned, const events::PendingItem &listed);
+
+/// The YAML key whose value is exactly this attribute; empty if there is none.
+QString keyOfAttribute(const ResourceChange &change, const QString &path);
+
+} // namespace csis::desk

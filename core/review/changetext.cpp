@@ -1,0 +1,173 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/review/changetext.h"
+
+#include "core/aws/addresses.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::review {
+namespace {
+
+using events::PendingItem;
+
+QString joinedSentences(QStringList sentences)
+{
+    sentences.removeAll(QString());
+    sentences.removeDuplicates();
+    return sentences.join(u' ');
+}
+
+// What happens to the item as a whole, with %1 for its name. Empty for a plain update.
+QString fateOf(const PendingItem &item)
+{
+    switch (item.action) {
+    case PendingItem::Action::Create:
+        return item.startsEmpty ? ChangeText::tr("%1 will be created, empty.")
+                                : ChangeText::tr("%1 will be created.");
+    case PendingItem::Action::Replace:
+        return item.keepsSnapshot
+                   ? ChangeText::tr("%1 will be replaced. Its root volume is deleted after a snapshot; its "
+                                    "storages are kept.")
+                   : ChangeText::tr("%1 will be replaced. Its root volume is lost; its storages are kept.");
+    case PendingItem::Action::Destroy:
+        if (!item.obstacle.isEmpty())
+            return ChangeText::tr("%1 is deployed, but no longer declared.");
+        return item.keepsSnapshot ? ChangeText::tr("%1 will be deleted after a snapshot.")
+                                  : ChangeText::tr("%1 will be deleted, and no copy is made.");
+    case PendingItem::Action::Forget:
+        return ChangeText::tr("%1 stays in AWS, and will no longer be managed.");
+    case PendingItem::Action::Update:
+        break;
+    }
+    return {};
+}
+
+} // namespace
+
+QString ChangeText::name(const model::ItemRef &item)
+{
+    return (item.kind == aws::storagesKind    ? tr("Storage %1")
+            : item.kind == aws::instancesKind ? tr("Instance %1")
+                                              : tr("User %1"))
+        .arg(item.name);
+}
+
+QString ChangeText::names(const QStringList &all)
+{
+    constexpr qsizetype most = 8;
+    return all.size() <= most
+               ? all.join(u", "_s)
+               : tr("%1 and %2 more").arg(all.first(most).join(u", "_s), QString::number(all.size() - most));
+}
+
+QString ChangeText::key(const SettingChange &change)
+{
+    return change.owner.isEmpty() ? change.key : tr("%1 of %2").arg(change.key, change.owner);
+}
+
+QString ChangeText::setting(const SettingChange &change)
+{
+    QString text = u"%1: %2 → %3"_s.arg(key(change), change.before, change.after);
+    if (!change.obstacle.isEmpty())
+        return tr("%1, which no apply does").arg(text);
+    switch (change.consequence) {
+    case Consequence::Restart:
+        return tr("%1, which restarts it if it runs").arg(text);
+    case Consequence::LostProtection:
+        return tr("%1, which lowers its protection").arg(text);
+    case Consequence::Deletion:
+        if (change.after == "archived"_L1)
+            return tr("%1, which deletes its volume after a snapshot").arg(text);
+        return tr("%1, which deletes data").arg(text);
+    default:
+        return change.key == "name"_L1 ? tr("%1, with its data").arg(text) : text;
+    }
+}
+
+QStringList ChangeText::phrases(const PendingItem &item)
+{
+    QStringList all;
+    for (const SettingChange &change : item.settings)
+        all.append(setting(change));
+    if (!item.detached.isEmpty() && item.action == PendingItem::Action::Update)
+        all.append(tr("unmounts %1, which ends the programs that use it").arg(names(item.detached)));
+    return all + item.updates;
+}
+
+QString ChangeText::advice(const PendingItem &item)
+{
+    QStringList sentences{item.obstacle};
+    for (const SettingChange &change : item.settings)
+        sentences.append(change.obstacle);
+    return joinedSentences(sentences << waiting(item));
+}
+
+QString ChangeText::waiting(const PendingItem &item)
+{
+    if (!item.waitsForStart())
+        return {};
+    return joinedSentences(
+        {(item.power == PendingItem::Power::Stopped ? tr("%1 is stopped.")
+                                                    : tr("%1 was stopped at the last apply."))
+             .arg(item.name),
+         item.updatesAtBoot ? tr("It takes the applied accounts and mounts at its next start.")
+                            : tr("Starting it changes nothing inside it."),
+         tr("To finish, run `start %1` and apply.").arg(item.name)});
+}
+
+QString ChangeText::describe(const PendingItem &item)
+{
+    const QString fate = fateOf(item);
+    const QString details =
+        item.action == PendingItem::Action::Create ? QString() : phrases(item).join(u"; "_s);
+    if (fate.isEmpty())
+        return joinedSentences(
+            {details.isEmpty() ? name(item.ref()) + u':' : u"%1 – %2."_s.arg(name(item.ref()), details),
+             advice(item)});
+    return joinedSentences({fate.arg(name(item.ref())),
+                            details.isEmpty() ? details : tr("Changes: %1.").arg(details), advice(item)});
+}
+
+QString ChangeText::unknown(const QStringList &names)
+{
+    return tr("Not every applied setting is known for %1. A plan compares them with AWS, and an apply "
+              "records them.")
+        .arg(ChangeText::names(names));
+}
+
+QStringList ChangeText::conclusion(const events::Remaining &remaining)
+{
+    if (remaining.isEmpty())
+        return {tr("Everything is in effect.")};
+    QStringList lines{remaining.items.isEmpty() ? tr("Not everything was checked:")
+                                                : tr("Not everything is in effect:")};
+    for (const PendingItem &item : remaining.items)
+        lines.append(describe(item));
+    if (!remaining.unchecked.isEmpty())
+        lines.append(unknown(remaining.unchecked));
+    return lines;
+}
+
+Consequence consequenceOf(const PendingItem &item)
+{
+    if (item.action == PendingItem::Action::Destroy)
+        return Consequence::Deletion;
+    Consequence worst =
+        item.action == PendingItem::Action::Replace ? Consequence::Replacement : Consequence::InPlace;
+    for (const SettingChange &change : item.settings)
+        worst = std::max(worst, change.consequence);
+    return worst;
+}
+
+bool isApplicable(const PendingItem &item)
+{
+    const bool waits = item.waitsForStart();
+    return item.obstacle.isEmpty() &&
+           (item.action != PendingItem::Action::Update || (!waits && !item.updates.isEmpty()) ||
+            std::ranges::any_of(item.settings, [&](const SettingChange &one) {
+                return one.obstacle.isEmpty() && !(waits && one.isInside);
+            }));
+}
+
+} // namespace csis::review

@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/events/forecast.h"
+
+#include <QCoreApplication>
+
+namespace csis::review {
+
+/// The words for pending changes, which are the same in every view.
+class ChangeText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::review::ChangeText)
+
+public:
+    /// As in "Instance web".
+    static QString name(const model::ItemRef &item);
+    /// As in "admin of member".
+    static QString key(const SettingChange &change);
+    /// As in "machine_type: t3.micro → t3.large, which restarts it if it runs".
+    static QString setting(const SettingChange &change);
+    /// The settings, and then the work that they cause.
+    static QStringList phrases(const events::PendingItem &item);
+    /// Why an apply does not do all of it, and the next step, in sentences. Empty if an apply does.
+    static QString advice(const events::PendingItem &item);
+    /// The part of it that is about a stopped instance.
+    static QString waiting(const events::PendingItem &item);
+    /// All of that in sentences.
+    static QString describe(const events::PendingItem &item);
+    /// A sentence on the items that cannot be compared fully.
+    static QString unknown(const QStringList &names);
+    /// The conclusion of an apply, and then a line for each item that is left.
+    static QStringList conclusion(const events::Remaining &remaining);
+    /// The first few of many.
+    static QString names(const QStringList &all);
+};
+
+/// The most serious consequence of an item's changes.
+Consequence consequenceOf(const events::PendingItem &item);
+/// Whether an apply would carry out at least a part of them.
+bool isApplicable(const events::PendingItem &item);
+
+} // namespace csis::review

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/review/forecaster.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/volumesettings.h"
+#include "core/cost/estimate.h"
+#include "core/cost/plancost.h"
+#include "core/lifecycle/appliedsettings.h"
+#include "core/lifecycle/sharedrecords.h"
+#include "core/review/changetext.h"
+#include "core/secrets/opener.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::review {
+namespace {
+
+void describeCreation(events::PendingItem &item, const config::Configuration &configuration,
+                      lifecycle::InstanceUpdates &updates)
+{
+    const auto add = [&](const QString &key, const QString &value) {
+        if (!value.isEmpty() && value != "false"_L1 && lifecycle::isPublicValue(configuration, value))
+            item.settings.append({key, {}, value});
+    };
+    if (item.kind == aws::storagesKind) {
+        const model::Storage &storage = *configuration.storage(item.name);
+        if (const auto *ebs =
+                configuration.builderAs<model::EbsBuilder>(config::BuilderClass::Storage, storage.type))
+            add(u"size"_s, QString::number(aws::volumeSettingsOf(*ebs, storage).size));
+        add(u"snapshot_id"_s, storage.snapshotId);
+        add(u"backup"_s, flagValue(storage.backup && storage.backup->enabled));
+    } else if (const std::optional<aws::InstanceView> view =
+                   updates.viewOf(*configuration.instance(item.name))) {
+        add(u"machine_type"_s, view->machineType);
+        add(u"image"_s, view->image);
+        add(u"internet"_s, flagValue(view->internet));
+        for (const aws::MountView &mount : view->mounts)
+            item.attached.append(mount.storage);
+        item.access = lifecycle::InstanceUpdates::accessAtLaunch(*view);
+        for (AccessChange &change : item.access)
+            change.user = configuration.opened ? configuration.opened->conceal(change.user) : change.user;
+    }
+}
+
+void addPrice(events::PendingItem &item, const config::Configuration &configuration,
+              const meta::MetaState &meta, const cost::Estimate &declared, const cost::PriceBook &prices)
+{
+    const model::Builder *builder = configuration.builder(
+        item.kind == aws::instancesKind ? config::BuilderClass::Instance : config::BuilderClass::Storage,
+        item.root);
+    const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
+    if (!runtime || item.action == events::PendingItem::Action::Forget || !isApplicable(item))
+        return;
+    const auto linesIn = [&](const cost::Estimate &estimate) {
+        const cost::ItemCost *found = estimate.find(item.ref());
+        return found ? found->lines : QList<cost::CostLine>();
+    };
+    const cost::Difference difference =
+        cost::differenceOf(linesIn(cost::estimateApplied(configuration, meta, prices, {item.ref()})),
+                           linesIn(declared), prices.tableFor(runtime->region));
+    item.monthly = difference.monthly;
+    item.addsUsage = difference.addsUsage;
+    item.hasUnknownPrice = difference.hasUnknown;
+}
+
+} // namespace
+
+events::Forecast forecastOf(const PendingChanges &pending, const config::Configuration &configuration,
+                            const meta::MetaState &meta, const QStringList &roots,
+                            const cost::PriceBook &prices)
+{
+    const cost::Estimate declared = cost::estimate(configuration, meta, prices);
+    lifecycle::InstanceUpdates updates(configuration, meta);
+    events::Forecast forecast;
+    for (const events::PendingItem &found : pending.items) {
+        if (!roots.contains(found.root) && found.kind != "users"_L1)
+            continue;
+        events::PendingItem &item = forecast.items.emplace_back(found);
+        if (item.action == events::PendingItem::Action::Create)
+            describeCreation(item, configuration, updates);
+        addPrice(item, configuration, meta, declared, prices);
+    }
+    return forecast;
+}
+
+events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaState &meta,
+                              const QStringList &roots)
+{
+    events::Remaining remaining;
+    for (const events::PendingItem &found : pending.items) {
+        events::PendingItem &item = remaining.items.emplace_back(found);
+        if (!isApplicable(item))
+            continue;
+        if (!roots.contains(item.root))
+            item.obstacle =
+                ChangeText::tr("This run did not finish applying %1. Apply again.").arg(item.root);
+        else if (!item.updates.isEmpty() && !item.waitsForStart())
+            item.obstacle =
+                ChangeText::tr("The instance has not confirmed that. Check `status %1`, and apply again.")
+                    .arg(item.name);
+        else
+            item.obstacle = ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
+                                           "check the project's modules with `upgrade-modules`.");
+    }
+    for (const model::ItemRef &item : pending.unknown) {
+        if (!roots.contains(lifecycle::recordedRoot(meta, item)) && !pending.find(item))
+            remaining.unchecked.append(item.name);
+    }
+    return remaining;
+}
+
+} // namespace csis::review

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cost/prices.h"
+#include "core/review/pendingchanges.h"
+
+// The pending changes as a run reports them.
+namespace csis::review {
+
+/// Those of `roots`, with their prices and with the main settings of each new item.
+events::Forecast forecastOf(const PendingChanges &pending, const config::Configuration &configuration,
+                            const meta::MetaState &meta, const QStringList &roots,
+                            const cost::PriceBook &prices);
+
+/// All of them after an apply that completed `roots`. Each has a reason and a next step.
+events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaState &meta,
+                              const QStringList &roots);
+
+} // namespace csis::review

@@ -1,0 +1,340 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/review/pendingchanges.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/removalrecords.h"
+#include "core/aws/storagetype.h"
+#include "core/lifecycle/appliedsettings.h"
+#include "core/lifecycle/intent.h"
+#include "core/lifecycle/sharedrecords.h"
+#include "core/meta/applied.h"
+#include "core/review/accesskeys.h"
+#include "core/review/launchcomparison.h"
+#include "core/secrets/opener.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::review {
+namespace {
+
+using Action = Pending::Action;
+
+/// Goes through the items of a project.
+class ProjectComparison
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::review::ProjectComparison)
+
+public:
+    ProjectComparison(const config::Configuration &configuration, const meta::MetaState &meta,
+                      const Observations &observed)
+        : m_configuration(configuration), m_meta(meta), m_observed(observed),
+          m_scope{.configuration = configuration, .meta = meta}, m_updates(configuration, meta),
+          m_roots(meta::appliedRoots(meta))
+    {
+    }
+
+    PendingChanges run()
+    {
+        for (const model::User &user : m_configuration.users)
+            addUser(user);
+        for (const model::Storage &storage : m_configuration.storages)
+            addStorage(storage);
+        for (const model::Instance &instance : m_configuration.instances)
+            addInstance(instance);
+        if (!m_meta.storageState.isEmpty() || !m_meta.launchParams.isEmpty()) {
+            lifecycle::RunOptions options = m_observed.run ? *m_observed.run : lifecycle::RunOptions();
+            options.redeploy = true; // that block would hide the others
+            for (const model::ItemRef &item : lifecycle::pendingRemovals(m_configuration, m_meta))
+                addRemoval(lifecycle::decideRemoval(m_configuration, m_meta, options, item));
+            addObstacles(options);
+        }
+        if (m_configuration.opened)
+            std::ranges::for_each(m_changes.items, std::bind_front(&ProjectComparison::conceal, this));
+        return std::move(m_changes);
+    }
+
+private:
+    void keep(Pending &&item, bool hasUnknown = false)
+    {
+        if (hasUnknown)
+            m_changes.unknown.append(item.ref());
+        if (item.action == Action::Update && item.settings.isEmpty() && item.inside.isEmpty() &&
+            item.immutable.isEmpty())
+            return;
+        item.location = m_configuration.locate(item.ref());
+        m_changes.items.append(std::move(item));
+    }
+
+    void addUser(const model::User &user)
+    {
+        Pending item{{{}, user.kind, user.name}};
+        for (const yaml::Entry &entry : user.node.entries()) {
+            if (!triesToEndAccess(user, entry))
+                continue;
+            const QString key = entry.key.text();
+            const QString value = valueOrUnset(entry.value.text());
+            item.settings.append(
+                {.key = key,
+                 .before = unsetValue,
+                 .after = lifecycle::isPublicSetting(m_configuration, value) ? value : hiddenValue,
+                 .consequence = Consequence::Access,
+                 .obstacle = tr("`%1` has no effect, so %2 keeps access. To end it, write `is_enabled: "
+                                "false` and apply.")
+                                 .arg(key, user.name),
+                 .location = m_configuration.locate(user.ref(), key)});
+        }
+        keep(std::move(item));
+    }
+
+    template<typename Item> void compareProtection(ItemComparison &comparison, const Item &item) const
+    {
+        comparison.comparePolicy(item, aws::takesFinalSnapshot(m_configuration, item));
+        const bool isExplicit = m_configuration.settings.config.explicitRemoval;
+        if (const auto root = m_roots.constFind(item.type);
+            root != m_roots.cend() && root->explicitRemoval != isExplicit)
+            comparison.add({u"explicit_removal"_s, flagValue(!isExplicit), flagValue(isExplicit),
+                            isExplicit ? Consequence::InPlace : Consequence::LostProtection},
+                           {{terraform::settingsRef(), u"explicit_removal"_s}});
+    }
+
+    template<typename View>
+    const View &rootOf(QHash<QString, View> &views, const auto &builder,
+                       const model::AwsRuntime &runtime) const
+    {
+        const auto known = views.constFind(builder.name);
+        return known != views.cend() ? *known
+                                     : *views.insert(builder.name, aws::viewOf(m_scope, builder, runtime));
+    }
+
+    void addStorage(const model::Storage &storage)
+    {
+        const auto *builder =
+            m_configuration.builderAs<model::AwsStorageBuilder>(config::BuilderClass::Storage, storage.type);
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+        if (!runtime || storage.state == "destroyed"_L1)
+            return;
+        Pending item{
+            {builder->name, storage.kind, storage.name, Action::Update, builder->traits().capability}};
+        const meta::StorageRecord state = m_meta.storageState.value(storage.name);
+        const bool isActive = storage.state == "active"_L1;
+        if (state.state.isEmpty() || state.state == "destroyed"_L1) {
+            item.action = isActive ? Action::Create : Action::Update;
+            item.startsEmpty =
+                !state.state.isEmpty() && storage.snapshotId.isEmpty() && storage.fileSystemId.isEmpty();
+            keep(std::move(item));
+            return;
+        }
+        ItemComparison comparison(m_configuration, m_meta, item);
+        item.keepsSnapshot = !isActive && builder->traits().archives;
+        comparison.add({u"state"_s, state.state, storage.state,
+                        item.keepsSnapshot ? Consequence::Deletion : Consequence::InPlace});
+        if (isActive && state.state != "archived"_L1 &&
+            state.facts.value(u"type"_s, item.type) == item.type) {
+            const aws::StorageRootView &root = rootOf(m_storageRoots, *builder, *runtime);
+            const aws::StorageView view = aws::viewOf(m_scope, storage, {});
+            comparison.compareTable(aws::storageSettings(root.kind), {root, view});
+            if (view.fileSystemId.isEmpty())
+                comparison.compareTags(aws::declaredTags(root, view), *runtime);
+        }
+        compareProtection(comparison, storage);
+        keep(std::move(item), comparison.hasUnknown());
+    }
+
+    void addInstance(const model::Instance &instance)
+    {
+        const auto *builder = m_configuration.builderAs<model::TofuInstanceBuilder>(
+            config::BuilderClass::Instance, instance.type);
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+        if (!runtime)
+            return;
+        Pending item{{instance.type, instance.kind, instance.name}};
+        if (const auto launch = m_meta.launchParams.constFind(instance.name);
+            launch == m_meta.launchParams.cend() || !launch->launched) {
+            item.action =
+                instance.ephemeral ? Action::Update : Action::Create; // no run leaves an ephemeral one behind
+            keep(std::move(item));
+            return;
+        }
+        const std::optional<aws::InstanceView> durable = m_updates.viewOf(instance);
+        const aws::InstanceView &view = durable ? *durable : aws::viewOf(m_scope, instance, *runtime);
+        const aws::InstanceCall call{rootOf(m_instanceRoots, *builder, *runtime), view};
+        item.action = view.replaced ? Action::Replace : Action::Update;
+        item.keepsSnapshot = view.replaced && view.finalSnapshot;
+        ItemComparison comparison(m_configuration, m_meta, item);
+        compareLaunch(m_scope, call, comparison, item);
+        bool isKnown = true;
+        if (durable) {
+            comparison.compareTable(aws::instanceSettings(), call);
+            model::Tags tags = view.tags;
+            if (!call.root.configTag.isEmpty())
+                tags.insert(u"csis_config"_s, call.root.configTag);
+            comparison.compareTags(tags, *runtime);
+            compareProtection(comparison, instance);
+            isKnown = compareInside(view, comparison, item);
+        }
+        keep(std::move(item), comparison.hasUnknown() || !isKnown);
+    }
+
+    // Returns false if there is something to compare, but no record of it.
+    bool compareInside(const aws::InstanceView &view, ItemComparison &comparison, Pending &item)
+    {
+        using enum Pending::Power;
+        const QString id = meta::instanceId(m_meta, view.name);
+        const meta::InstanceContents &recorded = comparison.recorded().record().contents;
+        const std::optional<meta::InstanceContents> known =
+            !id.isEmpty() && recorded.instance == id
+                ? recorded
+                : m_updates.known(view.name, id, m_observed.launchScripts);
+        if (!known)
+            return !view.firstBoot && !view.isLive;
+        const lifecycle::PendingUpdate update = m_updates.compare(view, *known);
+        if (update.isEmpty())
+            return true;
+        QString obstacle;
+        if (!view.replaced)
+            item.inside = update;
+        if (view.replaced || view.isLive)
+            item.access = update.access;
+        else
+            obstacle = tr("An apply does this only with `config.live_updates: true` and `session_mechanism: "
+                          "ssm`. Set them, or run `%1`.")
+                           .arg(lifecycle::commandText(m_configuration, {u"replace"_s, view.name}));
+        if (view.isLive && !view.replaced) {
+            item.updates = update.changes;
+            item.updatesAtBoot = known->fetchesAccounts && view.fetchesAccounts();
+            const auto isStopped = m_observed.isStopped.constFind(view.name);
+            item.power = isStopped != m_observed.isStopped.cend() ? (*isStopped ? Stopped : Running)
+                         : update.isPostponed                     ? WasStopped
+                                                                  : Unknown;
+        } else if (update.settings.isEmpty()) {
+            item.obstacle = obstacle;
+        }
+        for (SettingChange change : update.settings) {
+            change.obstacle = obstacle;
+            if (item.waitsForStart())
+                change.consequence = Consequence::Waiting;
+            comparison.add(change,
+                           {{change.owner.isEmpty() ? view.ref() : model::ItemRef{u"users"_s, change.owner},
+                             change.key}});
+        }
+        return true;
+    }
+
+    void addRemoval(const lifecycle::RemovalDecision &decision)
+    {
+        using enum lifecycle::RemovalDecision::Outcome;
+        const model::ItemRef &ref = decision.item;
+        const bool isStorage = ref.kind == aws::storagesKind;
+        Pending item{{lifecycle::recordedRoot(m_meta, ref), ref.kind, ref.name,
+                      decision.outcome == Keep ? Action::Forget : Action::Destroy}};
+        const model::Builder *builder = m_configuration.builder(
+            isStorage ? config::BuilderClass::Storage : config::BuilderClass::Instance, item.root);
+        if (!lifecycle::isDeployed(m_meta, ref) || (builder && !aws::runtimeOf(m_configuration, *builder)))
+            return;
+        item.keepsSnapshot = aws::recordAtRemoval(m_configuration, m_meta, ref).finalSnapshot;
+        item.needsRemovalRequest = decision.outcome == Undecided;
+        if (isStorage)
+            item.type = m_meta.storageState.value(ref.name).facts.value(u"type"_s);
+        if (const model::Storage *entry = isStorage ? m_configuration.storage(ref.name) : nullptr) {
+            item.keepsSnapshot = aws::takesFinalSnapshot(m_configuration, *entry);
+            ItemComparison(m_configuration, m_meta, item)
+                .add({u"state"_s, m_meta.storageState.value(ref.name).state, entry->state,
+                      Consequence::Deletion});
+        } else if (!decision.isNamed) {
+            for (const Pending &other : std::as_const(m_changes.items)) {
+                if (other.action == Action::Create && other.kind == item.kind && other.type == item.type &&
+                    (!isStorage || m_configuration.storage(other.name)->snapshotId.isEmpty()))
+                    item.possibleNames.append(other.name);
+            }
+        }
+        keep(std::move(item));
+    }
+
+    // A block's own message is about the flags of a run.
+    QString removalAdvice(const Pending &item) const
+    {
+        const auto command = [&](const QString &verb) {
+            return lifecycle::commandText(m_configuration, {verb, item.kind.chopped(1), item.name});
+        };
+        const QString rename =
+            item.possibleNames.isEmpty()
+                ? QString()
+                : tr("If you renamed it, add `moved_from: [%1]` to the new entry.").arg(item.name) + u' ';
+        return rename + tr("To delete it, run `%1`. To get its entry back, run `%2`.")
+                            .arg(command(u"remove"_s), command(u"undelete"_s));
+    }
+
+    void addObstacles(const lifecycle::RunOptions &options)
+    {
+        for (const lifecycle::Block &block :
+             lifecycle::reviewIntent(m_configuration, m_meta, options).blocks) {
+            const bool isUnconfirmed =
+                block.reason == "missing"_L1 || block.reason == "rename"_L1 || block.reason == "removals"_L1;
+            for (const model::ItemRef &ref : block.items) {
+                auto item = std::ranges::find(m_changes.items, ref, &Pending::ref);
+                if (item == m_changes.items.end())
+                    item = m_changes.items.insert(item,
+                                                  {{lifecycle::recordedRoot(m_meta, ref), ref.kind, ref.name},
+                                                   m_configuration.locate(ref)});
+                if (!isUnconfirmed || item->obstacle.isEmpty()) {
+                    item->obstacle = isUnconfirmed ? removalAdvice(*item) : block.message.simplified();
+                    item->needsRemovalRequest = isUnconfirmed;
+                }
+            }
+        }
+    }
+
+    void conceal(Pending &item) const
+    {
+        const auto hide = [this](QString &text) { text = m_configuration.opened->conceal(text); };
+        hide(item.obstacle);
+        std::ranges::for_each(item.updates, hide);
+        std::ranges::for_each(item.inside.changes, hide);
+        for (AccessChange &change : item.access) {
+            hide(change.user);
+            hide(change.formerName);
+        }
+        for (SettingChange &change : item.settings) {
+            hide(change.owner);
+            hide(change.obstacle);
+        }
+    }
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    const Observations &m_observed;
+    const aws::Scope m_scope;
+    lifecycle::InstanceUpdates m_updates;
+    const meta::AppliedRoots m_roots;
+    QHash<QString, aws::StorageRootView> m_storageRoots;
+    QHash<QString, aws::InstanceRootView> m_instanceRoots;
+    PendingChanges m_changes;
+};
+
+} // namespace
+
+const Pending *PendingChanges::find(const model::ItemRef &item) const
+{
+    const auto found = std::ranges::find_if(
+        items, [&](const Pending &one) { return one.name == item.name && one.kind == item.kind; });
+    return found == items.end() ? nullptr : &*found;
+}
+
+QStringList PendingChanges::insideNotes() const
+{
+    QStringList notes;
+    for (const Pending &item : items) {
+        if (!item.inside.isEmpty())
+            notes.append(lifecycle::InstanceUpdates::describe(item.inside));
+    }
+    return notes;
+}
+
+PendingChanges pendingChanges(const config::Configuration &configuration, const meta::MetaState &meta,
+                              const Observations &observed)
+{
+    return ProjectComparison(configuration, meta, observed).run();
+}
+
+} // namespace csis::review

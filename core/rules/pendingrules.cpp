@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// The list of pending changes, as problems.
+#include "core/base/plainmessage.h"
+#include "core/review/changetext.h"
+#include "core/review/pendingchanges.h"
+#include "core/rules/areas.h"
+#include "core/rules/findings.h"
+#include "core/terraform/sources.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+using review::ChangeText;
+using review::Pending;
+
+bool isImmutable(const Pending &item, const SettingChange &change)
+{
+    return !item.immutable.isEmpty() && change.consequence == Consequence::Replacement;
+}
+
+QString settingsText(const Pending &item, const auto &isWanted)
+{
+    QStringList texts;
+    for (SettingChange change : item.settings) {
+        change.obstacle.clear();
+        if (isWanted(change))
+            texts.append(ChangeText::setting(change));
+    }
+    return texts.join(u"; "_s);
+}
+
+void checkImmutable(const Subject &subject, Findings &findings)
+{
+    for (const Pending &item : subject.pending->items) {
+        if (item.immutable.isEmpty())
+            continue;
+        const QString parameters = item.immutable.keys().join(u", "_s);
+        QString advice;
+        if (parameters == "mounts"_L1)
+            advice =
+                item.needsLiveUpdates
+                    ? u". To keep the instance, set `config.live_updates: true`"_s
+                    : u". To keep the instance, detach the storage, apply, and attach it again with live updates"_s;
+        const meta::LaunchParameters launch = subject.meta.launchParams.value(item.name);
+        const QString edits = settingsText(item, std::bind_front(isImmutable, item));
+        setPlainMessage(
+            findings.add(
+                item.ref(), item.immutable.first(),
+                u"instance '%1' was launched (run %2) and its launch parameters changed (%3); launch "
+                u"parameters are "
+                "immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s
+                        .arg(item.name, launch.launchedRun.isEmpty() ? launch.run : launch.launchedRun,
+                             parameters) +
+                    advice),
+            u"Instance '%1' is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `replace %1`"_s
+                    .arg(item.name, edits.isEmpty() ? parameters : edits) +
+                advice + u'.');
+    }
+}
+
+void checkInside(const Subject &subject, Findings &findings)
+{
+    for (const Pending &item : subject.pending->items) {
+        if (item.inside.isEmpty())
+            continue;
+        QString message = lifecycle::InstanceUpdates::describe(item.inside);
+        if (const QString edits = settingsText(item, std::mem_fn(&SettingChange::isInside)); !edits.isEmpty())
+            message += u' ' + ChangeText::tr("Changes: %1.").arg(edits);
+        if (item.waitsForStart())
+            message += u' ' + ChangeText::waiting(item);
+        Diagnostic &found = findings.add(item.ref(), u"name"_s, message);
+        found.arguments = {{u"instance"_s, item.name}};
+        if (item.inside.isLive && item.inside.revoked.isEmpty())
+            found.severity = Severity::Info;
+    }
+}
+
+// Where a missing entry was, or what may have taken its place.
+Location placeOfRemoval(const Subject &subject, const Pending &item)
+{
+    const config::Configuration &project = subject.configuration;
+    return item.possibleNames.isEmpty() ? project.locate(terraform::settingsRef(), u"id"_s)
+                                        : project.locate({item.kind, item.possibleNames.first()}, u"name"_s);
+}
+
+/// Reports what the other rules leave: the changes that an apply makes, or else those that it does not.
+void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
+{
+    if (!subject.loads)
+        return;
+    for (const Pending &whole : subject.pending->items) {
+        if (whole.kind == "users"_L1 || (whole.action == Pending::Action::Create && whole.obstacle.isEmpty()))
+            continue;
+        events::PendingItem item = static_cast<const events::PendingItem &>(whole);
+        item.updates.clear();
+        item.settings.removeIf([&](const SettingChange &change) {
+            return (change.isInside && !whole.inside.isEmpty()) || isImmutable(whole, change) ||
+                   (item.obstacle.isEmpty() && change.obstacle.isEmpty()) == areBlocked;
+        });
+        if (item.settings.isEmpty() && (areBlocked ? item.obstacle.isEmpty() : !review::isApplicable(item)))
+            continue;
+        const bool isHarmless = !areBlocked && review::consequenceOf(item) < Consequence::LostProtection;
+        if (isHarmless && !subject.listsEdits)
+            continue;
+        Diagnostic &found = findings.add(item.ref(), u"name"_s, ChangeText::describe(item));
+        if (!item.settings.isEmpty())
+            found.where = std::ranges::max(item.settings, {}, &SettingChange::consequence).location;
+        else if (whole.location.file.isEmpty())
+            found.where = placeOfRemoval(subject, whole);
+        found.arguments = {{u"kind"_s, item.kind}, {u"name"_s, item.name}};
+        if (isHarmless)
+            found.severity = Severity::Info;
+    }
+}
+
+void checkApplicable(const Subject &subject, Findings &findings)
+{
+    reportChanges(subject, findings, false);
+}
+
+void checkBlocked(const Subject &subject, Findings &findings)
+{
+    reportChanges(subject, findings, true);
+}
+
+} // namespace
+
+bool isPendingChange(const Diagnostic &finding)
+{
+    return finding.id == "instance.pending"_L1 || finding.id.startsWith("change."_L1);
+}
+
+QList<Rule> pendingChangeRules()
+{
+    return {
+        {u"instance.pending"_s, Severity::Warning, checkInside},
+        {u"launch.immutable"_s, Severity::Error, checkImmutable},
+        {u"change.pending"_s, Severity::Warning, checkApplicable},
+        {u"change.blocked"_s, Severity::Warning, checkBlocked},
+    };
+}
+
+} // namespace csis::rules

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/changesummary.h"
+#include "core/review/changetext.h"
+#include "tests/simulation/project.h"
+
+#define VERIFY_HAS(text, part)                                                                               \
+    do {                                                                                                     \
+        const QString whole = (text);                                                                        \
+        QVERIFY2(whole.contains(QString::fromUtf8(part)), qPrintable(whole));                                \
+    } while (false)
+
+namespace csis::test {
+
+inline QString summaryOf(const desk::Review &review)
+{
+    QStringList lines;
+    for (const desk::SummaryLine &line : review.summary)
+        lines.append(desk::ChangeSummary::text(line));
+    return (lines + review.access).join(u'\n');
+}
+
+/// How an apply ended, or else all that it printed.
+inline QString conclusionOf(const SimulatedRun &run)
+{
+    return run.review.remaining ? review::ChangeText::conclusion(*run.review.remaining).join(u'\n') : run.err;
+}
+
+inline const QString inEffect = QStringLiteral("Everything is in effect.");
+
+} // namespace csis::test

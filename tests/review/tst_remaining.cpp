@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/desk/reviewtext.h"
+#include "tests/review/texts.h"
+#include "tests/simulation/account.h"
+
+using namespace Qt::StringLiterals;
+using namespace csis;
+using namespace csis::test;
+
+namespace {
+
+QJsonObject instanceNamed(const QString &name)
+{
+    return SimulatedAccount().named(u"aws_instance"_s, name);
+}
+
+void setInAws(const QString &type, const QString &name, const QString &attribute, const QJsonValue &value)
+{
+    SimulatedAccount().set(type, SimulatedAccount().named(type, name)[u"id"].toString(), attribute, value);
+}
+
+} // namespace
+
+/// What a run says before and after it applies. OpenTofu and AWS are simulated.
+class TestRemaining : public QObject
+{
+    Q_OBJECT
+
+    std::unique_ptr<SimulatedProject> m_lab;
+
+private Q_SLOTS:
+    void init()
+    {
+        m_lab = std::make_unique<SimulatedProject>(labProject());
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+    }
+
+    void cleanup() { m_lab.reset(); }
+
+    void oneApprovalNamesEveryEditAndCoversIt()
+    {
+        m_lab->edit("backup: true", "backup: {keep_days: 30}, volume_type: io2, iops: 5000");
+        m_lab->edit("packages: [git]", "packages: [vim], internet: false, tags: {team: a}, schedule: {start: "
+                                       "'8:00', stop: '02:00', days: [fri, mon], time_zone: UTC}");
+        const SimulatedRun run = m_lab->apply();
+        QCOMPARE(conclusionOf(run), inEffect);
+        QVERIFY2(run.questions.size() == 1, qPrintable(summaryOf(run.review)));
+        for (const char *edit : {"volume_type: gp3 → io2", "iops: 3000 → 5000", "backup.keep_days: 14 → 30",
+                                 "internet: true → false", "packages: [git] → [vim]", "tags.team: none → a",
+                                 "schedule.start: none → 08:00", "schedule.days: none → [mon, fri]"})
+            VERIFY_HAS(summaryOf(run.questions.first()), edit);
+        const QList<events::PendingItem> forecast = run.sent<events::Forecast>().first().items;
+        QCOMPARE_GT(forecast.first().monthly, 300);
+        QCOMPARE_LT(forecast.last().monthly, 0);
+        QCOMPARE(desk::ReviewText::headline(m_lab->plan().review), u"No changes"_s);
+    }
+
+    void whatAPlanHoldsBeyondTheListAsksAgain()
+    {
+        setInAws(u"aws_instance"_s, u"web"_s, u"instance_type"_s, u"t3.large"_s);
+        m_lab->edit("500 GiB", "600 GiB");
+        m_lab->edit("packages: [git]", "packages: [git], tags: {team: a}");
+        const SimulatedRun run = m_lab->apply();
+        QCOMPARE(run.questions.size(), 2);
+        VERIFY_HAS(summaryOf(run.questions.last()),
+                   "tags.team: none → a; the plan also changes machine_type: t3.large → t3.micro");
+    }
+
+    void anEditThatAwsHasAlreadyIsRecorded()
+    {
+        setInAws(u"aws_instance"_s, u"web"_s, u"instance_type"_s, u"t3.large"_s);
+        m_lab->edit("name: web,", "name: web, machine_type: t3.large,");
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+    }
+
+    void aPolicyIsAChangeWithoutAPlan()
+    {
+        m_lab->edit("backup: true", "backup: true, final_snapshot: false");
+        const desk::Review planned = m_lab->plan().review;
+        QCOMPARE(planned.status, desk::Review::Status::Planned);
+        VERIFY_HAS(summaryOf(planned), "final_snapshot: true → false, which lowers its protection");
+        QCOMPARE(m_lab->apply().review.status, desk::Review::Status::Applied);
+        QCOMPARE(m_lab->apply().review.status, desk::Review::Status::NoChanges);
+    }
+
+    void aRemovedKeyThatAwsKeepsIsNamed()
+    {
+        m_lab->edit("backup: true", "backup: true, iops: 4000");
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+        m_lab->edit(", iops: 4000", "");
+        const SimulatedRun run = m_lab->apply();
+        QCOMPARE(run.exit, 0);
+        QCOMPARE(desk::ReviewText::headline(run.review), u"Not everything is in effect"_s);
+        VERIFY_HAS(conclusionOf(run), "iops: 4000 → 3000, which no apply does. Without `iops`, AWS keeps");
+    }
+
+    void aFailedApplyNamesWhatIsLeft()
+    {
+        const QString volume = u"module.storage_data.aws_ebs_volume.this"_s;
+        SimulatedAccount().refuse(volume, u"VolumeModificationRateExceeded"_s);
+        m_lab->edit("500 GiB", "600 GiB");
+        const SimulatedRun run = m_lab->apply();
+        QCOMPARE(run.exit, 1);
+        VERIFY_HAS(conclusionOf(run),
+                   "Storage data – size: 500 → 600. This run did not finish applying disks.");
+        SimulatedAccount().refuse(volume, {});
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+    }
+
+    void aModuleThatIgnoresASettingIsFoundOut()
+    {
+        m_lab->edit("= var.volume_type\n", "= \"gp3\"\n", u"tfmodules/aws_storage_ebs/main.tf"_s);
+        m_lab->edit("backup: true", "backup: true, volume_type: gp2");
+        VERIFY_HAS(conclusionOf(m_lab->apply()), "The applied state does not have that");
+    }
+
+    void aStoppedInstanceKeepsAccessUntilItRuns()
+    {
+        setInAws(u"aws_instance"_s, u"gpu"_s, u"instance_state"_s, u"stopped"_s);
+        m_lab->edit("name: member,", "name: member, is_enabled: false,");
+        m_lab->edit("g5.xlarge", "g5.2xlarge");
+        const SimulatedRun run = m_lab->apply();
+        VERIFY_HAS(summaryOf(run.review), "member loses access to web, and");
+        VERIFY_HAS(summaryOf(run.review), "Not while it is stopped: member loses access to gpu");
+        QCOMPARE(desk::ReviewText::headline(run.review), u"Applied, but not everything is in effect"_s);
+        VERIFY_HAS(conclusionOf(run), "Instance gpu – is_enabled of member: true → false; remove the access "
+                                      "of member and end their sessions. gpu is stopped.");
+        QCOMPARE(run.sent<events::Remaining>().first().items.first().settings.first().consequence,
+                 Consequence::Waiting);
+        VERIFY_HAS(m_lab->command("status").out, "To finish, run `start gpu` and apply.");
+        setInAws(u"aws_instance"_s, u"gpu"_s, u"instance_state"_s, u"running"_s);
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+    }
+
+    void anAttemptToEndAccessIsNamed()
+    {
+        m_lab->edit("name: member,", "name: member, enabled: false,");
+        const SimulatedRun run = m_lab->apply();
+        QCOMPARE(desk::ReviewText::headline(run.review), u"Not everything is in effect"_s);
+        for (const QString &text : {summaryOf(run.review), conclusionOf(run)})
+            VERIFY_HAS(
+                text,
+                "`enabled` has no effect, so member keeps access. To end it, write `is_enabled: false`");
+    }
+
+    void aReplacementBootsTheDeclaredImage_data()
+    {
+        QTest::addColumn<QByteArray>("keys");
+        QTest::addColumn<QByteArray>("change");
+        QTest::newRow("image") << "image: debian-13"_ba << "image: ubuntu-24.04 → debian-13"_ba;
+        QTest::newRow("architecture") << "image: ubuntu-24.04, machine_type: t4g.small"_ba
+                                      << "image: ubuntu-24.04 → ubuntu-24.04-arm64"_ba;
+    }
+
+    void aReplacementBootsTheDeclaredImage()
+    {
+        QFETCH(const QByteArray, keys);
+        QFETCH(const QByteArray, change);
+        m_lab->edit("image: ubuntu-24.04", keys);
+        m_lab->edit("instances:\n", "instances:\n  - {name: fresh, " + keys + "}\n");
+        QCOMPARE(m_lab->apply().exit, 1);
+        QCOMPARE(m_lab->command("replace web").exit, 0);
+        const SimulatedRun run = m_lab->apply();
+        QCOMPARE(conclusionOf(run), inEffect);
+        VERIFY_HAS(summaryOf(run.review), "Instance web: Replace – " + change);
+        QCOMPARE(instanceNamed(u"web"_s).value(u"ami"), instanceNamed(u"fresh"_s).value(u"ami"));
+        QCOMPARE(m_lab->apply().review.status, desk::Review::Status::NoChanges);
+    }
+
+    void anInstanceOnTheWrongImageIsNotReplacedUnasked()
+    {
+        // This is what a replacement left up to format 4.
+        for (const QString &file : {u"csis.yaml"_s, u"meta-state/launch-params.yaml"_s})
+            m_lab->edit("image: gpu", "image: ubuntu-24.04", file);
+        const QJsonValue id = instanceNamed(u"gpu"_s).value(u"id");
+        VERIFY_HAS(conclusionOf(m_lab->apply()), "image: gpu → ubuntu-24.04, which no apply does");
+        QCOMPARE(instanceNamed(u"gpu"_s).value(u"id"), id);
+        QCOMPARE(m_lab->command("replace gpu").exit, 0);
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+        QCOMPARE(instanceNamed(u"gpu"_s).value(u"ami"), instanceNamed(u"web"_s).value(u"ami"));
+    }
+};
+
+CSIS_TEST_MAIN(TestRemaining)
+#include "tst_remaining.moc"

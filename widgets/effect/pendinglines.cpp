@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/effect/pendinglines.h"
+
+#include "core/aws/addresses.h"
+#include "core/review/changetext.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+namespace {
+
+using review::ChangeText;
+using review::Pending;
+
+// An item without an entry leads to its record, whose key is indented by two columns.
+Location recordOf(const rules::Verdict &verdict, const Pending &item)
+{
+    const QString file = u"meta-state/"_s + (item.kind == aws::storagesKind ? meta::file::storageState
+                                                                            : meta::file::launchParams);
+    const QByteArray bytes = verdict.onDisk ? verdict.onDisk->value(file) : QByteArray();
+    for (const QByteArray &quote : {""_ba, "'"_ba, "\""_ba}) {
+        if (const qsizetype at = bytes.indexOf("\n  " + quote + item.name.toUtf8() + quote + ':'); at >= 0) {
+            const Position position{int(bytes.first(at + 1).count('\n')), 2};
+            return {file, {position, position}};
+        }
+    }
+    return {};
+}
+
+EffectLine lineOf(const rules::Verdict &verdict, const Pending &item)
+{
+    const auto line = [&](look::Role role, const QString &icon) -> EffectLine {
+        const Location cause = !item.settings.isEmpty()       ? item.settings.first().location
+                               : item.location.file.isEmpty() ? recordOf(verdict, item)
+                                                              : item.location;
+        return {role, icon, ChangeText::describe(item), cause, item.ref()};
+    };
+    if (item.action == Pending::Action::Create)
+        return line(look::Role::Create, u"chip-create"_s);
+    if (item.action == Pending::Action::Destroy)
+        return line(look::Role::Destroy, u"chip-destroy"_s);
+    if (review::consequenceOf(item) == Consequence::Replacement)
+        return line(look::Role::Replace, u"chip-replace"_s);
+    if (!review::isApplicable(item) || !item.inside.revoked.isEmpty() ||
+        review::consequenceOf(item) >= Consequence::LostProtection)
+        return line(look::Role::Warning, u"warning"_s);
+    return line(look::Role::Change, item.formerName.isEmpty() ? u"chip-change"_s : u"chip-move"_s);
+}
+
+} // namespace
+
+Effects effectsOf(const rules::Verdict &verdict, int most)
+{
+    Effects effects;
+    if (!verdict.loaded.configuration)
+        return effects;
+    const auto hasRoom = [&] { return effects.count++ < most; };
+    if (const int errors = verdict.count(Severity::Error); errors > 0 && hasRoom())
+        effects.lines.append(
+            {look::Role::Error, u"error"_s,
+             EffectView::tr("Fix %n error(s) before you run.", nullptr, errors),
+             std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity)->where});
+    for (const Pending &item : verdict.pending.items) {
+        const bool isShown = hasRoom();
+        if (isShown)
+            effects.lines.append(lineOf(verdict, item));
+        const bool isAllNew = item.kind == aws::storagesKind ? verdict.meta.storageState.isEmpty()
+                                                             : verdict.meta.launchParams.isEmpty();
+        if (!isAllNew && !item.location.file.isEmpty())
+            effects.pending.insert(item.kind + u':' + item.name,
+                                   isShown ? effects.lines.last().text : ChangeText::describe(item));
+    }
+    QStringList unknown;
+    for (const model::ItemRef &item : verdict.pending.unknown)
+        unknown.append(item.name);
+    if (!unknown.isEmpty() && hasRoom())
+        effects.lines.append({look::Role::Muted, u"help"_s, ChangeText::unknown(unknown), {}});
+    for (const lifecycle::Root &root : verdict.emission.roots) {
+        if (!root.dependsOn.isEmpty() &&
+            std::ranges::any_of(verdict.pending.items,
+                                [&](const Pending &item) { return root.dependsOn.contains(item.root); }) &&
+            hasRoom())
+            effects.lines.append(
+                {look::Role::Muted, u"waiting"_s,
+                 EffectView::tr("%1 is planned after %2, whose state it reads.")
+                     .arg(root.name, root.dependsOn.join(u", "_s)),
+                 verdict.loaded.configuration->locate(
+                     {root.lifecycle == "storage"_L1 ? u"storage_builders"_s : u"instance_builders"_s,
+                      root.name})});
+    }
+    return effects;
+}
+
+QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict)
+{
+    using enum desk::MapStatus;
+    constexpr std::array byAction{Changed, New, Replaced, Removed, Removed};
+    QList<desk::MapMark> marks;
+    for (const Pending &item : verdict.pending.items)
+        marks.append({item.ref(),
+                      item.action == Pending::Action::Update && !review::isApplicable(item)
+                          ? Differs
+                          : byAction.at(std::size_t(item.action)),
+                      ChangeText::describe(item)});
+    return marks;
+}
+
+} // namespace csis::shell

@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/effect/effect.h"
+
+// The pending changes of a verdict, as the Effect tab, the outline and the map show them.
+namespace csis::shell {
+
+/// Only the first `most` lines are made.
+Effects effectsOf(const rules::Verdict &verdict, int most = readSentences);
+QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict);
+
+} // namespace csis::shell

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/pendingreports.h"
+
+#include "core/review/changetext.h"
+#include "core/review/forecaster.h"
+#include "workers/cloud/pricelist.h"
+#include "workers/instances/instanceupdater.h"
+
+namespace csis::runs {
+namespace {
+
+review::PendingChanges pendingIn(const RunContext &context, const LaunchScripts &scripts = {})
+{
+    const lifecycle::RunOptions options = context.options();
+    return review::pendingChanges(*context.emitted, context.tree.meta,
+                                  {&options, context.isStopped, scripts.byId});
+}
+
+} // namespace
+
+void sendForecast(const RunContext &context)
+{
+    context.events.send(review::forecastOf(pendingIn(context), *context.emitted, context.tree.meta,
+                                           context.plannedRoots, cloud::cachedPrices()));
+}
+
+void reportRemaining(const RunContext &context)
+{
+    const LaunchScripts scripts =
+        context.request.plans() && !context.stopped()
+            ? readLaunchScripts(*context.emitted, context.tree.meta, context.target.environment)
+            : LaunchScripts();
+    const review::PendingChanges pending = pendingIn(context, scripts);
+    for (const QString &sentence : scripts.problems + pending.insideNotes())
+        context.note(sentence);
+    if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
+        return;
+    const events::Remaining remaining = review::remainingOf(
+        pending, context.tree.meta, scripts.problems.isEmpty() ? context.appliedRoots : QStringList());
+    // A plan may have held more than the list, such as the repair of a change made in AWS.
+    const bool isComplete = context.error.isEmpty() && !context.stopped() &&
+                            std::ranges::all_of(context.plannedRoots, [&](const QString &root) {
+                                return context.appliedRoots.contains(root);
+                            });
+    if (remaining.isEmpty() && !isComplete)
+        return;
+    context.events.send(remaining);
+    for (const QString &line : review::ChangeText::conclusion(remaining))
+        context.console.detail(line);
+}
+
+} // namespace csis::runs
