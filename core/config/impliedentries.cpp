@@ -80,6 +80,11 @@ public:
     {
         for (const yaml::Node &storage : entries(u"storages"))
             m_storages.insert(safeName(storage.find(u"name").text()));
+        for (const yaml::Node &instance :
+             m_project.version < 2 ? QList<yaml::Node>() : entries(u"instances")) {
+            if (needsHome(instance))
+                m_currentHomes.insert(safeName(instance.find(u"name").text()) + homeSuffix);
+        }
     }
 
     QString text()
@@ -89,10 +94,10 @@ public:
         QString instances;
         for (const yaml::Node &user : entries(u"users"))
             users += linesOf(user, userKeys(user));
-        for (const yaml::Node &storage : entries(u"storages"))
-            storages += linesOf(storage, storageKeys(storage));
         for (const yaml::Node &instance : entries(u"instances"))
             instances += instanceLines(instance);
+        for (const yaml::Node &storage : entries(u"storages")) // now that the owners of the homes are known
+            storages += linesOf(storage, storageKeys(storage));
         return group() + section(u"users"_s, users) + section(u"storages"_s, storages + m_homes) +
                section(u"instances"_s, instances);
     }
@@ -140,6 +145,11 @@ private:
         const QString name = safeName(storage.find(u"name").text());
         const QString type = m_project.version < 2 ? QString() : safeName(storage.find(u"type").text());
         ImpliedKeys keys{{u"groups"_s, u"[team]"_s}};
+        const yaml::Node owner = m_writtenHomes.value(name);
+        if (owner.find(u"on_remove").text() == "retain"_L1)
+            keys.append({u"on_remove"_s, u"retain"_s});
+        if (booleanAt(owner, u"protect").value_or(false))
+            keys.append({u"protect"_s, u"true"_s});
         if (type == "efs"_L1)
             return keys << std::pair(u"mount_targets"_s, u"attached"_s);
         if (type == "s3"_L1)
@@ -184,8 +194,11 @@ private:
         for (const yaml::Node &former : yaml::asList(instance.find(u"moved_from")))
             names.append(safeName(former.text()) + homeSuffix);
         for (const QString &name : std::as_const(names)) {
-            if (m_storages.contains(name))
+            // A former name may belong to a new instance by now.
+            if (m_storages.contains(name) && (name == names.first() || !m_currentHomes.contains(name))) {
+                m_writtenHomes.insert(name, instance);
                 return name;
+            }
         }
         ImpliedKeys keys{{u"groups"_s, u"[team]"_s}, {u"backup"_s, u"true"_s}};
         keys.append(instance.find(u"on_remove").text() == "retain"_L1
@@ -202,7 +215,9 @@ private:
     }
 
     const ImpliedProject &m_project;
-    QSet<QString> m_storages; ///< the written ones
+    QSet<QString> m_storages;                  ///< the written ones
+    QSet<QString> m_currentHomes;              ///< named after the instances as they are called now
+    QHash<QString, yaml::Node> m_writtenHomes; ///< each with its instance
     QSet<QString> m_impliedHomes;
     QString m_homes;
 };

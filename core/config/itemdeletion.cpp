@@ -14,14 +14,6 @@ using namespace Qt::StringLiterals;
 namespace csis::config {
 namespace {
 
-std::unexpected<Error> requiredReference(const yaml::Node &root, const yaml::Path &path)
-{
-    const yaml::Node holder = yaml::at(root, path.first(2));
-    return failure(u"edit.required"_s,
-                   Say::tr("%1 requires its %2. Choose another one, or delete that item first")
-                       .arg(holder.find(u"name").text(), path.last().key));
-}
-
 Result<void> requireNoHome(const Configuration &configuration, const model::ItemRef &ref)
 {
     for (const model::Instance &instance : configuration.instances) {
@@ -37,27 +29,30 @@ Result<void> requireNoHome(const Configuration &configuration, const model::Item
     return {};
 }
 
-Result<QList<TextEdit>> removeMention(const yaml::Source &source, const yaml::Node &root,
-                                      const yaml::Path &path)
+void removeMention(ProjectEdit &edit, const Place &place)
 {
-    if (path.isEmpty())
-        return QList<TextEdit>();
-    if (path.last().index >= 0)
-        return removeEntry(source, root, path);
-    if (mustStayWhenEmpty(path))
-        return QList<TextEdit>{{yaml::at(root, path).range(), u"[]"_s}};
-    const yaml::Path holder = path.first(path.size() - 1);
-    // A mount, or an overlay's entry for the item, is deleted as a whole.
-    if (holder.size() >= 2 && holder.last().index >= 0 && path.last().key == "name"_L1)
-        return removeEntry(source, root, holder);
-    if (holder.size() == 2 && holder.last().index >= 0) {
-        const yaml::Node item = yaml::at(root, holder);
-        const schema::Kind *kind = model::listKind(holder.first().key, item.find(u"type").text());
-        const schema::Field *field = kind ? kind->field(path.last().key) : nullptr;
-        if (field && field->required)
-            return requiredReference(root, path);
-    }
-    return yaml::removeKey(source, root, holder, path.last().key);
+    if (place.path.isEmpty())
+        return;
+    const Place holder = place.parent();
+    const QString key = place.path.last().key;
+    const bool isInEntry = holder.path.size() >= 2 && holder.path.last().index >= 0;
+    const schema::Kind *kind =
+        isInEntry && holder.path.size() == 2
+            ? model::listKind(holder.path.first().key, edit.at(holder / u"type").text())
+            : nullptr;
+    const schema::Field *field = kind ? kind->field(key) : nullptr;
+    if (place.path.last().index >= 0)
+        edit.removeEntry(place);
+    else if (isInEntry && key == "name"_L1) // a mount, or an overlay's entry for the item
+        edit.removeEntry(holder);
+    else if (field && field->required)
+        edit.fail(failure(u"edit.required"_s,
+                          Say::tr("%1 requires its %2. Choose another one, or delete that item first")
+                              .arg(edit.at(holder / u"name").text(), key)));
+    else if (field && field->isList())
+        edit.removeEntry(place / qsizetype(0));
+    else
+        edit.remove(place);
 }
 
 // The field that describes the key at a path; null for an entry of a list.
@@ -86,7 +81,9 @@ QString fallbackValue(const Configuration &tree, const schema::Field &field, con
     return builder && builder->ref() != gone ? builder->displayName : QString();
 }
 
-Result<void> addRequest(FileDraft &file, const model::RemovalRequest &request)
+} // namespace
+
+void addRequest(ProjectEdit &edit, const model::RemovalRequest &request)
 {
     QString lines = u"kind: %1\nname: %2\nid: %3"_s.arg(request.kind, yaml::writeScalar(request.name),
                                                         yaml::writeScalar(request.id));
@@ -94,73 +91,17 @@ Result<void> addRequest(FileDraft &file, const model::RemovalRequest &request)
         lines += u"\nkeep: true"_s;
     if (request.finalSnapshot)
         lines += u"\nfinal_snapshot: true"_s;
-    return withdrawRequests(file, request.id).and_then([&] {
-        return file.take(yaml::appendItem(file.source, file.root(), {{u"removed"_s}}, lines));
-    });
+    withdrawRequests(edit, request.id);
+    edit.append(edit.setting(u"removed"_s), lines);
 }
 
-} // namespace
-
-bool mustStayWhenEmpty(const yaml::Path &list)
+void withdrawRequests(ProjectEdit &edit, const QString &id)
 {
-    return list.size() == 3 && list.first().key == "instances"_L1 && list.last().key == "users"_L1;
-}
-
-yaml::Path entryPath(const yaml::Node &root, const model::ItemRef &ref)
-{
-    const yaml::Node list = root.find(ref.kind);
-    const QList<yaml::Node> &entries = list.items();
-    for (qsizetype i = 0; i < entries.size(); ++i) {
-        if (safeName(entries.at(i).find(u"name").text()) == ref.name)
-            return {{ref.kind, -1}, {{}, i}};
+    const Place list = edit.setting(u"removed"_s);
+    for (qsizetype i = edit.at(list).items().size() - 1; i >= 0; --i) {
+        if (edit.at(list / i / u"id").text() == id)
+            edit.remove(edit.at(list).size() == 1 ? list : list / i);
     }
-    return {};
-}
-
-Result<QList<TextEdit>> removeEntry(const yaml::Source &source, const yaml::Node &root,
-                                    const yaml::Path &path)
-{
-    const yaml::Path list = path.first(path.size() - 1);
-    if (yaml::at(root, list).size() <= 1 && list.size() > 1 && !mustStayWhenEmpty(list))
-        return yaml::removeKey(source, root, list.first(list.size() - 1), list.last().key);
-    return yaml::removeItem(source, root, path);
-}
-
-std::unexpected<Error> missingItem(const Loaded &loaded, const model::ItemRef &ref)
-{
-    if (const model::Item *item = loaded.configuration ? loaded.configuration->item(ref) : nullptr;
-        item && item->file == model::impliedFile)
-        return failure(
-            u"edit.implied"_s,
-            Say::tr(
-                "%1 is implied. To edit it, first convert the project to separate files (`write-defaults`).")
-                .arg(ref.name));
-    return failure(u"edit.missing"_s, Say::tr("%1 is no longer in the project").arg(ref.name));
-}
-
-QString settingsFileOf(const Loaded &loaded, const QString &key)
-{
-    QString last;
-    for (const auto &[file, document] : loaded.documents.asKeyValueRange()) {
-        if (file.startsWith("cfg/"_L1) && document.root.entry(key))
-            last = std::max(last, file);
-    }
-    return last.isEmpty() ? loaded.configuration->settings.file : last;
-}
-
-Result<void> withdrawRequests(FileDraft &file, const QString &id)
-{
-    const QString key = u"removed"_s;
-    for (qsizetype i = file.root().find(key).items().size() - 1; i >= 0; --i) {
-        const yaml::Node root = file.root();
-        if (root.find(key).items().at(i).find(u"id").text() != id)
-            continue;
-        const auto edits = root.find(key).size() == 1 ? yaml::removeKey(file.source, root, {}, key)
-                                                      : yaml::removeItem(file.source, root, {{key}, {{}, i}});
-        if (Result<void> done = file.take(edits); !done)
-            return done;
-    }
-    return {};
 }
 
 QList<Fallback> fallbacksOf(const Loaded &loaded, const model::ItemRef &ref, const QList<Mention> &mentions)
@@ -184,15 +125,10 @@ Result<QList<FileEdit>> deleteItem(const Loaded &loaded, const model::ItemRef &r
                                    const QList<model::RemovalRequest> &requests)
 {
     const model::Item *item = loaded.configuration ? loaded.configuration->item(ref) : nullptr;
-    if (!item && requests.isEmpty())
-        return missingItem(loaded, ref);
     if (const Result<void> unused = item ? requireNoHome(*loaded.configuration, ref) : Result<void>();
         !unused)
         return std::unexpected(unused.error());
-    std::map<QString, FileDraft> drafts;
-    const auto draft = [&](const QString &file) -> FileDraft & {
-        return drafts.try_emplace(file, file, text(file)).first->second;
-    };
+    ProjectEdit edit(loaded, text);
     // Backward, so that an edit does not shift the positions that are still needed.
     const QList<Mention> found = referrers == Referrers::Keep ? QList<Mention>() : mentions;
     QSet<std::pair<QString, qsizetype>> kept;
@@ -205,31 +141,14 @@ Result<QList<FileEdit>> deleteItem(const Loaded &loaded, const model::ItemRef &r
             continue; // it goes with the item
         if (kept.contains({it->where.file, it->where.range.begin.offset}))
             continue;
-        FileDraft &file = draft(it->where.file);
-        const yaml::Node root = file.root();
         const Position at = it->where.range.begin;
-        if (const auto done =
-                file.take(removeMention(file.source, root, yaml::pathAt(root, at.line, at.column)));
-            !done)
-            return std::unexpected(done.error());
+        removeMention(edit, {it->where.file, yaml::pathAt(edit.at({it->where.file}), at.line, at.column)});
     }
-    if (item) {
-        FileDraft &own = draft(item->file);
-        const yaml::Node root = own.root();
-        const yaml::Path path = entryPath(root, ref);
-        if (path.isEmpty())
-            return missingItem(loaded, ref);
-        if (const auto done = own.take(yaml::removeItem(own.source, root, path)); !done)
-            return std::unexpected(done.error());
-    }
-    for (const model::RemovalRequest &request : requests) {
-        if (const auto done = addRequest(draft(settingsFileOf(loaded, u"removed"_s)), request); !done)
-            return std::unexpected(done.error());
-    }
-    QList<FileEdit> edits;
-    for (const auto &[file, one] : drafts)
-        edits.append(one.edit());
-    return edits;
+    if (item || requests.isEmpty())
+        edit.remove(edit.entry(ref));
+    for (const model::RemovalRequest &request : requests)
+        addRequest(edit, request);
+    return edit.edits();
 }
 
 } // namespace csis::config

@@ -13,95 +13,38 @@ using namespace Qt::StringLiterals;
 namespace csis::config {
 namespace {
 
-/// Edits the values that depend on a project's ID.
-class ProjectIdEditor
+ProjectEdit withId(const Loaded &loaded, const EditedFiles &texts, const QString &id)
 {
-public:
-    ProjectIdEditor(const Loaded &loaded, const EditedFiles &texts, QString former, QString id)
-        : m_loaded(loaded), m_texts(texts), m_former(std::move(former)), m_id(std::move(id))
-    {
-        if (loaded.configuration->settings.id != m_id)
-            edit(loaded.configuration->settings.file,
-                 [this](const yaml::Source &source, const yaml::Node &root) {
-                     return yaml::setKey(source, root, {}, u"id"_s, m_id, yaml::Writing::Text);
-                 });
-    }
+    ProjectEdit edit(loaded, texts);
+    if (loaded.configuration->settings.id != id)
+        edit.set(edit.setting(u"id"_s), id, yaml::Writing::Text);
+    return edit;
+}
 
-    void addFormerId()
-    {
-        if (m_loaded.configuration->settings.originalId.isEmpty())
-            edit(m_loaded.configuration->settings.file,
-                 [this](const yaml::Source &source, const yaml::Node &root) {
-                     return yaml::setKey(source, root, {}, u"original_id"_s, m_former, yaml::Writing::Text);
-                 });
-        const QString key = u"former_ids"_s;
-        if (!m_loaded.configuration->settings.formerIds.contains(m_former))
-            edit(settingsFileOf(m_loaded, key), [&](const yaml::Source &source, const yaml::Node &root) {
-                return yaml::appendItem(source, root, {{key}}, yaml::writeScalar(m_former));
-            });
-    }
-
-    void dropSetting(const QString &key)
-    {
-        edit(settingsFileOf(m_loaded, key), [&](const yaml::Source &source, const yaml::Node &root) {
-            return root.entry(key) ? yaml::removeKey(source, root, {}, key) : QList<TextEdit>();
-        });
-    }
-
-    /// Puts the new ID in place of the old one, or else at the end.
-    void distinguish(const model::Item &item, const QString &key, QChar separator)
-    {
-        const auto word = [](const QString &id) {
-            return QRegularExpression(u"(?<![^/-])%1(?![^/-])"_s.arg(QRegularExpression::escape(id)));
-        };
-        edit(item.file, [&](const yaml::Source &source, const yaml::Node &root) -> Result<QList<TextEdit>> {
-            const yaml::Path path = entryPath(root, item.ref());
-            if (path.isEmpty())
-                return missingItem(m_loaded, item.ref());
-            QString value = yaml::at(root, path).find(key).text();
-            while (value.endsWith(separator))
-                value.chop(1);
-            if (value.isEmpty() || secrets::isMarker(value))
-                value = m_id;
-            else if (value.contains(word(m_former)) && key != "path"_L1)
-                value.replace(word(m_former), m_id);
-            else
-                value += separator + m_id;
-            return yaml::setKey(source, root, path, key, value, yaml::Writing::Text);
-        });
-    }
-
-    Result<EditedFiles> result() const
-    {
-        return m_status.transform([this] { return m_edited; });
-    }
-
-private:
-    void edit(const QString &file,
-              const std::function<Result<QList<TextEdit>>(const yaml::Source &, const yaml::Node &)> &make)
-    {
-        FileDraft draft(file, m_edited.value(file, m_texts.value(file)));
-        m_status = m_status.and_then([&] { return draft.take(make(draft.source, draft.root())); });
-        if (draft.source.bytes != draft.before)
-            m_edited.insert(file, draft.source.bytes);
-    }
-
-    const Loaded &m_loaded;
-    const EditedFiles &m_texts;
-    QString m_former;
-    QString m_id;
-    EditedFiles m_edited;
-    Result<void> m_status;
-};
+/// Puts the new ID in place of the former one, or else at the end.
+QString distinguished(QString value, QChar separator, const QString &former, const QString &id)
+{
+    const QRegularExpression word(u"(?<![^/-])%1(?![^/-])"_s.arg(QRegularExpression::escape(former)));
+    while (value.endsWith(separator))
+        value.chop(1);
+    if (value.isEmpty() || secrets::isMarker(value))
+        return id;
+    return !former.isEmpty() && value.contains(word) ? value.replace(word, id)
+                                                     : QString(value + separator + id);
+}
 
 } // namespace
 
 Result<EditedFiles> renameProject(const Loaded &loaded, const EditedFiles &texts, const QString &former,
                                   const QString &id)
 {
-    ProjectIdEditor editor(loaded, texts, former, id);
-    editor.addFormerId();
-    return editor.result();
+    const model::GlobalSettings &settings = loaded.configuration->settings;
+    ProjectEdit edit = withId(loaded, texts, id);
+    if (settings.originalId.isEmpty())
+        edit.set(edit.setting(u"original_id"_s), former, yaml::Writing::Text);
+    if (!settings.formerIds.contains(former))
+        edit.append(edit.setting(u"former_ids"_s), yaml::writeScalar(former));
+    return edit.files();
 }
 
 Result<EditedFiles> separateProject(const Loaded &loaded, const EditedFiles &texts, const QString &former,
@@ -110,19 +53,26 @@ Result<EditedFiles> separateProject(const Loaded &loaded, const EditedFiles &tex
     static const QMap<QString, QString> pathKeys{
         {u"s3"_s, u"key"_s}, {u"gcs"_s, u"prefix"_s}, {u"local"_s, u"path"_s}};
     const Configuration &configuration = *loaded.configuration;
-    ProjectIdEditor editor(loaded, texts, former, id);
-    editor.dropSetting(u"former_ids"_s);
-    editor.dropSetting(u"original_id"_s);
-    editor.dropSetting(u"removed"_s);
+    ProjectEdit edit = withId(loaded, texts, id);
+    for (const QString &key : {u"former_ids"_s, u"original_id"_s, u"removed"_s}) {
+        if (!edit.at(edit.setting(key)).isMissing())
+            edit.remove(edit.setting(key));
+    }
+    const auto distinguish = [&](const model::Item &item, const QString &key, QChar separator) {
+        const Place place = edit.entry(item.ref()) / key;
+        edit.set(place,
+                 distinguished(edit.at(place).text(), separator, key == "path"_L1 ? QString() : former, id),
+                 yaml::Writing::Text);
+    };
     const auto distinguishIfSet = [&](const model::Item &item, const QString &key) {
         // What a single file implies follows its ID.
         if (item.node.entry(key) && item.placeOf(item.node.find(key)).file != model::impliedFile)
-            editor.distinguish(item, key, u'-');
+            distinguish(item, key, u'-');
     };
     for (const BuilderPtr &backend : configuration.builders.value(BuilderClass::StateBackend)) {
         if (pathKeys.contains(backend->type) && !ownStates.contains(backend->name) &&
             backend->file != model::impliedFile)
-            editor.distinguish(*backend, pathKeys.value(backend->type), u'/');
+            distinguish(*backend, pathKeys.value(backend->type), u'/');
         distinguishIfSet(*backend, u"project"_s);
         distinguishIfSet(*backend, u"estate_prefix"_s);
     }
@@ -130,7 +80,7 @@ Result<EditedFiles> separateProject(const Loaded &loaded, const EditedFiles &tex
         distinguishIfSet(*builder, u"bucket_name"_s);
     for (const model::Storage &storage : configuration.storages)
         distinguishIfSet(storage, u"bucket_name"_s);
-    return editor.result();
+    return edit.files();
 }
 
 } // namespace csis::config

@@ -3,21 +3,40 @@
 #include "core/config/resourceedits.h"
 
 #include "core/base/names.h"
+#include "core/config/say.h"
+#include "core/model/registry.h"
+#include "core/model/singlefile.h"
+#include "core/schema/shorthand.h"
 
 #include <algorithm>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::config {
+namespace {
 
-yaml::Path entryPath(const Loaded &loaded, const model::Item &item)
+void requireFreeName(ProjectEdit &edit, const QString &kind, const QString &name)
 {
-    const Position name = item.node.find(u"name").range().begin;
-    yaml::Path path = yaml::pathAt(loaded.documents.value(item.file).root, name.line, name.column);
-    if (!path.isEmpty())
-        path.removeLast();
-    return path;
+    if (safeName(name).isEmpty())
+        edit.fail(failure(u"edit.name-taken"_s, Say::tr("Enter a name")));
+    else if (edit.loaded().configuration->item({kind, safeName(name)}))
+        edit.fail(failure(u"edit.name-taken"_s, Say::tr("The name %1 is taken").arg(name)));
 }
+
+QString typedValue(const schema::Field *field, const QString &value)
+{
+    if (field && isWrittenPlain(*field, value.trimmed()))
+        return value.trimmed();
+    if (!field || !field->isList())
+        return yaml::writeScalar(value);
+    QStringList entries;
+    for (const QString &entry : value.split(u',', Qt::SkipEmptyParts))
+        entries.append(yaml::writeScalar(entry.trimmed(), yaml::Style::Flow));
+    return u'[' + entries.join(u", "_s) + u']';
+}
+
+} // namespace
 
 Result<QList<FileEdit>> renameKeepingResource(const Loaded &loaded, const QMap<QString, QByteArray> &files,
                                               const model::ItemRef &item, const QString &name)
@@ -26,26 +45,113 @@ Result<QList<FileEdit>> renameKeepingResource(const Loaded &loaded, const QMap<Q
     if (!edits || (item.kind != "storages"_L1 && item.kind != "instances"_L1 && item.kind != "users"_L1) ||
         safeName(name) == item.name)
         return edits;
-    const model::Item &declared = *loaded.configuration->item(item);
-    const QString key = u"moved_from"_s;
-    const yaml::Node earlier = declared.node.find(key);
-    if (std::ranges::any_of(yaml::asList(earlier),
-                            [&](const yaml::Node &node) { return safeName(node.text()) == item.name; }))
-        return edits;
+    ProjectEdit edit(loaded, files);
+    const Place earlier = edit.entry(item) / u"moved_from";
+    if (loaded.configuration->item(item)->file == model::impliedFile)
+        return failure(u"edit.implied"_s,
+                       Say::tr("%1 is named after its instance. Rename that instead.").arg(item.name));
+    edit.take(edits);
+    if (std::ranges::none_of(yaml::asList(edit.at(earlier)),
+                             [&](const yaml::Node &node) { return safeName(node.text()) == item.name; }))
+        edit.append(earlier, yaml::writeScalar(item.name));
+    return edit.edits();
+}
 
-    const yaml::Source source{declared.file, files.value(declared.file)};
-    const yaml::Node root = loaded.documents.value(declared.file).root;
-    const yaml::Path entry = entryPath(loaded, declared);
-    const QString oldName = yaml::writeScalar(item.name);
-    const Result<QList<TextEdit>> added =
-        earlier.isMissing() ? yaml::insertKey(source, root, entry, key, u"- "_s + oldName)
-                            : yaml::appendItem(source, root, entry + yaml::Path{{key}}, oldName);
-    if (!added)
-        return std::unexpected(added.error());
-    FileEdit &own = *std::ranges::find(*edits, declared.file, &FileEdit::file);
-    own.edits += *added;
-    std::ranges::stable_sort(own.edits, {}, [](const TextEdit &edit) { return edit.range.begin.offset; });
-    return edits;
+void attachStorage(ProjectEdit &edit, const QString &storage, const QString &instance,
+                   const QString &mountPoint)
+{
+    edit.append(
+        edit.entry({u"instances"_s, instance}) / u"storages",
+        u"name: %1\nmount_point: %2"_s.arg(yaml::writeScalar(storage), yaml::writeScalar(mountPoint)));
+}
+
+Result<QList<FileEdit>> detachStorage(ProjectEdit edit, const QString &storage, const QStringList &instances)
+{
+    for (const QString &instance : instances) {
+        const Place list = edit.entry({u"instances"_s, instance}) / u"storages";
+        const QList<yaml::Node> mounts =
+            schema::longForm(*model::instanceKind().field(u"storages"), edit.at(list)).items();
+        const auto mount = std::ranges::find_if(mounts, [&](const yaml::Node &entry) {
+            const model::Storage *named = edit.loaded().configuration->storage(entry.find(u"name").text());
+            return named && named->name == storage;
+        });
+        if (mount == mounts.end())
+            edit.fail(failure(u"edit.missing"_s,
+                              Say::tr("%1 has no entry of its own that mounts %2").arg(instance, storage)));
+        edit.removeEntry(list / (mount - mounts.begin()));
+    }
+    return edit.edits();
+}
+
+Result<QList<FileEdit>> duplicateItem(ProjectEdit edit, const model::ItemRef &item, const QString &name)
+{
+    static const QRegularExpression commentsAbove(uR"(\A(\s*#.*\n)+)"_s);
+    requireFreeName(edit, item.kind, name);
+    const Place original = edit.entry(item);
+    const Place copy = edit.append(original.parent(), edit.lines(original).remove(commentsAbove));
+    edit.set(copy / u"name", name, yaml::Writing::Text);
+    for (const QStringView key : {u"moved_from", u"aliases"}) {
+        if (edit.at(copy).entry(key))
+            edit.remove(copy / key);
+    }
+    return edit.edits();
+}
+
+Result<QList<FileEdit>> moveItem(ProjectEdit edit, const model::ItemRef &item, const QString &file)
+{
+    const Place entry = edit.entry(item);
+    if (const schema::Kind *kind = model::documentKindOf(file);
+        !kind || !kind->field(item.kind) || file == entry.file)
+        edit.fail(failure(u"edit.unsupported"_s, Say::tr("Cannot move %2 to %1").arg(file, item.name)));
+    edit.append(Place{file} / item.kind, edit.lines(entry));
+    edit.remove(entry);
+    return edit.edits();
+}
+
+void addItem(ProjectEdit &edit, const NewItem &item)
+{
+    const schema::Kind *kind = model::listKind(item.kind, item.type);
+    if (!kind || item.file.isEmpty()) {
+        edit.fail(failure(u"edit.missing"_s, Say::tr("The project has no file for this kind of item")));
+        return;
+    }
+    const auto lacks = [&](const QString &label) {
+        edit.fail(failure(u"edit.required"_s, Say::tr("%1 is required").arg(label)));
+    };
+    QStringList lines;
+    for (const auto &[path, value] : item.values) {
+        const QString key = path.section(u'.', -1);
+        const schema::Field *holder = kind->field(path.section(u'.', 0, -2));
+        const schema::Field *field = (holder && holder->object ? holder->object() : kind)->field(key);
+        if (path == "name"_L1)
+            requireFreeName(edit, item.kind, value);
+        if (value.trimmed().isEmpty()) {
+            if (field && field->required)
+                lacks(field->label());
+            continue;
+        }
+        QString indent;
+        if (holder) {
+            const bool isFirst = !lines.contains(holder->name + u':');
+            if (isFirst)
+                lines.append(holder->name + u':');
+            indent = !holder->isList() ? u"  "_s : isFirst ? u"  - "_s : u"    "_s;
+        }
+        lines.append(indent + key + u": "_s + typedValue(field, value));
+    }
+    for (const schema::Field &field : kind->fields) {
+        if (field.object && field.required && !lines.contains(field.name + u':'))
+            lacks(field.name);
+    }
+    edit.append(Place{item.file} / item.kind, lines.join(u'\n'));
+}
+
+bool isWrittenPlain(const schema::Field &field, const QString &value)
+{
+    static const QRegularExpression words(uR"(\A-?[\w.]+( [\w.]+)*\z)"_s);
+    return (field.type == schema::FieldType::Integer || field.type == schema::FieldType::Boolean ||
+            field.form.control == schema::Control::Backup) &&
+           words.match(value).hasMatch();
 }
 
 } // namespace csis::config

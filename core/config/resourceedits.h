@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/config/itemedits.h"
+#include "core/config/projectedit.h"
 #include "core/yaml/edits.h"
 
 namespace csis::config {
@@ -13,7 +14,27 @@ namespace csis::config {
 Result<QList<FileEdit>> renameKeepingResource(const Loaded &loaded, const QMap<QString, QByteArray> &files,
                                               const model::ItemRef &item, const QString &name);
 
-/// The path of an item's entry in its file.
-yaml::Path entryPath(const Loaded &loaded, const model::Item &item);
+void attachStorage(ProjectEdit &edit, const QString &storage, const QString &instance,
+                   const QString &mountPoint);
+Result<QList<FileEdit>> detachStorage(ProjectEdit edit, const QString &storage, const QStringList &instances);
+/// Appends a copy of an item under another name, without the keys that identify the original.
+Result<QList<FileEdit>> duplicateItem(ProjectEdit edit, const model::ItemRef &item, const QString &name);
+/// Moves an entry to the same list in another file.
+Result<QList<FileEdit>> moveItem(ProjectEdit edit, const model::ItemRef &item, const QString &file);
+
+/// What a form has collected for a new item.
+struct NewItem
+{
+    QString kind;
+    QString file;
+    QString type; ///< of a builder
+    /// By key. A list has its entries joined by commas. "runtimes.name" is a key of the first entry of a
+    /// list, and the keys of one list are adjacent.
+    QList<std::pair<QString, QString>> values;
+};
+/// Leaves out empty values. Errors: "edit.name-taken", "edit.required".
+void addItem(ProjectEdit &edit, const NewItem &item);
+/// Whether a value that was typed for a field is written without quotes.
+bool isWrittenPlain(const schema::Field &field, const QString &value);
 
 } // namespace csis::config

@@ -371,11 +371,20 @@ private:
         return declared ? declared->type : QString();
     }
 
+    bool isSnapshotOfRemoved(const QString &id) const
+    {
+        return std::ranges::any_of(m_removals, [&](const Removal &one) {
+            return m_meta.storageState.value(one.item.name).facts.value(u"snapshot_id"_s) == id;
+        });
+    }
+
     QList<model::ItemRef> addedEntries(const QString &kind, const QString &type) const
     {
         QList<model::ItemRef> added;
         for (const model::Storage &storage : m_configuration.storages) {
+            // A volume from a snapshot is meant to have other data.
             if (kind == storage.kind &&
+                (storage.snapshotId.isEmpty() || isSnapshotOfRemoved(storage.snapshotId)) &&
                 (storage.state != "destroyed"_L1 || !m_meta.storageState.contains(storage.name)) &&
                 !isRecorded(m_meta, storage.ref()) && (type.isEmpty() || storageType(storage.type) == type))
                 added.append(storage.ref());

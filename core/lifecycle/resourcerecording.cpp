@@ -149,12 +149,8 @@ private:
         record.completeRename();
         record.retained = record.retain;
         record.createdEmpty.clear();
-        if (!record.retain) {
+        if (!record.retain) { // its settings stay, for `undelete`
             record.parts.clear();
-            record.settings.clear();
-            record.tags.clear();
-            record.moduleTags.clear();
-            record.unconfirmed.clear();
             record.snapshot.keep = true;
         }
         // The volume's ID finds a final snapshot that a killed run did not record.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/live/starter.h"
 
-#include "core/config/fileeditor.h"
+#include "core/config/projectedit.h"
 #include "core/model/singlefile.h"
 
 #include <QRegularExpression>
@@ -12,6 +12,9 @@ using namespace Qt::StringLiterals;
 namespace csis::live {
 namespace {
 
+constexpr qsizetype firstEntry = 0;
+constexpr auto asText = yaml::Writing::Text;
+
 QString projectId(const QString &name)
 {
     static const QRegularExpression separators(u"[^a-z0-9]+"_s);
@@ -19,59 +22,59 @@ QString projectId(const QString &name)
     return id.isEmpty() ? u"project"_s : id;
 }
 
-void fillAccount(const StarterValues &values, config::FileEditor &file)
+void fillAccount(const StarterValues &values, config::ProjectEdit &file, const config::Place &top)
 {
     const QString id = projectId(values.project);
-    if (file.at(u"id"_s).isScalar())
-        file.set(u"id"_s, id);
-    if (const QString runtime = u"runtime_builders.0"_s; file.at(runtime).isMapping()) {
-        file.set(runtime + u".region"_s, values.region);
-        file.set(runtime + u".account_id"_s, values.account);
-        file.set(runtime + u".credentials.profile_name"_s, values.profile);
-        file.set(runtime + u".session_instance_profile"_s, starterRole(values));
-        file.set(runtime + u".networking.network"_s, values.subnets.first().vpc);
-        file.remove(runtime + u".networking.addl_security_groups"_s);
+    if (file.at(top / u"id").isScalar())
+        file.set(top / u"id", id, asText);
+    if (const config::Place runtime = top / u"runtime_builders" / firstEntry; file.at(runtime).isMapping()) {
+        file.set(runtime / u"region", values.region, asText);
+        file.set(runtime / u"account_id", values.account, asText);
+        file.set(runtime / u"credentials" / u"profile_name", values.profile, asText);
+        file.set(runtime / u"session_instance_profile", starterRole(values), asText);
+        file.set(runtime / u"networking" / u"network", values.subnets.first().vpc, asText);
+        file.remove(runtime / u"networking" / u"addl_security_groups");
         QStringList entries;
         for (const Subnet &subnet : values.subnets)
             entries.append(u"subnet_id: %1\navailability_zone: %2"_s.arg(yaml::writeScalar(subnet.id),
                                                                          yaml::writeScalar(subnet.zone)));
         entries.first() += u"\nis_default: true"_s;
-        file.setList(runtime + u".networking.subnets"_s, entries);
+        file.setList(runtime / u"networking" / u"subnets", entries);
     }
-    if (const QString backend = u"state_backends.0"_s; file.at(backend).isMapping()) {
-        file.set(backend + u".bucket"_s, starterBucket(values, u"state"_s));
-        file.set(backend + u".key"_s, id);
-        file.set(backend + u".region"_s, values.region);
-        file.set(backend + u".profile"_s, values.profile);
+    if (const config::Place backend = top / u"state_backends" / firstEntry; file.at(backend).isMapping()) {
+        file.set(backend / u"bucket", starterBucket(values, u"state"_s), asText);
+        file.set(backend / u"key", id, asText);
+        file.set(backend / u"region", values.region, asText);
+        file.set(backend / u"profile", values.profile, asText);
     }
     for (const QString &list : {u"storage_builders"_s, u"storages"_s}) {
-        for (qsizetype i = 0; i < file.at(list).items().size(); ++i) {
-            if (const QString key = u"%1.%2.bucket_name"_s.arg(list).arg(i); file.at(key).isScalar())
-                file.set(key, starterBucket(values, file.at(key).text().section(u'-', -1)));
+        for (qsizetype i = 0; i < file.at(top / list).items().size(); ++i) {
+            if (const config::Place key = top / list / i / u"bucket_name"; file.at(key).isScalar())
+                file.set(key, starterBucket(values, file.at(key).text().section(u'-', -1)), asText);
         }
     }
 }
 
 // Writes only what the implied values do not cover.
-void fillSingleFile(const StarterValues &values, config::FileEditor &file)
+void fillSingleFile(const StarterValues &values, config::ProjectEdit &file, const config::Place &top)
 {
     if (!values.project.isEmpty())
-        file.set(u"id"_s, projectId(values.project));
+        file.set(top / u"id", projectId(values.project), asText);
     if (!values.region.isEmpty())
-        file.set(u"region"_s, values.region);
+        file.set(top / u"region", values.region, asText);
     if (values.subnets.isEmpty())
         return;
     const Subnet &first = values.subnets.first();
     if (!values.isDefaultVpc) {
-        file.addAfter(u"region"_s, u"subnet_id"_s, first.id);
-        file.addAfter(u"region"_s, u"network"_s, first.vpc);
+        file.addAfter(top / u"subnet_id", u"region"_s, first.id);
+        file.addAfter(top / u"network", u"region"_s, first.vpc);
         if (values.hasInternetGateway)
-            file.add(u"instances.0.internet"_s, u"true"_s);
+            file.setYaml(top / u"instances" / firstEntry / u"internet", u"true"_s);
     } else if (first.zone != values.region + u'a') {
-        file.addAfter(u"region"_s, u"availability_zone"_s, first.zone);
+        file.addAfter(top / u"availability_zone", u"region"_s, first.zone);
     }
-    file.addAfter(u"region"_s, u"account_id"_s, values.account);
-    file.addAfter(u"region"_s, u"profile"_s, values.profile);
+    file.addAfter(top / u"account_id", u"region"_s, values.account);
+    file.addAfter(top / u"profile", u"region"_s, values.profile);
 }
 
 } // namespace
@@ -90,19 +93,21 @@ Result<QByteArray> fillStarter(const StarterValues &values, const QString &path,
 {
     if (!path.endsWith(".yml"_L1) && !path.endsWith(".yaml"_L1))
         return bytes;
-    config::FileEditor file(path, bytes);
+    config::ProjectEdit file(yaml::Source{path, bytes});
+    const config::Place top{path};
     if (path == model::singleFile)
-        fillSingleFile(values, file);
+        fillSingleFile(values, file, top);
     else if (!values.subnets.isEmpty())
-        fillAccount(values, file);
+        fillAccount(values, file, top);
     // The first user of a standard template is the admin of its first group.
-    for (const QString &key : {u"users.0.name"_s, u"groups.0.admins.0"_s}) {
+    for (const config::Place &key :
+         {top / u"users" / firstEntry / u"name", top / u"groups" / firstEntry / u"admins" / firstEntry}) {
         if (!values.user.isEmpty() && file.at(key).isScalar())
-            file.set(key, values.user);
+            file.set(key, values.user, asText);
     }
-    if (!values.publicKey.isEmpty() && file.at(u"users.0"_s).isMapping())
-        file.setList(u"users.0.public_keys"_s, {yaml::writeScalar(values.publicKey)});
-    return file.result();
+    if (!values.publicKey.isEmpty() && file.at(top / u"users" / firstEntry).isMapping())
+        file.setList(top / u"users" / firstEntry / u"public_keys", {yaml::writeScalar(values.publicKey)});
+    return file.contents(path);
 }
 
 } // namespace csis::live

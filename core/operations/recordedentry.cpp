@@ -3,8 +3,11 @@
 #include "core/operations/recordedentry.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/recordedsettings.h"
+#include "core/base/settingchange.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
+#include "core/model/instancekeys.h"
 #include "core/model/registry.h"
 
 using namespace Qt::StringLiterals;
@@ -25,21 +28,77 @@ QString withNameFirst(yaml::Record entry)
         .chopped(1);
 }
 
-} // namespace
-
-QString mountEntry(const meta::LaunchMount &mount)
+yaml::Record listRecord(const QStringList &entries)
 {
-    return withNameFirst(mountRecord(mount));
+    return yaml::Record::List(entries.begin(), entries.end());
 }
 
-QString recordedEntry(const meta::MetaState &meta, const model::ItemRef &item)
+yaml::Record typedRecord(const QString &value)
+{
+    if (value == "true"_L1 || value == "false"_L1)
+        return value == "true"_L1;
+    if (value.startsWith(u'['))
+        return listRecord(entriesOfListValue(value));
+    return QString::number(value.toInt()) == value ? yaml::Record(value.toInt()) : yaml::Record(value);
+}
+
+// The recorded settings that are keys of the entry and differ from their defaults. Secrets stay encrypted.
+yaml::Record settingsAsKeys(const meta::ResourceRecord &record, const schema::Kind &kind)
+{
+    static const QMap<QString, QString> awsDefaults{
+        {u"iops"_s, u"3000"_s}, {u"throughput"_s, u"125"_s}, {u"backup"_s, u"false"_s}};
+    yaml::Record entry;
+    for (const auto &[path, value] :
+         record.settings.asKeyValueRange()) { // `backup` comes before `backup.keep_days`
+        const QString key = path.section(u'.', 0, 0);
+        const QString inner = path.section(u'.', 1);
+        const schema::Field *field = kind.field(key);
+        if (!field || valueOrUnset(value) == unsetValue || value == awsDefaults.value(path) ||
+            (key == "availability_zone"_L1 && kind.key == aws::instancesKind))
+            continue;
+        if (const schema::Field *nested = field->object ? field->object()->field(inner) : nullptr)
+            field = nested;
+        if (value == field->defaultText &&
+            key != "internet"_L1) // a single file implies another value for that
+            continue;
+        yaml::Record mapping = entry[key];
+        mapping.set(inner, typedRecord(value));
+        entry.set(key, inner.isEmpty() ? typedRecord(value) : mapping);
+    }
+    return entry;
+}
+
+void addContents(yaml::Record &entry, const config::Configuration &configuration,
+                 const aws::RecordedSettings &recorded)
+{
+    model::InstanceOptions applied;
+    recorded.readInto(applied);
+    if (!applied.packages.isEmpty())
+        entry.set(u"packages"_s, listRecord(applied.packages));
+    if (applied.securityUpdates)
+        entry.set(u"updates"_s, u"security"_s);
+    if (applied.idleMinutes > 0)
+        entry.set(u"idle_stop"_s, model::idleStopValue(applied.idleMinutes));
+    // Without `users`, the rest of the group would gain access.
+    const meta::InstanceContents &contents = recorded.record().contents;
+    const model::Image *image = configuration.image(entry[u"image"_s].text());
+    const model::Group *group =
+        image && contents.managesAccounts ? configuration.group(image->group) : nullptr;
+    QStringList members = group ? group->members : QStringList();
+    if (members.removeIf([&](const QString &name) { return !contents.accounts.contains(name); }) > 0)
+        entry.set(u"users"_s, listRecord(members));
+}
+
+yaml::Record entryRecord(const config::Configuration &configuration, const meta::MetaState &meta,
+                         const model::ItemRef &item)
 {
     const meta::ResourceRecord record = meta::Resources(meta).find(item.kind, item.name);
-    yaml::Record entry;
+    yaml::Record entry = settingsAsKeys(record, *model::itemKind(item.kind));
     const auto add = [&](const QString &key, const yaml::Record &value) {
         const bool isSet = value.isText() ? !value.text().isEmpty()
                                           : value.boolean() || !value.list().empty() || !value.map().empty();
-        if (const schema::Field *field = model::itemKind(item.kind)->field(key); field && isSet)
+        if (const schema::Field *field = model::itemKind(item.kind)->field(key);
+            field && isSet && !entry.has(key))
             entry.set(key, field->type == schema::FieldType::Integer ? yaml::Record(value.integer()) : value);
     };
     add(u"name"_s, item.name);
@@ -47,17 +106,17 @@ QString recordedEntry(const meta::MetaState &meta, const model::ItemRef &item)
     add(u"protect"_s, record.protect);
     add(u"on_remove"_s, record.retain ? u"retain"_s : QString());
     add(u"final_snapshot"_s, record.finalSnapshot);
-    for (const auto &[key, value] : record.settings.asKeyValueRange())
-        add(key, value);
     yaml::Record tags;
     for (const auto &[key, value] : record.tags.asKeyValueRange()) {
-        if (!key.startsWith("csis_"_L1) && !value.isEmpty() && (key != "Name"_L1 || value != item.name))
+        if (!key.startsWith("csis_"_L1) && !value.isEmpty() && !record.moduleTags.contains(key) &&
+            (key != "Name"_L1 || value != item.name))
             tags.set(key, value);
     }
     add(u"tags"_s, tags);
     if (item.kind == aws::storagesKind) {
         const meta::StorageRecord state = meta.storageState.value(item.name);
-        add(u"groups"_s, yaml::Record::List(record.groups.begin(), record.groups.end()));
+        add(u"groups"_s, listRecord(record.groups));
+        add(u"backup"_s, record.tags.contains(u"csis_backup"_s)); // all that format 4 has of it
         add(u"share_mode"_s, record.shareMode);
         add(u"public_read"_s, meta.storage[item.kind][item.name][u"public_read"_s]);
         add(u"lifecycle"_s, meta.storage[item.kind][item.name][u"lifecycle"_s]);
@@ -66,15 +125,49 @@ QString recordedEntry(const meta::MetaState &meta, const model::ItemRef &item)
         add(u"state"_s, state.state == "archived"_L1 ? state.state : QString());
         if (state.facts.contains(u"adopted"_s))
             add(u"config"_s, yaml::Record::Map{{u"file_system_id"_s, state.facts.value(u"adopted"_s)}});
-        return withNameFirst(entry);
+        return entry;
     }
     const meta::LaunchParameters launch = meta.launchParams.value(item.name);
     yaml::Record mounts;
-    for (const meta::LaunchMount &mount : launch.mounts)
-        mounts.append(mountRecord(mount));
+    QString home = unsetValue;
+    for (const meta::LaunchMount &mount : launch.mounts) {
+        if (mount.mountPoint == model::homeMountPoint && configuration.defaultsVersion >= 2)
+            home = mount.storage;
+        else
+            mounts.append(mountRecord(mount));
+    }
+    if (configuration.defaultsVersion >= 2 && home != item.name + u"-home"_s) // that one is implied
+        add(u"home"_s, home);
     add(u"image"_s, launch.image);
     add(u"userdata"_s, launch.userdata);
     add(u"storages"_s, mounts);
+    addContents(entry, configuration, {meta, item, record, nullptr});
+    return entry;
+}
+
+} // namespace
+
+QString mountEntry(const meta::LaunchMount &mount)
+{
+    return withNameFirst(mountRecord(mount));
+}
+
+QString recordedEntry(const config::Configuration &configuration, const meta::MetaState &meta,
+                      const model::ItemRef &item)
+{
+    return withNameFirst(entryRecord(configuration, meta, item));
+}
+
+QString entryOfCopy(const config::Configuration &configuration, const meta::MetaState &meta,
+                    const QString &original, const QString &name)
+{
+    const yaml::Record whole = entryRecord(configuration, meta, {aws::storagesKind, original});
+    yaml::Record entry = yaml::Record::Map{{u"name"_s, name}};
+    for (const QString &key :
+         {u"type"_s, u"groups"_s, u"backup"_s, u"protect"_s, u"on_remove"_s, u"final_snapshot"_s}) {
+        if (whole.has(key))
+            entry.set(key, whole[key]);
+    }
     return withNameFirst(entry);
 }
 

@@ -7,8 +7,12 @@
 
 namespace csis::operations {
 
-/// An entry for a recorded storage or instance, as block YAML, with the keys whose values meta-state has.
-QString recordedEntry(const meta::MetaState &meta, const model::ItemRef &item);
+/// An entry with every setting that meta-state has for a resource, as block YAML.
+QString recordedEntry(const config::Configuration &configuration, const meta::MetaState &meta,
+                      const model::ItemRef &item);
+/// The entry of a new storage with the builder, the groups, the backups and the protection of a recorded one.
+QString entryOfCopy(const config::Configuration &configuration, const meta::MetaState &meta,
+                    const QString &original, const QString &name);
 /// An entry of an instance's `storages`.
 QString mountEntry(const meta::LaunchMount &mount);
 

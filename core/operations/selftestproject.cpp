@@ -3,9 +3,9 @@
 #include "core/operations/selftestproject.h"
 
 #include "core/aws/serviceroles.h"
-#include "core/config/fileeditor.h"
 #include "core/live/awstables.h"
 #include "core/operations/say.h"
+#include "core/yaml/edits.h"
 
 #include <array>
 

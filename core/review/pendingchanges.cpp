@@ -243,8 +243,11 @@ private:
                       Consequence::Deletion});
         } else if (!decision.isNamed) {
             for (const Pending &other : std::as_const(m_changes.items)) {
+                const model::Storage *storage = isStorage ? m_configuration.storage(other.name) : nullptr;
+                const QString snapshot = storage ? storage->snapshotId : QString();
                 if (other.action == Action::Create && other.kind == item.kind && other.type == item.type &&
-                    (!isStorage || m_configuration.storage(other.name)->snapshotId.isEmpty()))
+                    (snapshot.isEmpty() ||
+                     snapshot == m_meta.storageState.value(ref.name).facts.value(u"snapshot_id"_s)))
                     item.possibleNames.append(other.name);
             }
         }

@@ -18,7 +18,7 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
     if (opened)
         opened->tidy(found);
     if (documents.contains(model::impliedFile))
-        relocateImplied(found, documents.value(model::singleFile).root);
+        relocateImplied(found, documents.value(model::singleFile).root, documents.value(model::impliedFile).root);
     const Looked looked{.programs = subject.executables != nullptr,
                         .account = subject.account != nullptr,
                         .opened = !opened || opened->unopened.isEmpty()};

@@ -3,8 +3,7 @@
 #include "core/rules/mending.h"
 
 #include "core/base/names.h"
-#include "core/config/filedraft.h"
-#include "core/config/fileeditor.h"
+#include "core/config/projectedit.h"
 #include "core/config/itemedits.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
@@ -59,15 +58,13 @@ yaml::Path Mending::pathOf(const model::Item &item) const
     return path.size() >= 2 ? path.first(2) : yaml::Path();
 }
 
-void Mending::offer(const QString &title, const QString &file, const Result<QList<TextEdit>> &edits)
+void Mending::offer(const QString &title, const std::function<void(config::ProjectEdit &)> &make)
 {
-    if (edits && !edits->isEmpty() && !touchesSecret(file, *edits))
-        fixes.append({title, {{file, *edits}}});
-}
-
-void Mending::offer(const QString &title, const QString &file, const yaml::Path &collection, const schema::MakeEdits &edit)
-{
-    offer(title, file, schema::editLongForm(source(file), m_loaded.documents.value(file).root, kindOf(file), 0, collection, edit));
+    config::ProjectEdit edit(m_loaded, m_texts);
+    make(edit);
+    const QList<FileEdit> edits = edit.edits().value_or(QList<FileEdit>());
+    if (!edits.isEmpty() && std::ranges::none_of(edits, [this](const FileEdit &one) { return touchesSecret(one.file, one.edits); }))
+        fixes.append({title, edits});
 }
 
 /// What is encrypted is its author's to write anew: nothing takes its place, and nothing is made from it.
@@ -86,59 +83,53 @@ void Mending::setKey(const QString &title, const yaml::Path &mapping, const QStr
 {
     const QString &at = other.isEmpty() ? file() : other;
     if (!mapping.isEmpty())
-        offer(title, at, mapping, [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::setKey(text, tree, mapping, key, value, writing); });
+        offer(title, [&](config::ProjectEdit &edit) { edit.set(config::Place{at, mapping} / key, value, writing); });
 }
 
 void Mending::moveValue(const QString &title, const QString &from, const QString &to, const QString &value)
 {
-    config::FileDraft draft(file(), m_texts.value(file()));
-    config::FileEditor editor(file(), draft.before);
-    editor.addAfter(from, to, editor.at(from).text());
-    editor.set(from, value);
-    draft.source.bytes = editor.result().value_or(draft.before);
-    offer(title, file(), draft.edit().edits);
+    offer(title, [&](config::ProjectEdit &edit) {
+        const config::Place top{file()};
+        edit.addAfter(top / to, from, edit.at(top / from).text());
+        edit.set(top / from, value, yaml::Writing::Text);
+    });
 }
 
 void Mending::enableSettings(const QString &title, const QStringList &keys)
 {
-    const model::GlobalSettings &settings = configuration.settings;
-    const QString at = settings.configFile.isEmpty() || settings.configFile == model::impliedFile ? settings.file : settings.configFile;
-    config::FileDraft draft(at, m_texts.value(at));
-    for (const QString &key : keys) {
-        if (!draft.take(yaml::insertAt(draft.source, draft.root(), {{u"config"_s}, {key}}, u"true"_s)))
-            return;
-    }
-    offer(title, at, draft.edit().edits);
+    offer(title, [&](config::ProjectEdit &edit) {
+        for (const QString &key : keys)
+            edit.setYaml(edit.setting(u"config"_s) / key, u"true"_s);
+    });
 }
 
 void Mending::setScalar(const QString &title, const yaml::Path &path, const QString &value, yaml::Writing writing)
 {
     if (!path.isEmpty())
-        offer(title, file(), path.first(path.size() - 1),
-              [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::setScalar(text, tree, path, value, writing); });
+        offer(title, [&](config::ProjectEdit &edit) { edit.set({file(), path}, value, writing); });
 }
 
 void Mending::removeKey(const QString &title, const yaml::Path &mapping, const QString &key)
 {
-    offer(title, file(), mapping, [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::removeKey(text, tree, mapping, key); });
+    offer(title, [&](config::ProjectEdit &edit) { edit.remove(config::Place{file(), mapping} / key); });
 }
 
 void Mending::removeItem(const QString &title, const yaml::Path &item)
 {
     if (!item.isEmpty())
-        offer(title, file(), item.first(item.size() - 1), [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::removeItem(text, tree, item); });
+        offer(title, [&](config::ProjectEdit &edit) { edit.remove({file(), item}); });
 }
 
 void Mending::appendItem(const QString &title, const yaml::Path &list, const QString &lines, const QString &other)
 {
     const QString &at = other.isEmpty() ? file() : other;
     if (!list.isEmpty())
-        offer(title, at, list, [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::appendItem(text, tree, list, lines); });
+        offer(title, [&](config::ProjectEdit &edit) { edit.append({at, list}, lines); });
 }
 
 void Mending::replace(const QString &title, const yaml::Node &node, const QString &text)
 {
-    offer(title, file(), QList<TextEdit>{{node.range(), text}});
+    offer(title, [&](config::ProjectEdit &edit) { edit.take(QList<FileEdit>{{file(), {{node.range(), text}}}}); });
 }
 
 void Mending::rename(const model::Item &item, const QString &wish)

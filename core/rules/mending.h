@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/projectedit.h"
 #include "core/rules/fixes.h"
 #include "core/schema/shorthandedit.h"
 #include "core/yaml/edits.h"
@@ -58,7 +59,10 @@ public:
         return one && one->kind == listOf<T>() ? static_cast<const T *>(one) : nullptr;
     }
 
+    const meta::MetaState &meta() const { return m_meta; }
+
     /// Each offers one cure.
+    void offer(const QString &title, const std::function<void(config::ProjectEdit &)> &make);
     void setKey(const QString &title, const yaml::Path &mapping, const QString &key, const QString &value,
                 yaml::Writing writing = yaml::Writing::Keep, const QString &file = {});
     void setScalar(const QString &title, const yaml::Path &path, const QString &value, yaml::Writing writing = yaml::Writing::Keep);
@@ -92,10 +96,6 @@ private:
         else
             return QLatin1StringView("groups");
     }
-    yaml::Source source(const QString &file) const { return {file, m_texts.value(file)}; }
-    void offer(const QString &title, const QString &file, const Result<QList<TextEdit>> &edits);
-    /// Offers an edit of the list or mapping at `collection`.
-    void offer(const QString &title, const QString &file, const yaml::Path &collection, const schema::MakeEdits &edit);
     const schema::Kind &kindOf(const QString &file) const;
     bool touchesSecret(const QString &file, const QList<TextEdit> &edits) const;
 

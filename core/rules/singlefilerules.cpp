@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/singlefilerules.h"
 
+#include "core/base/names.h"
+#include "core/config/projectedit.h"
 #include "core/model/singlefile.h"
 
 #include <QCoreApplication>
@@ -19,17 +21,26 @@ QList<Rule> singleFileRules()
     };
 }
 
-void relocateImplied(QList<Diagnostic> &problems, const yaml::Node &singleFile)
+void relocateImplied(QList<Diagnostic> &problems, const yaml::Node &singleFile, const yaml::Node &implied)
 {
     const yaml::Entry *defaults = singleFile.entry(u"defaults");
     for (Diagnostic &problem : problems) {
         if (problem.where.file != model::impliedFile)
             continue;
+        problem.fixes.clear();
+        // A key that a written entry implies can be set in that entry.
+        const yaml::Path path =
+            yaml::pathAt(implied, problem.where.range.begin.line, problem.where.range.begin.column).mid(0, 2);
+        if (const yaml::Path written = config::entryPath(
+                singleFile, {path.value(0).key, safeName(yaml::at(implied, path).find(u"name").text())});
+            !written.isEmpty()) {
+            problem.where = {model::singleFile, yaml::at(singleFile, written).find(u"name").range()};
+            continue;
+        }
         problem.related.append(
             {problem.where,
              QCoreApplication::translate("csis::rules", "implied; `write-defaults` makes it editable")});
         problem.where = {model::singleFile, defaults ? defaults->key.range() : SourceRange()};
-        problem.fixes.clear();
     }
 }
 

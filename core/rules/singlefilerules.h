@@ -10,6 +10,6 @@ QList<Rule> singleFileRules();
 
 /// Moves problems of implied values to the `defaults` key of the single file, where the user can see and
 /// suppress them.
-void relocateImplied(QList<Diagnostic> &problems, const yaml::Node &singleFile);
+void relocateImplied(QList<Diagnostic> &problems, const yaml::Node &singleFile, const yaml::Node &implied);
 
 } // namespace csis::rules

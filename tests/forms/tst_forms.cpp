@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/yaml/reader.h"
+#include "tests/forms/intentedits.h"
 #include "tests/support/testmain.h"
 #include "widgets/forms/itemform.h"
 #include "widgets/look/look.h"
@@ -124,7 +125,7 @@ class TestForms : public QObject
             source = {u"storages/data.yaml"_s, bytes};
             QObject::connect(&form, &ItemForm::intent, &form, [this](const Intent &intent) {
                 intents.append(intent);
-                const auto edits = forms::editsFor(source, document.root, intent);
+                const auto edits = test::editsFor(source, intent);
                 error = edits ? QString() : edits.error().message;
                 if (!edits)
                     return;
@@ -345,7 +346,7 @@ private Q_SLOTS:
         intent.key = u"mounts"_s;
         intent.entry = u"name"_s;
         intent.value = u"devs"_s;
-        const auto edits = forms::editsFor(source, root, intent);
+        const auto edits = test::editsFor(source, intent);
         QVERIFY2(edits, edits ? "" : qPrintable(edits.error().message));
         QCOMPARE(yaml::apply(source, *edits), source.bytes + "      config:\n          mounts:\n              - name: devs\n");
     }

@@ -4,6 +4,7 @@
 // a person would; rows are added, moved and taken out; and each undo gives the bytes that were there.
 #include "core/config/loader.h"
 #include "core/model/registry.h"
+#include "tests/forms/intentedits.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/forms/controls.h"
@@ -65,7 +66,7 @@ private:
     {
         const yaml::Source source{m_file, m_document.bytes()};
         const yaml::Document read = yaml::read(source);
-        const Result<QList<TextEdit>> edits = forms::editsFor(source, read.root, intent);
+        const Result<QList<TextEdit>> edits = test::editsFor(source, intent);
         const int state = m_document.textDocument()->availableUndoSteps();
         // What an alias elsewhere takes over is left to the text, and said so.
         if (!edits && edits.error().id == "edit.unsupported"_L1 && source.bytes.contains('&'))

@@ -4,10 +4,12 @@
 // generated.
 #include "core/aws/removalrecords.h"
 #include "core/base/memoryworld.h"
+#include "core/config/resourceedits.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/verdict.h"
 #include "core/schema/shorthand.h"
+#include "tests/forms/intentedits.h"
 #include "tests/rules/treefixture.h"
 #include "tests/support/program.h"
 #include "tests/support/testmain.h"
@@ -48,7 +50,7 @@ void collectShown(const forms::FormContent &content, const QString &where, QList
             values.append({{.path = content.path,
                             .key = field->name,
                             .value = text,
-                            .plain = forms::isWrittenPlain(*field, text)},
+                            .plain = config::isWrittenPlain(*field, text)},
                            name});
         if (!field->object || (isSwitch && text != "true"_L1) ||
             (field->form.control == schema::Control::Schedule && written.isMissing()))
@@ -191,10 +193,7 @@ private Q_SLOTS:
             collectShown(form, form.kind->singular + u' ' + form.title, values);
             const yaml::Source source{form.file, fixture.tree.files.value(form.file)};
             for (auto &[intent, where] : values) {
-                intent.itemKind = form.kind;
-                intent.itemDepth = form.path.size();
-                const auto edits =
-                    forms::editsFor(source, original->loaded.documents.value(form.file).root, intent);
+                const auto edits = test::editsFor(source, intent);
                 if (!edits && source.bytes.contains('&')) // an anchor's users would change too
                     continue;
                 config::SourceTree tree = fixture.tree;

@@ -149,9 +149,10 @@ private Q_SLOTS:
             return edits ? yaml::apply({projectFile, before}, edits->first().edits)
                          : edits.error().message.toUtf8();
         };
-        QCOMPARE(edited(shell::attachStorage(loaded, u"logs"_s, u"web"_s, u"/logs"_s, text)),
-                 changedProject(" data # mounted", attached));
-        QCOMPARE(edited(shell::detachStorage(loaded, u"data"_s, {u"web"_s}, text)),
+        config::ProjectEdit edit(loaded, text);
+        config::attachStorage(edit, u"logs"_s, u"web"_s, u"/logs"_s);
+        QCOMPARE(edited(edit.edits()), changedProject(" data # mounted", attached));
+        QCOMPARE(edited(config::detachStorage({loaded, text}, u"data"_s, {u"web"_s})),
                  changedProject("    storages: data # mounted\n", ""));
     }
 

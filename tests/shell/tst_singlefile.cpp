@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // A single-file project in Studio: its implied values are shown, and cannot be edited.
+#include "tests/forms/intentedits.h"
 #include "tests/shell/sheets.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
@@ -98,11 +99,10 @@ private Q_SLOTS:
         QFETCH(QByteArray, users);
         Studio studio(u"minimal"_s);
         const yaml::Source source{single, studio.read(single) + users};
-        const auto inForm = forms::editsFor(source, yaml::read(source).root,
-                                            {.action = forms::Intent::Action::RemoveItem,
-                                             .path = {{u"instances"_s}, {{}, 0}},
-                                             .key = u"users"_s,
-                                             .index = 0});
+        const auto inForm = test::editsFor(source, {.action = forms::Intent::Action::RemoveItem,
+                                                    .path = {{u"instances"_s}, {{}, 0}},
+                                                    .key = u"users"_s,
+                                                    .index = 0});
         QVERIFY(inForm);
         QVERIFY(yaml::apply(source, *inForm).contains("    users: []\n"));
 

@@ -77,7 +77,9 @@ void FormBinding::refreshForm()
             content = forms::projectContent(verdict);
         m_item = item ? item->ref() : model::ItemRef();
         m_formDrawn = m_formNow = verdict->tree.files.value(file);
-        content.readOnly = !shown->editorDocument()->readOnlyReason().isEmpty();
+        content.readOnly = item && file == model::impliedFile
+                               ? !config::isEditable(*item)
+                               : !shown->editorDocument()->readOnlyReason().isEmpty();
         content.chooseKey = m_workspace->chooseKey;
         const ViewsPtr views = m_workspace->views();
         content.suggestions = [verdict, views, item](const schema::Field &field) {
@@ -106,12 +108,14 @@ void FormBinding::applyIntent(const forms::Intent &intent)
         m_form->setContent(forms::FormContent(m_form->content()));
         return;
     }
-    const QString file = m_form->content().file;
+    const bool isImplied = m_form->content().file == model::impliedFile;
+    const QString file = isImplied ? QString(model::singleFile) : m_form->content().file;
     m_workspace->tabs()->flush();
     const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};
-    const yaml::Document read = yaml::read(source);
+    config::ProjectEdit edit(m_workspace->verdict()->loaded, [&](const QString &) { return source.bytes; });
     // The text may have changed since the form was filled, so find the item again.
-    const std::optional<yaml::Path> item = formItemIn(source, read.root);
+    const std::optional<yaml::Path> item =
+        isImplied ? edit.entry(m_item).path : formItemIn(source, edit.at({file}));
     if (!item) {
         m_workspace->refresher()->mark(u"form"_s);
         m_workspace->showMessage(
@@ -119,17 +123,19 @@ void FormBinding::applyIntent(const forms::Intent &intent)
             tr("Nothing was edited: %1 has changed in the editor.").arg(m_form->content().title));
         return;
     }
-    forms::Intent asked(intent);
-    asked.path = *item + intent.path.sliced(m_form->content().path.size());
-    const Result<QList<TextEdit>> edits = forms::editsFor(source, read.root, asked);
+    forms::carryOut(intent, {file, *item + intent.path.sliced(m_form->content().path.size())}, edit);
+    const Result<QList<FileEdit>> edits = edit.edits();
     if (!edits) {
         m_workspace->showMessage(look::MessageBar::Kind::Warning, edits.error().message);
         return;
     }
-    if (!m_workspace->applyEdits({{file, *edits}}, intent.undoText,
-                                 [&](const QString &) { return source.bytes; }))
+    if (edits->isEmpty())
+        return;
+    if (!m_workspace->applyEdits(*edits, intent.undoText, [&](const QString &) { return source.bytes; }))
         m_workspace->showMessage(look::MessageBar::Kind::Warning,
                                  tr("Nothing was edited: the file has changed or is read-only."));
+    else if (isImplied)
+        m_workspace->jump({file, edit.at({file, *item}).range()});
     else
         m_formNow = m_workspace->tabs()->document(file)->bytes();
 }

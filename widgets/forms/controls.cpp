@@ -248,14 +248,6 @@ Suggestions suggestionsOf(const schema::Field &field)
     return values.isEmpty() ? nullptr : suggestionsFrom(values);
 }
 
-bool isWrittenPlain(const schema::Field &field, const QString &value)
-{
-    static const QRegularExpression words(uR"(\A-?[\w.]+( [\w.]+)*\z)"_s);
-    return (field.type == schema::FieldType::Integer || field.type == schema::FieldType::Boolean ||
-            field.form.control == schema::Control::Backup) &&
-           words.match(value).hasMatch();
-}
-
 } // namespace csis::forms
 
 #include "moc_controls.cpp"

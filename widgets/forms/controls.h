@@ -70,8 +70,4 @@ FieldEditor *makeControl(const schema::Field &field, QWidget *parent);
 /// What a field's own description proposes; null for most fields.
 Suggestions suggestionsOf(const schema::Field &field);
 
-/// Whether a value for this field is written without quotes. Text that could be read as more than one scalar
-/// never is.
-bool isWrittenPlain(const schema::Field &field, const QString &value);
-
 } // namespace csis::forms

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/fieldeditor.h"
 
+#include "core/config/resourceedits.h"
 #include "core/secrets/markers.h"
 #include "widgets/forms/controls.h"
 #include "widgets/forms/itemform.h"
@@ -66,7 +67,7 @@ Intent FieldEditor::make(Intent::Action action, const QString &value, const QStr
     intent.path = m_context.path;
     intent.key = m_field.name;
     intent.value = value;
-    intent.plain = isWrittenPlain(m_field, value);
+    intent.plain = config::isWrittenPlain(m_field, value);
     intent.undoText = undoText;
     return intent;
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/formcontent.h"
 
+#include "core/config/projectedit.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/verdict.h"
@@ -37,6 +38,9 @@ FormContent itemContent(const rules::VerdictPtr &verdict, const model::Item &ite
         content.path.removeLast();
     // The configuration holds decrypted, rendered and implied values, but the form edits what is in the file.
     content.item = yaml::at(content.item, content.path);
+    if (item.file == model::impliedFile &&
+        config::isEditable(item)) // the first edit writes an entry with only its name
+        content.item = yaml::withEntries(content.item, content.item.entries().mid(0, 1));
     content.kind = model::listKind(item.kind, item.node.find(u"type").text());
     content.title = item.displayName;
 

@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/projectedit.h"
 #include "core/schema/field.h"
 #include "core/yaml/edits.h"
 
 namespace csis::forms {
 
-/// One change the form asks for. It becomes a minimal edit of the text by editsFor; the form itself changes nothing.
+/// One change the form asks for. It becomes a minimal edit of the text by carryOut; the form itself changes nothing.
 struct Intent {
     enum class Action {
         Set,        ///< the scalar of `key` in the mapping at `path`
@@ -31,12 +32,9 @@ struct Intent {
     QString value;
     bool plain = false; ///< the value is a number or a truth value, written without quotes
     QString undoText; ///< "set size of aws-ebs"
-    /// The form's item, at the first `itemDepth` steps of `path`. The other steps may lead into a shorthand's long form.
-    const schema::Kind *itemKind = nullptr;
-    qsizetype itemDepth = 0;
 };
 
-/// The edits of the text (ascending) that carry out an intent. Errors as in core/yaml/edits.h.
-Result<QList<TextEdit>> editsFor(const yaml::Source &source, const yaml::Node &root, const Intent &intent);
+/// `mapping` is where `intent.path` leads now.
+void carryOut(const Intent &intent, const config::Place &mapping, config::ProjectEdit &edit);
 
 } // namespace csis::forms

@@ -73,9 +73,7 @@ ItemForm::ItemForm(QWidget *parent) : QScrollArea(parent), d(std::make_unique<Pr
     d->stack->addWidget(d->page);
     setWidget(d->stack);
     viewport()->setBackgroundRole(QPalette::Window);
-    connect(d->panel, &FieldsPanel::intent, this, [this](Intent asked) {
-        asked.itemKind = d->content.kind;
-        asked.itemDepth = d->content.path.size();
+    connect(d->panel, &FieldsPanel::intent, this, [this](const Intent &asked) {
         d->acting = true;
         Q_EMIT intent(asked);
         d->acting = false;

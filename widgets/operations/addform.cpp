@@ -7,8 +7,8 @@
 #include "core/aws/stockimage.h"
 #include "core/aws/usagehistory.h"
 #include "core/base/names.h"
-#include "core/config/filedraft.h"
 #include "core/config/impliedentries.h"
+#include "core/config/projectedit.h"
 #include "core/config/runtimes.h"
 #include "core/cost/instancetypes.h"
 #include "core/model/distributions.h"
@@ -60,48 +60,6 @@ void addRequiredRows(QList<FormField> &rows, const config::Configuration &projec
              !prefix.isEmpty() && field.isReference() ? project.names(field.refersTo).value(0) : QString()});
     }
 }
-
-/// Successive edits of several files, each made on the result of the one before.
-class ProjectDraft
-{
-public:
-    explicit ProjectDraft(const rules::Verdict &verdict) : m_verdict(verdict) {}
-
-    void take(const QString &file,
-              const std::function<Result<QList<TextEdit>>(const config::FileDraft &)> &edit)
-    {
-        config::FileDraft &draft =
-            m_files.try_emplace(file, file, m_verdict.tree.files.value(file)).first->second;
-        m_status = m_status.and_then([&] { return draft.take(edit(draft)); });
-    }
-
-    /// `file` is needed only for the new item.
-    void append(const model::ItemRef &item, const QString &key, const QString &lines,
-                const QString &file = {})
-    {
-        const model::Item *entry = m_verdict.loaded.configuration->item(item);
-        if (m_status && file.isEmpty() && !entry)
-            m_status = failure(u"edit.missing"_s,
-                               AddForm::tr("There is no %1 named %2").arg(kindWord(item.kind), item.name));
-        if (m_status)
-            take(file.isEmpty() ? entry->file : file, [&](const config::FileDraft &draft) {
-                return appendToEntry(draft.source, item, key, lines);
-            });
-    }
-
-    Result<QList<FileEdit>> edits() const
-    {
-        QList<FileEdit> all;
-        for (const auto &[file, draft] : m_files)
-            all.append(draft.edit());
-        return m_status.transform([&] { return all; });
-    }
-
-private:
-    const rules::Verdict &m_verdict;
-    std::map<QString, config::FileDraft> m_files;
-    Result<void> m_status;
-};
 
 } // namespace
 
@@ -290,7 +248,7 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
 {
     const model::ItemRef added{m_kind, safeName(m_values.value(u"name"_s))};
     const QStringList instances = namesIn(m_values.value(instancesRow));
-    NewItem item{
+    config::NewItem item{
         m_kind, file, model::builderClassKeys().contains(m_kind) ? m_values.value(u"type"_s) : QString(), {}};
     QString group;
     for (const FormField &one : rows()) {
@@ -312,12 +270,14 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
             item.values.append({one.path, value});
     }
 
-    ProjectDraft draft(*m_verdict);
-    draft.take(file, [&](const config::FileDraft &) {
-        return addItem(m_verdict->loaded, item,
-                       [this](const QString &path) { return m_verdict->tree.files.value(path); })
-            .transform([](const QList<FileEdit> &made) { return made.first().edits; });
-    });
+    config::ProjectEdit edit(m_verdict->loaded, m_verdict->tree.files);
+    config::addItem(edit, item);
+    const auto append = [&](const model::ItemRef &to, const QString &key, const QString &lines) {
+        if (to != added && !m_project.item(to))
+            edit.fail(
+                failure(u"edit.missing"_s, tr("There is no %1 named %2").arg(kindWord(to.kind), to.name)));
+        edit.append(edit.entry(to) / key, lines);
+    };
     const auto mount = [this](const QString &storage) {
         const QString name = yaml::writeScalar(storage, yaml::Style::Flow);
         return m_project.defaultsVersion >= 2
@@ -325,18 +285,17 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
                    : u"name: %1\nmount_point: %2"_s.arg(name, yaml::writeScalar(u"/mnt/"_s + storage));
     };
     if (const QString chosen = m_values.value(groupRow); !chosen.isEmpty())
-        draft.append({u"groups"_s, chosen},
-                     m_values.value(groupAdminRow).isEmpty() ? u"members"_s : u"admins"_s,
-                     yaml::writeScalar(added.name));
+        append({u"groups"_s, chosen}, m_values.value(groupAdminRow).isEmpty() ? u"members"_s : u"admins"_s,
+               yaml::writeScalar(added.name));
     for (const QString &instance : instances)
-        draft.append({u"instances"_s, instance}, u"storages"_s, mount(added.name));
+        append({u"instances"_s, instance}, u"storages"_s, mount(added.name));
     for (const QString &name : namesIn(m_values.value(storagesRow))) {
-        draft.append(added, u"storages"_s, mount(name), file);
+        append(added, u"storages"_s, mount(name));
         const model::Storage *storage = m_project.storage(name);
         if (storage && !group.isEmpty() && !storage->publicRead && !storage->groups.contains(group))
-            draft.append(storage->ref(), u"groups"_s, yaml::writeScalar(group));
+            append(storage->ref(), u"groups"_s, yaml::writeScalar(group));
     }
-    return draft.edits();
+    return edit.edits();
 }
 
 QStringList AddForm::notes() const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/guided.h"
 
+#include "core/config/projectedit.h"
 #include "core/yaml/textmap.h"
 #include "widgets/effect/effect.h"
 #include "widgets/effect/pendinglines.h"
@@ -64,16 +65,6 @@ rules::Verdict judgedAlone(const config::SourceTree &tree)
     return rules::Judge().judge(tree, {}, run);
 }
 
-QStringList errorsOf(const rules::Verdict &verdict)
-{
-    QStringList errors;
-    for (const Diagnostic &finding : verdict.diagnostics) {
-        if (finding.severity == Severity::Error)
-            errors.append(finding.message);
-    }
-    return errors;
-}
-
 } // namespace
 
 QString operationWord(Operation operation)
@@ -129,14 +120,11 @@ QStringList effectNotes(const rules::Verdict &verdict, const QList<FileEdit> &ed
     const rules::Verdict before = judgedAlone(verdict.tree);
     const rules::Verdict now = judgedAlone(after);
     QStringList notes;
-    const QStringList known = errorsOf(before);
-    for (const QString &error : errorsOf(now)) {
-        if (!known.contains(error))
-            notes.append(GuidedWords::tr("Validation would fail: %1").arg(error));
-    }
+    for (const Diagnostic &error : config::newErrors(before.diagnostics, now.diagnostics))
+        notes.append(GuidedWords::tr("Validation would fail: %1").arg(error.message));
     const QList<EffectLine> old = effectsOf(before, everySentence).lines;
     for (const EffectLine &line : effectsOf(now, everySentence).lines) {
-        const bool isOfItem = line.role == look::Role::Create || line.role == look::Role::Change || line.role == look::Role::Replace;
+        const bool isOfItem = !line.item.name.isEmpty() && line.role != look::Role::Destroy;
         if (isOfItem && std::ranges::find(old, line.text, &EffectLine::text) == old.end())
             notes.append(line.text);
     }

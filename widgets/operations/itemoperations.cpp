@@ -344,11 +344,12 @@ void ItemOperations::startDuplicate(const model::ItemRef &item)
         if (!verdict)
             return {};
         return [verdict, item, wish = name->text().trimmed()] {
-            return EditSheet::Outcome{duplicateItem(verdict->loaded, item, wish, textOf(verdict)),
-                                      tr("duplicate %1").arg(item.name),
-                                      tr("Add %1").arg(wish),
-                                      {},
-                                      textOf(verdict)};
+            return EditSheet::Outcome{
+                config::duplicateItem({verdict->loaded, verdict->tree.files}, item, wish),
+                tr("duplicate %1").arg(item.name),
+                tr("Add %1").arg(wish),
+                {},
+                textOf(verdict)};
         };
     });
     connect(sheet, &QDialog::accepted, this,
@@ -400,7 +401,7 @@ void ItemOperations::startMove(const model::ItemRef &item, const QString &file)
         if (!verdict)
             return {};
         return [verdict, item, where = to->currentText()] {
-            return EditSheet::Outcome{moveItem(verdict->loaded, item, where, textOf(verdict)),
+            return EditSheet::Outcome{config::moveItem({verdict->loaded, verdict->tree.files}, item, where),
                                       tr("move %1 to %2").arg(item.name, where),
                                       tr("Move"),
                                       {},

@@ -143,13 +143,12 @@ void ResourceOperations::attach(const QString &storage, const QString &instance)
             const model::Storage *chosen = verdict->loaded.configuration->storage(name);
             const bool lacksGroup =
                 chosen && !group.isEmpty() && !chosen->publicRead && !chosen->groups.contains(group);
-            Result<QList<FileEdit>> edits =
-                attachStorage(verdict->loaded, name, instance, path, textsOf(verdict));
-            if (edits && lacksGroup && allows)
-                edits = allowGroup(verdict->loaded, name, group, textsOf(verdict))
-                            .transform([&](const QList<FileEdit> &more) { return *edits + more; });
+            config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
+            config::attachStorage(edit, name, instance, path);
+            if (lacksGroup && allows)
+                edit.append(edit.entry(chosen->ref()) / u"groups", yaml::writeScalar(group));
             EditSheet::Outcome made =
-                outcomeOf(verdict, edits, tr("attach %1 to %2").arg(name, instance), tr("Attach"));
+                outcomeOf(verdict, edit.edits(), tr("attach %1 to %2").arg(name, instance), tr("Attach"));
             made.ticks = lacksGroup ? 1 : 0;
             return made;
         };
@@ -225,7 +224,8 @@ void ResourceOperations::guideDetach(const QString &instance)
         if (!verdict)
             return {};
         return [verdict, instance, name = storage->currentText()] {
-            return outcomeOf(verdict, detachStorage(verdict->loaded, name, {instance}, textsOf(verdict)),
+            return outcomeOf(verdict,
+                             config::detachStorage({verdict->loaded, verdict->tree.files}, name, {instance}),
                              tr("detach %1 from %2").arg(name, instance), tr("Detach %1").arg(name));
         };
     });
@@ -254,13 +254,14 @@ void ResourceOperations::guideStorage(Operation operation, const model::ItemRef 
             return {};
         return [verdict, operation, thing, mounted, first] {
             if (first)
-                return outcomeOf(verdict,
-                                 detachStorage(verdict->loaded, thing.name, mounted, textsOf(verdict)),
-                                 tr("detach %1").arg(thing.name), tr("Detach first"));
+                return outcomeOf(
+                    verdict,
+                    config::detachStorage({verdict->loaded, verdict->tree.files}, thing.name, mounted),
+                    tr("detach %1").arg(thing.name), tr("Detach first"));
             const bool archives = operation == Operation::Archive;
-            return outcomeOf(verdict,
-                             setItemKey(verdict->loaded, thing, u"state"_s,
-                                        archives ? u"archived"_s : u"active"_s, textsOf(verdict)),
+            config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
+            edit.set(edit.entry(thing) / u"state", archives ? u"archived"_s : u"active"_s);
+            return outcomeOf(verdict, edit.edits(),
                              archives ? tr("archive %1").arg(thing.name) : tr("restore %1").arg(thing.name),
                              archives ? tr("Archive") : tr("Restore"));
         };

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/sharedstateguide.h"
 
-#include "core/config/filedraft.h"
+#include "core/config/projectedit.h"
 #include "core/model/backends.h"
 #include "core/model/singlefile.h"
 
@@ -19,13 +19,10 @@ Result<QList<FileEdit>> sharedStateEdits(const rules::Verdict &verdict, const QS
     static const QRegularExpression accountId(uR"(\A\d{12}\z)"_s);
     if (!accountId.match(account).hasMatch())
         return failure(u"edit.required"_s, SharedStateGuide::tr("Enter the 12 digits of the account ID"));
-    config::FileDraft draft(model::singleFile, verdict.tree.files.value(model::singleFile));
-    const auto set = [&](const QString &key, const QString &value) {
-        return draft.take(yaml::setKey(draft.source, draft.root(), {}, key, value));
-    };
-    return set(u"account_id"_s, account).and_then([&] { return set(u"state"_s, u"s3"_s); }).transform([&] {
-        return QList<FileEdit>{draft.edit()};
-    });
+    config::ProjectEdit edit(verdict.loaded, verdict.tree.files);
+    edit.set(edit.setting(u"account_id"_s), account);
+    edit.set(edit.setting(u"state"_s), u"s3"_s);
+    return edit.edits();
 }
 
 } // namespace

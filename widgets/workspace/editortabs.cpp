@@ -83,7 +83,7 @@ void EditorTabs::load(editor::EditorDocument *document) const
     const QByteArray bytes = m_source ? m_source(document->path()) : QByteArray();
     const QByteArray disk = m_diskSource ? m_diskSource(document->path()) : bytes;
     document->setReadOnlyReason(document->path() == model::impliedFile
-                                    ? tr("These values are implied by csis.yaml. To edit them, convert the project to separate files.")
+                                    ? tr("These values are implied by csis.yaml. Edit a home volume in the form. For the rest, convert the project to separate files.")
                                     : readOnlyReason(bytes));
     // Undo must never lead back to a truncated or lossy text.
     if (disk == bytes || !document->readOnlyReason().isEmpty() || !readOnlyReason(disk).isEmpty()) {

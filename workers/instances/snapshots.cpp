@@ -8,6 +8,7 @@
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/meta/applied.h"
+#include "core/operations/recordedentry.h"
 #include "core/yaml/edits.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
@@ -275,11 +276,18 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
         if (original && !original->node.find(key).isMissing())
             keys.append({key, original->node.find(key).text()});
     }
-    if (const Result<void> declared = appendStorageLike(*tree, source->storage, name, keys); !declared)
+    config::ProjectEdit edit(tree->loaded(), tree->texts);
+    const config::Place entry =
+        edit.append(listForEntry(*tree, {aws::storagesKind, source->storage}),
+                    operations::entryOfCopy(*tree->configuration, tree->meta, source->storage, name));
+    for (const auto &[key, value] : std::as_const(keys))
+        edit.setYaml(entry / key, value);
+    if (const Result<void> declared = saveEdit(*tree, edit); !declared)
         return refusal(declared.error().message);
     const QString message =
         source->instance.isEmpty()
-            ? tr("Storage '%1' is declared. The next apply restores it from %2. To read it, add it to an "
+            ? tr("Storage '%1' is declared, with the backups and protection of its original. The next apply "
+                 "restores it from %2. To read it, add it to an "
                  "instance's `storages`.")
             : tr("Storage '%1' is declared. The next apply restores it from %2. A root volume has "
                  "partitions, so attach it in the EC2 console and mount it yourself.");

@@ -8,6 +8,8 @@
 #include "core/config/impliedvalues.h"
 #include "core/config/itemdeletion.h"
 #include "core/lifecycle/moves.h"
+#include "core/model/instancekeys.h"
+#include "core/model/singlefile.h"
 #include "core/operations/recordedentry.h"
 #include "workers/files/system.h"
 #include "workers/instances/snapshots.h"
@@ -30,50 +32,29 @@ namespace {
 class EntryRestorer
 {
 public:
-    EntryRestorer(const LoadedTree &tree, model::ItemRef item) : m_tree(tree), m_item(std::move(item)) {}
-
-    Result<void> withdrawRequest()
+    EntryRestorer(const LoadedTree &tree, model::ItemRef item)
+        : m_tree(tree), m_item(std::move(item)), m_edit(tree.loaded(), tree.texts)
     {
-        config::FileDraft &file = draft(config::settingsFileOf(m_tree.loaded(), u"removed"_s));
-        Result<void> status = config::withdrawRequests(file, aws::resourceId(m_tree.meta, m_item));
+    }
+
+    /// Returns the files that it has changed.
+    Result<QStringList> restore()
+    {
+        declare();
+        config::withdrawRequests(m_edit, aws::resourceId(m_tree.meta, m_item));
         // The entry of an instance brings its implied home volume back.
         const bool impliesHomes =
             m_item.kind == aws::instancesKind && m_tree.configuration->defaultsVersion > 0;
         for (const yaml::Node &home :
-             impliesHomes ? config::impliedHomes(file.root()) : QList<yaml::Node>()) {
+             impliesHomes ? config::impliedHomes(m_edit.at({model::singleFile})) : QList<yaml::Node>()) {
             const model::ItemRef storage{aws::storagesKind, home.find(u"name").text()};
-            if (status && !m_tree.configuration->item(storage) && lifecycle::isRecorded(m_tree.meta, storage))
-                status = config::withdrawRequests(file, aws::resourceId(m_tree.meta, storage));
+            if (!m_tree.configuration->item(storage) && lifecycle::isRecorded(m_tree.meta, storage))
+                config::withdrawRequests(m_edit, aws::resourceId(m_tree.meta, storage));
         }
-        return status;
-    }
-
-    Result<void> declare()
-    {
-        if (const model::Item *entry = m_tree.configuration->item(m_item)) {
-            config::FileDraft &file = draft(entry->file);
-            if (entry->node.find(u"state").text() != "destroyed"_L1)
-                return {};
-            return file.take(yaml::setKey(file.source, file.root(), config::entryPath(file.root(), m_item),
-                                          u"state"_s, m_tree.meta.storageState.value(m_item.name).state));
-        }
-        const QString lines = lastEntry();
-        const yaml::Source source = fileForEntry(m_tree, m_item);
-        config::FileDraft &file = draft(source.file);
-        file.source = source;
-        return file.take(yaml::appendItem(source, file.root(), {{m_item.kind}}, lines)).and_then([this] {
-            return m_item.kind == aws::storagesKind ? restoreMounts() : Result<void>();
+        return saveEdit(m_tree, m_edit).transform([this] {
+            QFile::remove(removedEntryFile(m_tree, m_item));
+            return m_edit.files()->keys();
         });
-    }
-
-    QMap<QString, QByteArray> files() const
-    {
-        QMap<QString, QByteArray> edited;
-        for (const auto &[path, file] : m_drafts) {
-            if (file.source.bytes != file.before)
-                edited.insert(path, file.source.bytes);
-        }
-        return edited;
     }
 
     QStringList notes;
@@ -92,42 +73,34 @@ private:
             notes.append(tr("Its entry was taken from the newest commit that has it."));
             return lines;
         }
-        notes.append(tr("No commit has its entry, so it was rebuilt from meta-state, which lacks some "
-                        "keys, such as `backup` and `schedule`. Add those that it had."));
-        return operations::recordedEntry(m_tree.meta, m_item);
+        notes.append(tr("No commit has its entry, so it was rebuilt from meta-state. Check it: that lacks "
+                        "comments, and settings that were never recorded."));
+        return operations::recordedEntry(*m_tree.configuration, m_tree.meta, m_item);
     }
 
-    config::FileDraft &draft(const QString &file)
+    void declare()
     {
-        return m_drafts.try_emplace(file, file, m_tree.texts.value(file)).first->second;
-    }
-
-    Result<void> restoreMounts()
-    {
+        if (const model::Item *entry = m_tree.configuration->item(m_item)) {
+            if (entry->node.find(u"state").text() == "destroyed"_L1)
+                m_edit.set(m_edit.entry(m_item) / u"state",
+                           m_tree.meta.storageState.value(m_item.name).state);
+            return;
+        }
+        m_edit.append(listForEntry(m_tree, m_item), lastEntry());
         for (const model::Instance &instance : m_tree.configuration->instances) {
             const meta::LaunchParameters launch = m_tree.meta.launchParams.value(instance.name);
             const auto mount = std::ranges::find(launch.mounts, m_item.name, &meta::LaunchMount::storage);
-            if (!launch.launched || mount == launch.mounts.end() || safeName(instance.home) == m_item.name)
-                continue;
-            config::FileDraft &file = draft(instance.file);
-            const yaml::Path list = config::entryPath(file.root(), instance.ref())
-                                    << yaml::PathStep{u"storages"_s};
-            QString entry = operations::mountEntry(*mount);
-            const qsizetype index =
-                std::min<qsizetype>(mount - launch.mounts.begin(), instance.storages.size());
-            const auto edits = yaml::at(file.root(), list).isMissing()
-                                   ? yaml::insertAt(file.source, file.root(), list,
-                                                    u"- "_s + entry.replace(u'\n', u"\n  "_s))
-                                   : yaml::insertItem(file.source, file.root(), list, index, entry);
-            if (Result<void> added = file.take(edits); !added)
-                return added;
+            // `home` says what is mounted there, even if that is `none`.
+            if (m_item.kind == aws::storagesKind && launch.launched && mount != launch.mounts.end() &&
+                (mount->mountPoint != model::homeMountPoint || instance.home.isEmpty()))
+                m_edit.append(m_edit.entry(instance.ref()) / u"storages", operations::mountEntry(*mount),
+                              mount - launch.mounts.begin());
         }
-        return {};
     }
 
     const LoadedTree &m_tree;
     model::ItemRef m_item;
-    std::map<QString, config::FileDraft> m_drafts;
+    config::ProjectEdit m_edit;
 };
 
 Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString &name)
@@ -153,7 +126,11 @@ Result<operations::RecordChange> scheduleRestore(const LoadedTree &tree, const S
 {
     const QString &name = source.storage;
     const model::Storage *entry = tree.configuration->storage(name);
-    operations::EntryKeys keys = restoreKeys(source, entry ? *entry : model::Storage());
+    if (!entry)
+        return failure(u"undelete.refused"_s, tr("Storage '%1' is not declared.").arg(name));
+    operations::EntryKeys keys = restoreKeys(source, *entry);
+    if (entry->state != "active"_L1)
+        keys.append({u"state"_s, u"active"_s});
     meta::Resources resources(tree.meta);
     meta::ResourceRecord record = resources.find(aws::storagesKind, name);
     QMap<QString, meta::StorageRecord> states = tree.meta.storageState;
@@ -176,7 +153,7 @@ Result<operations::RecordChange> scheduleRestore(const LoadedTree &tree, const S
     change.lines = {
         tr("Storage '%1' is declared again. The next apply restores it from snapshot %2, taken at %3.")
             .arg(name, source.snapshot.id, source.snapshot.settings.value(u"started"_s))};
-    return declareAgain(tree, name, keys).transform([&] { return change; });
+    return setStorageKeys(tree, *entry, keys).transform([&] { return change; });
 }
 
 CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, const QString &name,
@@ -192,16 +169,15 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
     Result<StorageSnapshot> source =
         snapshot.isEmpty() ? snapshotToRestore(tree, name) : findSnapshot(tree, name, snapshot);
     EntryRestorer restorer(tree, {aws::storagesKind, name});
-    const Result<void> withdrawn =
-        source.and_then([&](const auto &) { return restorer.withdrawRequest(); }).and_then([&] {
-            return saveIfValid(tree, restorer.files());
-        });
-    if (!withdrawn)
-        return refusal(withdrawn.error().message);
+    if (const auto restored = source.and_then([&](const auto &) { return restorer.restore(); }); !restored)
+        return refusal(restored.error().message);
     source->storage = name;
-    return changeRecords(options, [&](const LoadedTree &now, const lifecycle::Occasion &occasion) {
-        return scheduleRestore(now, *source, !snapshot.isEmpty(), occasion.run);
-    });
+    CommandAnswer answer =
+        changeRecords(options, [&](const LoadedTree &now, const lifecycle::Occasion &occasion) {
+            return scheduleRestore(now, *source, !snapshot.isEmpty(), occasion.run);
+        });
+    answer.out = restorer.notes + answer.out;
+    return answer;
 }
 
 } // namespace
@@ -213,18 +189,14 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
         return *failed;
     if (snapshot.isEmpty() && lifecycle::isRecorded(tree->meta, item)) {
         EntryRestorer restorer(*tree, item);
-        const Result<void> saved =
-            restorer.declare().and_then([&] { return restorer.withdrawRequest(); }).and_then([&] {
-                return saveIfValid(*tree, restorer.files());
-            });
+        const Result<QStringList> saved = restorer.restore();
         if (!saved)
             return refusal(saved.error().message);
-        QFile::remove(removedEntryFile(*tree, item));
         const QString done = meta::Resources(tree->meta).find(item.kind, item.name).retained
                                  ? tr("Restored '%1' in %2. The next apply imports its resource.")
                                  : tr("Restored '%1' in %2. Run `plan` to check that nothing changes.");
-        if (const QStringList files = restorer.files().keys(); !files.isEmpty())
-            return {0, restorer.notes << done.arg(item.name, files.join(u", "_s)), {}};
+        if (!saved->isEmpty())
+            return {0, restorer.notes << done.arg(item.name, saved->join(u", "_s)), {}};
     }
     if (item.kind == aws::storagesKind)
         return restoreVolume(options, *tree, item.name, snapshot);

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/meta/resources.h"
+#include "workers/pipeline/runchecks.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
 
@@ -132,7 +133,7 @@ bool RemovalReview::confirmShutdown()
         lifecycle::RemovalDecision decision =
             lifecycle::decideRemoval(*m_run.emitted, meta, m_run.options(), item);
         decision.reason.clear();
-        m_run.note(lifecycle::describeRemoval(*m_run.emitted, meta, decision));
+        m_run.note(removalNote(m_run, decision));
     }
     for (const QString &name : meta.launchParams.keys()) {
         if (meta::Resources(meta).find(aws::instancesKind, name).retained)

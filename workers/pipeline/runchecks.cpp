@@ -11,6 +11,7 @@
 #include "core/operations/planchecks.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapsurvey.h"
+#include "workers/instances/snapshots.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/applyrecorder.h"
 #include "workers/process/aside.h"
@@ -133,6 +134,24 @@ bool checkProject(RunContext &context)
     return changes.isEmpty() || context.blockFor(changes.first().block);
 }
 
+QString removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal)
+{
+    const QString &name = removal.item.name;
+    if (removal.item.kind != "storages"_L1 ||
+        !process::aside([&] { return isVolumeLost(context.tree, name); }).value_or(false))
+        return lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal);
+    const Result<QList<StorageSnapshot>> snapshots =
+        process::aside([&] { return listSnapshots(context.tree, name); });
+    const QString gone = tr("The volume of storage '%1' (%2) is already gone, so no snapshot is taken.")
+                             .arg(name, removal.id) +
+                         u' ';
+    if (!snapshots)
+        return gone + snapshots.error().message;
+    return gone + (snapshots->isEmpty()
+                       ? tr("It has no snapshot.")
+                       : tr("Its newest snapshot is %1.").arg(snapshots->first().snapshot.id));
+}
+
 bool checkIntent(RunContext &context)
 {
     const lifecycle::IntentReview review =
@@ -152,7 +171,7 @@ bool checkIntent(RunContext &context)
         return clear;
     for (const lifecycle::RemovalDecision &removal : review.removals) {
         if (context.covers(removal.item) && lifecycle::isDeployed(context.tree.meta, removal.item))
-            context.note(lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal));
+            context.note(removalNote(context, removal));
     }
     return true;
 }

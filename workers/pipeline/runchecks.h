@@ -34,4 +34,7 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
 /// never run it.
 QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes);
 
+/// What becomes of a removed item. It asks AWS whether a volume still exists.
+QString removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal);
+
 } // namespace csis::runs

@@ -5,7 +5,7 @@
 #include "core/aws/place.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
-#include "core/config/fileeditor.h"
+#include "core/config/projectedit.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/model/singlefile.h"
 #include "workers/cloud/accounts.h"
@@ -343,14 +343,10 @@ private:
     Result<void> saveClientGroups(const QStringList &groups) const
     {
         const QByteArray before = m_tree.texts.value(m_runtime.file);
-        config::FileEditor file(m_runtime.file, before);
-        const QList<yaml::Node> entries = file.at(u"runtime_builders"_s).items();
-        const auto entry = std::ranges::find(
-            entries, m_runtime.displayName, [](const yaml::Node &node) { return node.find(u"name").text(); });
-        const QString key =
-            u"runtime_builders.%1.networking.addl_security_groups"_s.arg(entry - entries.begin());
+        config::ProjectEdit file(m_tree.loaded(), m_tree.texts);
+        const config::Place key = file.entry(m_runtime.ref()) / u"networking" / u"addl_security_groups";
         groups.isEmpty() ? file.remove(key) : file.setList(key, groups);
-        return file.result()
+        return file.contents(m_runtime.file)
             .and_then([&](const QByteArray &bytes) {
                 return files::saveDocument(QDir(m_request.tree.root).filePath(m_runtime.file), bytes,
                                            sha256Hex(before));
@@ -401,10 +397,10 @@ CommandAnswer bootstrapWithAccountId(const BootstrapRequest &request, RunSession
         return refusal(tr("bootstrap: the project's buckets are named after its account. Add `account_id: "
                           "\"%1\"` to csis.yaml, or run bootstrap without --plan, which adds it.")
                            .arg(caller->account));
-    config::FileEditor file(model::singleFile, tree.texts.value(model::singleFile));
-    file.addAfter(u"region"_s, u"account_id"_s, caller->account);
+    config::ProjectEdit file(tree.loaded(), tree.texts);
+    file.addAfter(file.setting(u"account_id"_s), u"region"_s, caller->account);
     std::optional<CommandAnswer> answer;
-    const Result<void> saved = file.result().and_then([&](const QByteArray &bytes) {
+    const Result<void> saved = file.contents(model::singleFile).and_then([&](const QByteArray &bytes) {
         return saveFiles(tree, {{model::singleFile, bytes}}, [&] {
             answer = bootstrapAccount(request, session);
             return answer->exit == 0 ? Result<void>() : failure(u"bootstrap.run"_s, {});

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/projectedit.h"
 #include "core/operations/storageimport.h"
 #include "core/yaml/reader.h"
 #include "workers/runs/tree.h"
@@ -18,22 +19,14 @@ QMap<QString, QByteArray> editedFiles(const LoadedTree &tree, const QList<FileEd
 Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
                        const std::function<Result<void>()> &then);
 
-/// The file for an entry that is declared again, with a list of its kind.
-yaml::Source fileForEntry(const LoadedTree &tree, const model::ItemRef &item);
-
-// These leave the files as they were if the edit would cause a validation error.
-
+/// Writes nothing if the edit would cause a validation error.
 Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited);
+Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit);
 
+/// The list for the entry of a recorded item that is declared again, or of a copy of it.
+config::Place listForEntry(const LoadedTree &tree, const model::ItemRef &item);
 /// Adds or replaces keys of a storage's entry.
 Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storage,
                             const operations::EntryKeys &keys);
-
-/// Adds an entry with the builder and the groups of the recorded storage `original`, to the same file.
-Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, const QString &name,
-                               const operations::EntryKeys &keys);
-
-/// Declares a destroyed storage as active.
-Result<void> declareAgain(const LoadedTree &tree, const QString &name, operations::EntryKeys keys);
 
 } // namespace csis::runs

@@ -4,7 +4,7 @@
 
 #include "core/aws/removalrecords.h"
 #include "core/base/names.h"
-#include "core/config/filedraft.h"
+#include "core/config/projectedit.h"
 #include "workers/files/atomic.h"
 
 using namespace Qt::StringLiterals;
@@ -22,10 +22,8 @@ Result<void> keepRemovedEntry(const LoadedTree &tree, const model::ItemRef &item
     const model::Item *entry = tree.configuration->item(item);
     if (!entry)
         return {};
-    const config::FileDraft file(entry->file, tree.texts.value(entry->file));
-    const Result<QString> lines =
-        yaml::itemLines(file.source, file.root(), config::entryPath(file.root(), item));
-    return files::replaceFile(removedEntryFile(tree, item), lines.value_or(QString()).toUtf8());
+    config::ProjectEdit edit(tree.loaded(), tree.texts);
+    return files::replaceFile(removedEntryFile(tree, item), edit.lines(edit.entry(item)).toUtf8());
 }
 
 } // namespace csis::runs

@@ -42,6 +42,7 @@ Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
     Result<config::SourceTree> source = config::readTree(disk, options.root, options.overlays);
     if (!source)
         return std::unexpected(source.error());
+    source->files.insert(options.edited);
     if (options.target == Target::Sandbox) {
         const QString folder = QDir(source->root).filePath(targetPath(Target::Sandbox, {}));
         config::useSandboxRecords(*source, config::readTree(disk, folder).value_or(config::SourceTree()));

@@ -34,6 +34,7 @@ struct TreeOptions {
     QStringList overlays;
     QStringList undeclare;
     Target target = defaultTarget();
+    QMap<QString, QByteArray> edited = {}; ///< contents that take the place of those on disk
 };
 
 /// Reads and loads a tree. Errors: those of config::readTree.
