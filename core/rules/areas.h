@@ -23,6 +23,7 @@ QList<Rule> dailyUseRules();
 QList<Rule> pendingChangeRules();
 QList<Rule> uidHistoryRules();
 QList<Rule> unusedKeyRules();
+QList<Rule> misleadingInputRules();
 QList<Rule> unbuiltRules();
 QList<Rule> policyRules();
 QList<Rule> placementRules();

@@ -15,7 +15,7 @@ namespace {
 Mend mendOf(const QString &rule)
 {
     const Mend ofItem = itemMends().value(rule);
-    return ofItem ? ofItem : builderMends().value(rule);
+    return ofItem ? ofItem : builderMends().value(rule, changeFixes().value(rule));
 }
 
 /// True when one of the edits touches what another one changes.

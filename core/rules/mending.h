@@ -112,5 +112,6 @@ using Mend = void (*)(Mending &mending);
 /// What each rule knows to mend, by id: one table a file.
 const QHash<QString, Mend> &itemMends();
 const QHash<QString, Mend> &builderMends();
+const QHash<QString, Mend> &changeFixes();
 
 } // namespace csis::rules

@@ -92,7 +92,7 @@ void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
     if (!subject.loads)
         return;
     for (const Pending &whole : subject.pending->items) {
-        if (whole.kind == "users"_L1 || (whole.action == Pending::Action::Create && whole.obstacle.isEmpty()))
+        if (whole.action == Pending::Action::Create && whole.obstacle.isEmpty())
             continue;
         events::PendingItem item = static_cast<const events::PendingItem &>(whole);
         item.updates.clear();

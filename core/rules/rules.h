@@ -6,6 +6,7 @@
 #include "core/live/account.h"
 #include "core/live/executables.h"
 #include "core/meta/records.h"
+#include "core/yaml/reader.h"
 
 namespace csis::review {
 struct PendingChanges;
@@ -29,6 +30,7 @@ struct Subject {
     const review::PendingChanges *pending = nullptr; ///< found by validate, unless the caller has them
     bool loads = true; ///< otherwise entries and values may be missing, which looks like a change
     bool listsEdits = false; ///< harmless ones too, as Studio does; scripts expect `validate` to be quiet about them
+    QHash<QString, yaml::Document> documents = {}; ///< as they are written
 };
 
 class Findings;

@@ -85,7 +85,8 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
         };
         verdict.pending = review::pendingChanges(configuration, moved);
         const Subject subject{configuration, moved, run.dryRun, tree.files.value(config::stateReportFile), {}, outside.executables.get(),
-                              outside.account.get(), nullptr, {}, &verdict.pending, std::ranges::none_of(verdict.diagnostics, stops), true};
+                              outside.account.get(), nullptr, {}, &verdict.pending, std::ranges::none_of(verdict.diagnostics, stops), true,
+                              verdict.loaded.documents};
         verdict.diagnostics += validate(subject);
         if (!subject.loads)
             verdict.pending = {};

@@ -81,7 +81,7 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
     if (tree.configuration) {
         const live::ExecutableLook executables = tools::askExecutables(*tree.configuration, environment);
         const rules::Subject subject{*tree.configuration, tree.meta, dryRun, tree.stateReport, migrating, &executables, account, nullptr,
-                                     moduleVariables(*tree.configuration), nullptr, tree.loads};
+                                     moduleVariables(*tree.configuration), nullptr, tree.loads, false, tree.documents};
         found += rules::validate(subject);
         result.silenced = rules::finish(found, subject, tree.texts, tree.documents);
     }
