@@ -309,6 +309,16 @@ Value bucketRulesArgument(const StorageCall &c)
                                    Layout::Lines)});
 }
 
+QString formerUserNames(const InstanceCall &c)
+{
+    QStringList names;
+    if (c.item.isLive && c.item.firstBoot) {
+        for (const Login &login : c.item.firstBoot->accounts.logins)
+            names += login.formerNames;
+    }
+    return listValue(inOrder(names));
+}
+
 QString declaredIops(const StorageCall &c)
 {
     const VolumeSettings &volume = c.item.volume;
@@ -511,7 +521,12 @@ const QList<Setting<InstanceCall>> &instanceSettings()
         {u"storages"_s, "ebs_volumes", [](auto &c) { return ifSet(storageIds(c.item, u"ebs"_s)); }, mountKeys},
         {u"live_updates"_s, "accounts", [](auto &c) { return publishedDeclaration(c.item); }, declarationKeys},
         {u"live_updates"_s, {}, {}, [](auto &c) { return liveSources(c.item); },
-         {{.declared = [](auto &c) { return flagValue(c.item.isLive); }, .plan = {accounts}}}},
+         {{.declared = [](auto &c) { return flagValue(c.item.isLive); }, .plan = {accounts}},
+          {.key = u"users.moved_from"_s, .declared = formerUserNames, .plan = {accounts}},
+          {.key = u"source_image.type"_s, .declared = [](auto &c) { return c.item.firstBoot ? c.item.firstBoot->osType : QString(); }, .plan = {accounts}},
+          {.key = u"stock_image.preinstalled"_s,
+           .declared = [](auto &c) { return c.item.isLive && c.item.firstBoot ? listValue(inOrder(c.item.firstBoot->image.preinstalled)) : unsetValue; },
+           .plan = {accounts}}}},
         {u"schedule"_s, "schedule",
          [](auto &c) { return c.item.schedule ? scheduleArgument(*c.item.schedule, c.root.scheduleRole) : Value(); },
          [](auto &c) { return serviceRoleKeys(c) << c.item.key(u"ephemeral"_s) << c.item.key(u"schedule"_s); },

@@ -76,9 +76,11 @@ bool followsFromItem(const QString &path, const events::PendingItem &listed)
     if (path.startsWith("aws_instance.this.vpc_security_group_ids"_L1))
         return changesMounts;
     if (path.startsWith(u"tags."_s + aws::memberTagPrefix))
-        return !listed.access.isEmpty();
+        return !listed.access.isEmpty() || listed.setting(u"uid");
     if (path == "aws_instance.this.instance_initiated_shutdown_behavior"_L1)
         return listed.setting(u"idle_stop") != nullptr;
+    if (path.endsWith("role_arn"_L1))
+        return listed.setting(u"tags.csis_backup") || listed.setting(u"tags.csis_schedule");
     static const QStringList named{u"tags.Name"_s, u"tags.csis_backup"_s, u"tags.csis_storage"_s,
                                    u"aws_dlm_lifecycle_policy.this[0].description"_s};
     return !listed.formerName.isEmpty() && named.contains(path);

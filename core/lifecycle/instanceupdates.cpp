@@ -282,8 +282,11 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
     for (const QString &name : known.accounts.keys()) {
         if (wanted.accounts.contains(name))
             continue;
-        if (const model::User *user = m_configuration.user(name); user && !user->isEnabled) {
-            addSetting(update, {u"is_enabled"_s, flagValue(true), flagValue(false), Consequence::Access},
+        if (const model::User *user = m_configuration.user(name);
+            user && (!user->isEnabled || user->managed == false)) {
+            addSetting(update,
+                       {user->isEnabled ? u"managed"_s : u"is_enabled"_s, flagValue(true), flagValue(false),
+                        Consequence::Access},
                        name);
             users.removeOne(name);
         }

@@ -147,7 +147,7 @@ const Kind &awsRuntimeKind()
                                           .doc = Say::tr("AWS account ID. Credentials for any other account are rejected."),
                                           .form = {Say::tr("Account ID")}})
             .object(&AwsRuntime::credentials,
-                    {.name = u"credentials"_s, .type = FieldType::Object, .doc = Say::tr("How the provider signs in."),
+                    {.name = u"credentials"_s, .type = FieldType::Object, .effect = Effect::Tooling, .doc = Say::tr("How the provider signs in."),
                      .form = {Say::tr("Sign-in")}},
                     awsCredentialsKind)
             .object(&AwsRuntime::networking,
@@ -155,11 +155,11 @@ const Kind &awsRuntimeKind()
                      .form = {Say::tr("Network")}},
                     awsNetworkingKind)
             .add(&AwsRuntime::ignoreTags,
-                 {.name = u"ignore_tags"_s, .type = FieldType::TextList, .mayBeEncrypted = false,
+                 {.name = u"ignore_tags"_s, .type = FieldType::TextList, .mayBeEncrypted = false, .effect = Effect::Tooling,
                   .doc = Say::tr("Tags that other systems own. Plans and drift checks leave them alone. End a key with * to match a prefix.")})
             .add(&AwsRuntime::stateConfiguration,
                  {.name = u"state_configuration"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                  .refersTo = u"state_backends"_s,
+                  .refersTo = u"state_backends"_s, .effect = Effect::Tooling,
                   .doc = Say::tr("Default state backend of this runtime's root modules.")})
             .custom({.name = u"session_mechanism"_s, .choices = {u"ssm"_s},
                      .doc = Say::tr("Set to `ssm` to reach instances through AWS Systems Manager."), .check = sessionFault,

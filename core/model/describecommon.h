@@ -67,7 +67,7 @@ void describeBuilder(Describe<T> &d, BuilderKeys keys, const QStringList &types,
                      .doc = Say::tr("Selects the builder's implementation."),
                      .form = {Say::tr("Type")}});
     d.add(&T::executable, {.name = u"executable"_s, .type = FieldType::Reference, .defaultText = executable,
-                           .refersTo = u"executables"_s,
+                           .refersTo = u"executables"_s, .effect = Effect::Tooling,
                            .doc = Say::tr("The entry of `executables` that is run for this builder."),
                            .form = {Say::tr("Program")}});
     d.add(&T::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Load,
@@ -82,7 +82,7 @@ void describeBuilder(Describe<T> &d, BuilderKeys keys, const QStringList &types,
     if (keys == BuilderKeys::WithRuntimeAndState)
         d.add(&T::stateConfiguration,
               {.name = u"state_configuration"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-               .refersTo = u"state_backends"_s,
+               .refersTo = u"state_backends"_s, .effect = Effect::Tooling,
                .doc = Say::tr("State backend of this root module. Defaults to the runtime's, then to the default backend."),
                .form = {Say::tr("State backend")}});
     d.checked({.name = u"parameters"_s,
@@ -97,7 +97,7 @@ template<class T> void describeRequiredPlugins(Describe<T> &d)
 {
     using namespace Qt::StringLiterals;
     d.object(&T::requiredPlugins,
-             {.name = u"required_plugins"_s, .type = FieldType::ObjectList,
+             {.name = u"required_plugins"_s, .type = FieldType::ObjectList, .effect = Effect::Tooling,
               .doc = Say::tr("Providers of the root module. Defaults to any version of hashicorp/aws."),
               .form = {Say::tr("Providers")}},
              requiredPluginKind);

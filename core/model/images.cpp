@@ -215,7 +215,7 @@ const Kind &imageBuilderKind()
                                   .unknown = UnknownKeys::Keep});
         describeBuilder(d, BuilderKeys::WithRuntime, {u"packer-ebs"_s}, {}, Effect::Build);
         d.object(&ImageBuilder::requiredPlugins,
-                 {.name = u"required_plugins"_s, .type = FieldType::ObjectList, .doc = Say::tr("Plugins that the bake requires.")},
+                 {.name = u"required_plugins"_s, .type = FieldType::ObjectList, .effect = Effect::Tooling, .doc = Say::tr("Plugins that the bake requires.")},
                  packerPluginKind);
         d.checked(bakeValue(u"default_machine_type"_s, Say::tr("Instance type of its bakes. The default is the runtime's.")));
         d.add(&ImageBuilder::variables, {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build,
@@ -250,7 +250,7 @@ const Kind &imageKind()
                            .doc = Say::tr("An image that instances are launched from."), .unknown = UnknownKeys::Warn});
         describeItem(d, true, Effect::Build);
         d.add(&Image::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                             .refersTo = u"image_builders"_s, .doc = Say::tr("The primary image builder."),
+                             .refersTo = u"image_builders"_s, .effect = Effect::Load, .doc = Say::tr("The primary image builder."),
                              .form = {Say::tr("Image builder")}})
             .add(&Image::sourceImage, {.name = u"source_image"_s, .type = FieldType::Reference, .required = true,
                                        .refersTo = u"source_images"_s,

@@ -121,7 +121,7 @@ const Kind &groupKind()
             .checked({.name = u"iam_role"_s,
                       .doc = Say::tr("Name of an IAM role and its instance profile. The group's instances use it instead of session_instance_profile."),
                       .form = {Say::tr("IAM role")}})
-            .add(&Group::attributes, {.name = u"attributes"_s, .type = FieldType::Object, .effect = Effect::Identity,
+            .add(&Group::attributes, {.name = u"attributes"_s, .type = FieldType::Object, .effect = Effect::Gate,
                                       .doc = Say::tr("Attributes at an identity system; a posix group has none."),
                                       .form = {Say::tr("Attributes")}});
         return d.done();
@@ -151,7 +151,7 @@ const Kind &userKind()
                      binder.reword(Say::tr("User '%1' cannot have aliases. Remove `aliases`.").arg(binder.itemName()));
                  })
             .add(&User::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                               .refersTo = u"user_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The user builder."),
+                               .refersTo = u"user_builders"_s, .effect = Effect::Load, .doc = Say::tr("The user builder."),
                                .form = {Say::tr("User builder")}})
             .add(&User::firstName, {.name = u"first_name"_s, .required = true, .effect = Effect::Documentation,
                                     .doc = Say::tr("First name."), .check = notBlank,

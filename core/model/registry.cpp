@@ -35,7 +35,8 @@ Field listField(const QString &key, const QString &doc)
         {u"storages"_s, {u"volumes"_s, u"volume"_s, u"disks"_s}},
         {u"instances"_s, {u"servers"_s, u"machines"_s, u"hosts"_s, u"vms"_s, u"ec2"_s}},
         {u"users"_s, {u"people"_s, u"members"_s}}};
-    return {.name = key, .type = FieldType::ObjectList, .effect = Effect::Load, .doc = doc, .synonyms = synonyms.value(key),
+    const Effect effect = key == "executables"_L1 || key == "state_backends"_L1 ? Effect::Tooling : Effect::Load;
+    return {.name = key, .type = FieldType::ObjectList, .effect = effect, .doc = doc, .synonyms = synonyms.value(key),
             .object = [key] { return listKind(key); },
             .variant = [key](const QString &type) { return listKind(key, type); }};
 }

@@ -77,7 +77,7 @@ const Kind &encryptionKind()
                                       {.name = u"recipients"_s, .type = FieldType::TextList, .mayBeEncrypted = false,
                                        .effect = Effect::Load, .doc = Say::tr("age public keys, `age1…`.")})
                                  .add(&GlobalSettings::secretsByReference,
-                                      {.name = u"by_reference"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false,
+                                      {.name = u"by_reference"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Tooling,
                                        .doc = Say::tr("Lets OpenTofu decrypt the encrypted values of instances during the plan, so that the working copy has no plaintext.")})
                                  .done();
     return kind;
@@ -116,10 +116,10 @@ const Kind &configMapKind()
         addApply(d, u"apply_storage"_s, &ConfigMap::applyStorage, Say::tr("Which storage root modules may apply:"));
         addApply(d, u"apply_instances"_s, &ConfigMap::applyInstances, Say::tr("Which instance root modules may apply:"));
         addApply(d, u"apply_release"_s, &ConfigMap::applyRelease, Say::tr("Which releases may apply:"));
-        d.add(&ConfigMap::useStateBackends, {.name = u"use_state_backends"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
+        d.add(&ConfigMap::useStateBackends, {.name = u"use_state_backends"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Tooling,
                                              .doc = Say::tr("Root modules store their state in the declared backends and can read each other's outputs.")})
             .add(&ConfigMap::moduleSourceBase,
-                 {.name = u"module_source_base"_s, .defaultText = u"../tfmodules"_s,
+                 {.name = u"module_source_base"_s, .defaultText = u"../tfmodules"_s, .effect = Effect::Tooling,
                   .doc = Say::tr("Location of the modules: relative to the project, absolute, or a remote source.")})
             .add(&ConfigMap::adminPublicKeys,
                  {.name = u"admin_public_keys"_s, .type = FieldType::TextList, .oneTextForList = true,
@@ -142,7 +142,7 @@ const Kind &configMapKind()
                  {.name = u"live_updates"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("An apply updates the accounts, mounts and file systems of running instances through SSM.")})
             .add(&ConfigMap::bakeImages,
-                 {.name = u"bake_images"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
+                 {.name = u"bake_images"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Tooling,
                   .doc = Say::tr("Enables `bake`, which builds AMIs with Packer, and the release and retention lifecycles.")})
             .add(&ConfigMap::explicitRemoval,
                  {.name = u"explicit_removal"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
@@ -175,11 +175,11 @@ const Kind &globalSettingsKind()
         Describe<GlobalSettings> d({.key = u"config"_s, .singular = Say::tr("configuration"), .where = u"cfg"_s,
                                     .doc = Say::tr("Project settings.")});
         d.add(&GlobalSettings::id, {.name = u"id"_s, .required = true, .doc = Say::tr("Identifier of the configuration.")})
-            .add(&GlobalSettings::generationDirectory, {.name = u"generation_directory"_s, .defaultText = u"generated"_s,
+            .add(&GlobalSettings::generationDirectory, {.name = u"generation_directory"_s, .defaultText = u"generated"_s, .effect = Effect::Tooling,
                                                         .doc = Say::tr("Directory of the generated files, relative to the project.")})
             .add(&GlobalSettings::dateFormat, {.name = u"dateformat"_s, .defaultText = u"%Y%m%d_%H%M%S"_s,
                                                .effect = Effect::Load, .doc = Say::tr("Format of `execution.timestamp`.")})
-            .add(&GlobalSettings::gitignore, {.name = u"gitignore"_s, .type = FieldType::TextList,
+            .add(&GlobalSettings::gitignore, {.name = u"gitignore"_s, .type = FieldType::TextList, .effect = Effect::Tooling,
                                               .doc = Say::tr("Further lines of the generated .gitignore files.")})
             .add(&GlobalSettings::sleepBeforeFinalization,
                  {.name = u"sleep_before_finalization"_s, .type = FieldType::Integer, .defaultText = u"1"_s, .effect = Effect::None,

@@ -73,6 +73,7 @@ const schema::Kind &singleFileKeysKind()
                   .type = schema::FieldType::Integer,
                   .required = true,
                   .mayBeEncrypted = false,
+                  .effect = schema::Effect::Load,
                   .doc = Say::tr("The version of the implied values. It keeps them the same in every later "
                                  "release."),
                   .check = checkDefaultsVersion,
@@ -86,6 +87,7 @@ const schema::Kind &singleFileKeysKind()
                                            .form = {Say::tr("Region"), Section::General}})
             .add(&SingleFileKeys::profile, {.name = u"profile"_s,
                                             .mayBeEncrypted = false,
+                                            .effect = schema::Effect::Tooling,
                                             .doc = Say::tr("Profile of the AWS configuration."),
                                             .check = looksLike(u"[^{}\\[\\]\\p{C}]+"_s, u"lab"_s),
                                             .synonyms = {u"aws_profile"_s, u"profile_name"_s},

@@ -53,7 +53,8 @@ yaml::Record settingsAsKeys(const meta::ResourceRecord &record, const schema::Ki
         const QString key = path.section(u'.', 0, 0);
         const QString inner = path.section(u'.', 1);
         const schema::Field *field = kind.field(key);
-        if (!field || valueOrUnset(value) == unsetValue || value == awsDefaults.value(path) ||
+        if (!field || (field->isList() && !inner.isEmpty()) || valueOrUnset(value) == unsetValue ||
+            value == awsDefaults.value(path) ||
             (key == "availability_zone"_L1 && kind.key == aws::instancesKind))
             continue;
         if (const schema::Field *nested = field->object ? field->object()->field(inner) : nullptr)
@@ -79,8 +80,10 @@ void addContents(yaml::Record &entry, const config::Configuration &configuration
         entry.set(u"updates"_s, u"security"_s);
     if (applied.idleMinutes > 0)
         entry.set(u"idle_stop"_s, model::idleStopValue(applied.idleMinutes));
-    // Without `users`, the rest of the group would gain access.
     const meta::InstanceContents &contents = recorded.record().contents;
+    if (!contents.report.time.isEmpty() && !contents.fileSystems.contains(meta::InstanceContents::rootVolume))
+        entry.remove(u"root_volume_size"_s); // it came from the image
+    // Without `users`, the rest of the group would gain access.
     const model::Image *image = configuration.image(entry[u"image"_s].text());
     const model::Group *group =
         image && contents.managesAccounts ? configuration.group(image->group) : nullptr;

@@ -79,12 +79,14 @@ void ItemComparison::compareTable(const QList<aws::Setting<Call>> &rows, const C
                 continue;
             SettingChange change{tracked.key, m_recorded.stored(tracked.key), declared};
             const QString applied = m_recorded.value(tracked.key);
+            const bool isLeftAlone = tracked.isLeftAlone && tracked.isLeftAlone(call);
+            if (isLeftAlone && applied == unsetValue) // AWS chooses it
+                continue;
             if (!tracked.when || tracked.when(applied, declared))
                 change.consequence = tracked.consequence;
             if (change.consequence == Consequence::Replacement)
                 change.obstacle = replacementAdvice();
-            else if (tracked.isLeftAlone && tracked.isLeftAlone(call) && applied != unsetValue &&
-                     m_pending.action == Pending::Action::Update)
+            else if (isLeftAlone && m_pending.action == Pending::Action::Update)
                 change.obstacle =
                     tr("Without `%1`, AWS keeps the value that it has. Write the value that you want.")
                         .arg(tracked.key);
@@ -121,6 +123,14 @@ void ItemComparison::compareTags(const model::Tags &declared, const model::AwsRu
         if (!declared.contains(key) && !record.moduleTags.contains(key) && !isDefaultName)
             compare(key, value.isEmpty() ? hiddenValue : value, unsetValue);
     }
+}
+
+void ItemComparison::compareRole(const QString &tag, const QString &role)
+{
+    if (const QString stored = m_recorded.record().tags.value(tag);
+        !stored.isEmpty() && !stored.startsWith(role))
+        add({u"tags."_s + tag, stored, role + stored.mid(stored.section(u'/', 0, 0).size())},
+            {{terraform::settingsRef(), u"original_id"_s}});
 }
 
 void ItemComparison::comparePolicy(const model::RemovalPolicy &policy, bool takesFinalSnapshot)

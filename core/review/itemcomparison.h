@@ -23,6 +23,8 @@ public:
     void add(SettingChange change, terraform::SourceList sources = {});
     template<typename Call> void compareTable(const QList<aws::Setting<Call>> &rows, const Call &call);
     void compareTags(const model::Tags &declared, const model::AwsRuntime &runtime);
+    /// The role of backups or schedules, which a tag begins with. It is named after the project.
+    void compareRole(const QString &tag, const QString &role);
     void comparePolicy(const model::RemovalPolicy &policy, bool takesFinalSnapshot);
     /// For a change that needs a new resource. Empty if one is requested.
     QString replacementAdvice() const;

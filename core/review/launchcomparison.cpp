@@ -192,8 +192,7 @@ private:
                           {.key = key, .before = before, .after = after, .owner = mount.storage});
                 };
                 if (old->mountPoint != mount.mountPoint)
-                    compare(u"mount_point"_s, m_before.mounts.at(old - known.begin()).mountPoint,
-                            mount.mountPoint);
+                    compareMountPoint(m_before.mounts.at(old - known.begin()).mountPoint, mount);
                 compare(u"share_mode"_s, old->shareMode, mount.shareMode);
                 compare(u"public_read"_s, flagValue(old->publicRead), flagValue(mount.publicRead));
             }
@@ -210,6 +209,16 @@ private:
             else
                 m_comparison.add(change);
         }
+    }
+
+    void compareMountPoint(const QString &before, const meta::LaunchMount &mount)
+    {
+        const QString &root = m_scope.configuration.instance(m_view.name)->mountRoot;
+        const QString end = u'/' + mount.storage;
+        if (mount.mountPoint == root + end && before.endsWith(end) && !m_pending.setting(u"mount_root"))
+            fixed(u"mounts"_s, u"storages"_s, {u"mount_root"_s, before.chopped(end.size()), root});
+        fixed(u"mounts"_s, u"storages"_s,
+              {.key = u"mount_point"_s, .before = before, .after = mount.mountPoint, .owner = mount.storage});
     }
 
     void compareUserdata()

@@ -134,9 +134,18 @@ private:
             const aws::StorageRootView &root = rootOf(m_storageRoots, *builder, *runtime);
             const aws::StorageView view = aws::viewOf(m_scope, storage, {});
             comparison.compareTable(aws::storageSettings(root.kind), {root, view});
+            comparison.compareRole(u"csis_backup"_s, root.backupRole);
             if (view.fileSystemId.isEmpty())
                 comparison.compareTags(aws::declaredTags(root, view), *runtime);
         }
+        if (item.type == "efs"_L1 && !item.formerName.isEmpty() && !storage.tags.contains(u"Name"_s))
+            comparison.add(
+                {.key = u"tags.Name"_s,
+                 .before = comparison.recorded().record().createdAs,
+                 .after = storage.name,
+                 .obstacle =
+                     tr("A file system keeps its first name in AWS, unless you write `tags: {Name: %1}`.")
+                         .arg(storage.name)});
         compareProtection(comparison, storage);
         keep(std::move(item), comparison.hasUnknown());
     }
@@ -170,6 +179,7 @@ private:
             if (!call.root.configTag.isEmpty())
                 tags.insert(u"csis_config"_s, call.root.configTag);
             comparison.compareTags(tags, *runtime);
+            comparison.compareRole(u"csis_schedule"_s, call.root.scheduleRole);
             compareProtection(comparison, instance);
             isKnown = compareInside(view, comparison, item);
         }

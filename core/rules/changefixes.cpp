@@ -5,6 +5,7 @@
 #include "core/config/itemdeletion.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
+#include "core/lifecycle/renameedits.h"
 #include "core/review/pendingchanges.h"
 #include "core/rules/mending.h"
 
@@ -23,6 +24,8 @@ void fixMissingEntry(Mending &m, const meta::MetaState &meta, const review::Pend
     for (const QString &name : item.possibleNames.mid(0, mostNames)) {
         m.offer(FixWords::tr("Treat as a rename to '%1'").arg(name), [&](ProjectEdit &edit) {
             edit.append(edit.entry({item.kind, name}) / u"moved_from", yaml::writeScalar(item.name));
+            if (item.kind == "storages"_L1)
+                lifecycle::keepMountPoints(edit, meta, name, item.name);
         });
     }
     if (const Result<model::RemovalRequest> request =

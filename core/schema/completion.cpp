@@ -108,6 +108,7 @@ QString effectText(Effect effect)
     case Effect::Identity: return Say::tr("Changes groups, users and accounts");
     case Effect::Build: return Say::tr("Used for baking, with bake_images: true");
     case Effect::Documentation: return Say::tr("Informational");
+    case Effect::Tooling: return Say::tr("Changes how runs are carried out");
     case Effect::Load: return Say::tr("Changes how the configuration is read");
     }
     return {};

@@ -22,6 +22,7 @@ enum class Effect {
     Build,         ///< read by image builds only
     Documentation, ///< free text for people
     Load,          ///< changes how the tree is read (names, types, defaults)
+    Tooling,       ///< changes how runs are carried out, and no resource; so do all keys below it
 };
 
 struct Kind;

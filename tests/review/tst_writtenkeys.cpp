@@ -61,8 +61,8 @@ private Q_SLOTS:
             "the state stays on this computer", "Write `state: s3`");
         row("id: lab\n", "config: {montly_budget: 5000}\n", "monthly_budget", "Rename");
         row("id: lab\n", "config: {budget: 5}\n", "`budget` has no effect", "Remove it");
-        row("id: lab\n", "config:\n  live_updates:\n",
-            "`live_updates` is empty, so it is false, and not the implied true", "Remove it");
+        row("id: lab\n", "config:\n  member_tags:\n",
+            "`member_tags` is empty, so it is false, and not the implied true", "Remove it");
         row("name: web,", " home: ,", "`home` is empty, so it is unset, and not the implied web-home",
             "Remove it");
         row("name: web,", " internet: ,", "`internet` is empty, so it is false", "Remove it");
@@ -142,6 +142,7 @@ private Q_SLOTS:
     {
         const SimulatedProject lab(labProject());
         QCOMPARE(conclusionOf(lab.apply()), inEffect);
+        QCOMPARE(lab.command("rename storage data results").err, QString());
         QCOMPARE(lab.command("rename instance gpu old").exit, 0);
         QCOMPARE(lab.command("rename user member renamed").exit, 0);
         QCOMPARE(conclusionOf(lab.apply()), inEffect);

@@ -5,6 +5,7 @@
 #include "tests/simulation/account.h"
 
 #include <QCryptographicHash>
+#include <QRegularExpression>
 #include <QUrlQuery>
 
 #include <ranges>
@@ -91,7 +92,10 @@ public:
                 }));
         if (action == "CreateSnapshot"_L1)
             return u"<snapshotId>%1</snapshotId>"_s.arg(takeSnapshot());
-        if (const QString ami = parameter(u"ImageId.1"_s); action == "DescribeImages"_L1)
+        if (const QString ami = parameter(u"Owner.1"_s) == "amazon"_L1
+                                    ? simulatedAmi(parameter(u"Filter.1.Value.1"_s))
+                                    : parameter(u"ImageId.1"_s);
+            action == "DescribeImages"_L1)
             return ami.isEmpty()
                        ? u"<imagesSet/>"_s
                        : u"<imagesSet><item><imageId>%1</imageId><imageState>available</imageState></item></imagesSet>"_s
@@ -192,11 +196,16 @@ Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
     if (action != "SendCommand"_L1)
         return {
             200,
-            R"({"Status": "Success", "ResponseCode": 0, "StandardOutputContent": "csis-sandbox: simulated\n"})"};
+            R"({"Status": "Success", "ResponseCode": 0, "StandardOutputContent": "csis-sandbox: simulated\n)" +
+                QByteArray::fromHex(body[u"CommandId"].toString().mid(1).toLatin1()) + "\"}"};
     if (SimulatedAccount().find(instanceType, body[u"InstanceIds"][0].toString()).value(u"instance_state") !=
         "running"_L1)
         return {400, R"({"__type": "InvalidInstanceId"})"};
-    return {200, R"({"Command": {"CommandId": "simulated"}})"};
+    // The ID carries what an unmount prints.
+    const QString printed = QRegularExpression(u"unmounted: [^']+"_s)
+                                .match(body[u"Parameters"][u"commands"].toVariant().toStringList().join(u' '))
+                                .captured();
+    return {200, R"({"Command": {"CommandId": "c)" + printed.toUtf8().toHex() + "\"}}"};
 }
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "core/config/singlefileloader.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
+#include "core/lifecycle/renameedits.h"
 #include "core/meta/resources.h"
 #include "core/model/registry.h"
 #include "core/rules/recordnames.h"
@@ -237,7 +238,7 @@ void ItemOperations::startRename(const model::ItemRef &item, const QString &prop
             return EditSheet::Outcome{
                 wish == item.name
                     ? QList<FileEdit>()
-                    : config::renameKeepingResource(verdict->loaded, verdict->tree.files, item, wish),
+                    : lifecycle::renameEdits(verdict->loaded, verdict->tree.files, verdict->meta, item, wish),
                 tr("rename %1 to %2").arg(item.name, wish), tr("Rename"),
                 recordNotes(
                     *verdict, item, directory,

@@ -9,6 +9,7 @@
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
+#include "core/lifecycle/renameedits.h"
 #include "core/meta/resources.h"
 #include "workers/files/system.h"
 #include "workers/project/projectedits.h"
@@ -82,7 +83,7 @@ CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &i
                 {tr("'%1' is not declared. Declared %2: %3")
                      .arg(item.name, item.kind, tree->configuration->names(item.kind).join(u", "_s))}};
     const Result<QList<FileEdit>> edits =
-        config::renameKeepingResource(tree->loaded(), tree->texts, declared->ref(), name);
+        lifecycle::renameEdits(tree->loaded(), tree->texts, tree->meta, declared->ref(), name);
     if (!edits)
         return refusal(edits.error().message);
     const bool isUser = item.kind == "users"_L1;
