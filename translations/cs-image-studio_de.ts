@@ -1703,6 +1703,10 @@
         <source>Nothing to destroy: no resources of estate %1 were found.</source>
         <translation>Nichts zu löschen: Es wurden keine Ressourcen des Bestands %1 gefunden.</translation>
     </message>
+    <message>
+        <source>There is nothing to apply, but not everything is in effect. See the summary.</source>
+        <translation>Es gibt nichts anzuwenden, aber nicht alles ist wirksam. Siehe die Zusammenfassung.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2393,6 +2397,30 @@
         <source>%1 is implied. To edit it, first convert the project to separate files (`write-defaults`).</source>
         <translation>%1 ist implizit. Wandeln Sie das Projekt zum Bearbeiten erst in einzelne Dateien um (`write-defaults`).</translation>
     </message>
+    <message>
+        <source>Enter a name</source>
+        <translation>Geben Sie einen Namen ein</translation>
+    </message>
+    <message>
+        <source>%1 is named after its instance. Rename that instead.</source>
+        <translation>%1 ist nach seiner Instanz benannt. Benennen Sie stattdessen diese um.</translation>
+    </message>
+    <message>
+        <source>%1 has no entry of its own that mounts %2</source>
+        <translation>%1 hat keinen eigenen Eintrag, der %2 einhängt</translation>
+    </message>
+    <message>
+        <source>Cannot move %2 to %1</source>
+        <translation>%2 lässt sich nicht nach %1 verschieben</translation>
+    </message>
+    <message>
+        <source>The project has no file for this kind of item</source>
+        <translation>Das Projekt hat keine Datei für diese Art von Eintrag</translation>
+    </message>
+    <message>
+        <source>%1 is required</source>
+        <translation>%1 ist erforderlich</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>
@@ -2718,10 +2746,6 @@
 <context>
     <name>csis::desk::ChangeSummary</name>
     <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 und %2 weitere</translation>
-    </message>
-    <message>
         <source>shared folder</source>
         <translation>gemeinsamer Ordner</translation>
     </message>
@@ -2752,58 +2776,6 @@
     <message>
         <source>mounts %1</source>
         <translation>bindet %1 ein</translation>
-    </message>
-    <message>
-        <source>changes from %1 to %2, which restarts it if it runs</source>
-        <translation>wechselt von %1 zu %2 und startet dafür neu, falls sie läuft</translation>
-    </message>
-    <message>
-        <source>its root volume grows from %1 to %2 GiB</source>
-        <translation>ihr Root-Volume wächst von %1 auf %2 GiB</translation>
-    </message>
-    <message>
-        <source>grows from %1 to %2 GiB</source>
-        <translation>wächst von %1 auf %2 GiB</translation>
-    </message>
-    <message>
-        <source>gets a scheduled start or stop</source>
-        <translation>erhält eine Start- oder Stoppzeit</translation>
-    </message>
-    <message>
-        <source>loses a scheduled start or stop</source>
-        <translation>verliert eine Start- oder Stoppzeit</translation>
-    </message>
-    <message>
-        <source>its schedule changes</source>
-        <translation>ihr Zeitplan ändert sich</translation>
-    </message>
-    <message>
-        <source>backups are turned on</source>
-        <translation>Sicherungen werden eingeschaltet</translation>
-    </message>
-    <message>
-        <source>backups are turned off</source>
-        <translation>Sicherungen werden ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>its backup settings change</source>
-        <translation>die Einstellungen der Sicherung ändern sich</translation>
-    </message>
-    <message>
-        <source>its tags change</source>
-        <translation>die Tags ändern sich</translation>
-    </message>
-    <message>
-        <source>%1 changes</source>
-        <translation>%1 ändert sich</translation>
-    </message>
-    <message>
-        <source>renamed from %1, with its data</source>
-        <translation>hieß bisher %1, die Daten bleiben</translation>
-    </message>
-    <message>
-        <source>unmounts %1, which ends the programs that use it</source>
-        <translation>hängt %1 aus und beendet dafür die Programme, die darauf zugreifen</translation>
     </message>
     <message>
         <source>Its root volume is deleted after a snapshot.</source>
@@ -2874,12 +2846,24 @@
         <translation>Noch nicht geplant.</translation>
     </message>
     <message>
-        <source>attaches %1</source>
-        <translation>%1 wird angeschlossen</translation>
-    </message>
-    <message>
         <source>it becomes less protected</source>
         <translation>der Schutz wird schwächer</translation>
+    </message>
+    <message>
+        <source>the plan also changes %1</source>
+        <translation>der Plan ändert außerdem %1</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>Not while it is stopped: %1</source>
+        <translation>Nicht, solange sie gestoppt ist: %1</translation>
+    </message>
+    <message>
+        <source>Not in effect</source>
+        <translation>Nicht wirksam</translation>
     </message>
 </context>
 <context>
@@ -3240,14 +3224,6 @@
         <translation>Gemeinsame Ressourcen von %1</translation>
     </message>
     <message>
-        <source>Storage %1</source>
-        <translation>Speicher %1</translation>
-    </message>
-    <message>
-        <source>Instance %1</source>
-        <translation>Instanz %1</translation>
-    </message>
-    <message>
         <source>emulated AWS</source>
         <translation>emuliertes AWS</translation>
     </message>
@@ -3442,6 +3418,22 @@
     <message>
         <source>Summary</source>
         <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Applied, but not everything is in effect</source>
+        <translation>Angewendet, aber nicht alles ist wirksam</translation>
+    </message>
+    <message>
+        <source>Not everything is in effect</source>
+        <translation>Nicht alles ist wirksam</translation>
+    </message>
+    <message>
+        <source>There is nothing to apply. What is left needs another step.</source>
+        <translation>Es gibt nichts anzuwenden. Was offen ist, braucht einen anderen Schritt.</translation>
+    </message>
+    <message>
+        <source>What is left</source>
+        <translation>Was offen ist</translation>
     </message>
 </context>
 <context>
@@ -3854,13 +3846,6 @@
     <message>
         <source>%1; %2 could not be restored and remains re-encrypted</source>
         <translation>%1; %2 ließ sich nicht wiederherstellen und bleibt neu verschlüsselt</translation>
-    </message>
-</context>
-<context>
-    <name>csis::forms</name>
-    <message>
-        <source>The file no longer has &apos;%1&apos; here.</source>
-        <translation>Die Datei enthält „%1“ hier nicht mehr.</translation>
     </message>
 </context>
 <context>
@@ -4362,6 +4347,10 @@
     <message>
         <source>move the homes to %1, with logins closed meanwhile</source>
         <translation>die Home-Verzeichnisse nach %1 verschieben; Anmeldungen sind solange gesperrt</translation>
+    </message>
+    <message>
+        <source>stop managing %1, without uninstalling anything</source>
+        <translation>%1 nicht mehr verwalten, ohne etwas zu deinstallieren</translation>
     </message>
 </context>
 <context>
@@ -4942,6 +4931,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Instances and storage</source>
         <translation>Instanzen und Speicher</translation>
+    </message>
+    <message>
+        <source>Not in effect</source>
+        <translation>Nicht wirksam</translation>
     </message>
 </context>
 <context>
@@ -8651,6 +8644,186 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
 </context>
 <context>
+    <name>csis::review::ChangeText</name>
+    <message>
+        <source>%1 will be created, empty.</source>
+        <translation>%1 wird leer angelegt.</translation>
+    </message>
+    <message>
+        <source>%1 will be created.</source>
+        <translation>%1 wird angelegt.</translation>
+    </message>
+    <message>
+        <source>%1 will be replaced. Its root volume is deleted after a snapshot; its storages are kept.</source>
+        <translation>%1 wird ersetzt. Ihr Root-Volume wird nach einem Snapshot gelöscht; ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 will be replaced. Its root volume is lost; its storages are kept.</source>
+        <translation>%1 wird ersetzt. Ihr Root-Volume geht verloren; ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 is deployed, but no longer declared.</source>
+        <translation>%1 ist bereitgestellt, aber nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted after a snapshot.</source>
+        <translation>%1 wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted, and no copy is made.</source>
+        <translation>%1 wird gelöscht, ohne dass eine Kopie entsteht.</translation>
+    </message>
+    <message>
+        <source>%1 stays in AWS, and will no longer be managed.</source>
+        <translation>%1 bleibt in AWS und wird nicht mehr verwaltet.</translation>
+    </message>
+    <message>
+        <source>Storage %1</source>
+        <translation>Speicher %1</translation>
+    </message>
+    <message>
+        <source>Instance %1</source>
+        <translation>Instanz %1</translation>
+    </message>
+    <message>
+        <source>User %1</source>
+        <translation>Benutzer %1</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1, which no apply does</source>
+        <translation>%1, was das Anwenden nicht umsetzt</translation>
+    </message>
+    <message>
+        <source>%1, which restarts it if it runs</source>
+        <translation>%1, wodurch sie neu startet, falls sie läuft</translation>
+    </message>
+    <message>
+        <source>%1, which lowers its protection</source>
+        <translation>%1, was den Schutz verringert</translation>
+    </message>
+    <message>
+        <source>%1, which deletes its volume after a snapshot</source>
+        <translation>%1, wodurch das Volume nach einem Snapshot gelöscht wird</translation>
+    </message>
+    <message>
+        <source>%1, which deletes data</source>
+        <translation>%1, was Daten löscht</translation>
+    </message>
+    <message>
+        <source>%1, with its data</source>
+        <translation>%1, mit den Daten</translation>
+    </message>
+    <message>
+        <source>unmounts %1, which ends the programs that use it</source>
+        <translation>hängt %1 aus und beendet dafür die Programme, die darauf zugreifen</translation>
+    </message>
+    <message>
+        <source>%1 is stopped.</source>
+        <translation>%1 ist gestoppt.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped at the last apply.</source>
+        <translation>%1 war beim letzten Anwenden gestoppt.</translation>
+    </message>
+    <message>
+        <source>It takes the applied accounts and mounts at its next start.</source>
+        <translation>Sie übernimmt die angewendeten Konten und Einhängepunkte beim nächsten Start.</translation>
+    </message>
+    <message>
+        <source>Starting it changes nothing inside it.</source>
+        <translation>Ein Start allein ändert in ihr nichts.</translation>
+    </message>
+    <message>
+        <source>To finish, run `start %1` and apply.</source>
+        <translation>Führen Sie zum Abschluss `start %1` aus, und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>Changes: %1.</source>
+        <translation>Änderungen: %1.</translation>
+    </message>
+    <message>
+        <source>Not every applied setting is known for %1. A plan compares them with AWS, and an apply records them.</source>
+        <translation>Für %1 ist nicht jede angewendete Einstellung bekannt. Ein Plan vergleicht sie mit AWS, und das Anwenden zeichnet sie auf.</translation>
+    </message>
+    <message>
+        <source>Everything is in effect.</source>
+        <translation>Alles ist wirksam.</translation>
+    </message>
+    <message>
+        <source>Not everything was checked:</source>
+        <translation>Nicht alles wurde geprüft:</translation>
+    </message>
+    <message>
+        <source>Not everything is in effect:</source>
+        <translation>Nicht alles ist wirksam:</translation>
+    </message>
+    <message>
+        <source>This run did not finish applying %1. Apply again.</source>
+        <translation>Dieser Lauf hat %1 nicht vollständig angewendet. Wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>The instance has not confirmed that. Check `status %1`, and apply again.</source>
+        <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie `status %1`, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>The applied state does not have that. Apply again; if it stays, check the project&apos;s modules with `upgrade-modules`.</source>
+        <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; bleibt es dabei, prüfen Sie die Module des Projekts mit `upgrade-modules`.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::review::ItemComparison</name>
+    <message>
+        <source>AWS cannot change that, and the gate blocks creating the storage again empty. Undo the edit, or declare a new storage and copy the data.</source>
+        <translation>AWS kann das nicht ändern, und das Gate verhindert, dass der Speicher leer neu angelegt wird. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
+    </message>
+    <message>
+        <source>That takes a new instance. Undo the edit, or run `%1` and apply.</source>
+        <translation>Das erfordert eine neue Instanz. Nehmen Sie die Änderung zurück, oder führen Sie `%1` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>Without `%1`, AWS keeps the value that it has. Write the value that you want.</source>
+        <translation>Ohne `%1` behält AWS den bisherigen Wert. Tragen Sie den gewünschten Wert ein.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::review::LaunchComparison</name>
+    <message>
+        <source>An instance keeps its AMI. To launch it from the new one, run `%1` and apply.</source>
+        <translation>Eine Instanz behält ihr AMI. Um sie vom neuen zu starten, führen Sie `%1` aus und wenden Sie an.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::review::ProjectComparison</name>
+    <message>
+        <source>`%1` has no effect, so %2 keeps access. To end it, write `is_enabled: false` and apply.</source>
+        <translation>`%1` hat keine Wirkung, daher behält %2 den Zugang. Um ihn zu beenden, schreiben Sie `is_enabled: false` und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>A file system keeps its first name in AWS, unless you write `tags: {Name: %1}`.</source>
+        <translation>Ein Dateisystem behält in AWS seinen ersten Namen, außer Sie schreiben `tags: {Name: %1}`.</translation>
+    </message>
+    <message>
+        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `%1`.</source>
+        <translation>Das Anwenden erledigt dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>If you renamed it, add `moved_from: [%1]` to the new entry.</source>
+        <translation>Ergänzen Sie bei einer Umbenennung `moved_from: [%1]` im neuen Eintrag.</translation>
+    </message>
+    <message>
+        <source>To delete it, run `%1`. To get its entry back, run `%2`.</source>
+        <translation>Zum Löschen führen Sie `%1` aus. Den Eintrag holen Sie mit `%2` zurück.</translation>
+    </message>
+</context>
+<context>
     <name>csis::rules</name>
     <message>
         <source>%1 stopped: %2</source>
@@ -8902,6 +9075,34 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>This key is cut off or damaged. Paste the whole line of the .pub file.</source>
         <translation>Dieser Schlüssel ist abgeschnitten oder beschädigt. Fügen Sie die ganze Zeile der .pub-Datei ein.</translation>
+    </message>
+    <message>
+        <source>Treat as a rename to &apos;%1&apos;</source>
+        <translation>Als Umbenennung in &apos;%1&apos; behandeln</translation>
+    </message>
+    <message>
+        <source>Request its removal</source>
+        <translation>Entfernen anfordern</translation>
+    </message>
+    <message>
+        <source>End the access with `is_enabled: false`</source>
+        <translation>Zugang mit `is_enabled: false` beenden</translation>
+    </message>
+    <message>
+        <source>Rename to &apos;%1&apos;</source>
+        <translation>In „%1“ umbenennen</translation>
+    </message>
+    <message>
+        <source>Write `state: s3`</source>
+        <translation>`state: s3` eintragen</translation>
+    </message>
+    <message>
+        <source>Write them as a list</source>
+        <translation>Als Liste schreiben</translation>
+    </message>
+    <message>
+        <source>Turn on backups</source>
+        <translation>Backups einschalten</translation>
     </message>
 </context>
 <context>
@@ -10554,10 +10755,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Der Speicher „%1“ existiert bereits. Eine Wiederherstellung überschreibt nie; wählen Sie einen anderen Namen.</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; is declared. The next apply restores it from %2. To read it, add it to an instance&apos;s `storages`.</source>
-        <translation>Der Speicher „%1“ ist deklariert. Das nächste Anwenden stellt ihn aus %2 wieder her. Um ihn zu lesen, tragen Sie ihn in `storages` einer Instanz ein.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%1&apos; exists already. Declare another storage for %2.</source>
         <translation>Der Speicher „%1“ existiert bereits. Deklarieren Sie für %2 einen anderen Speicher.</translation>
     </message>
@@ -11134,10 +11331,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Snapshot %1 wurde gelöscht.</translation>
     </message>
     <message>
-        <source>No commit has its entry, so it was rebuilt from meta-state, which lacks some keys, such as `backup` and `schedule`. Add those that it had.</source>
-        <translation>Kein Commit enthält den Eintrag. Er wurde aus dem Meta-Zustand erstellt, dem einige Schlüssel fehlen, etwa `backup` und `schedule`. Ergänzen Sie die, die er hatte.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2, taken at %3.</source>
         <translation>Der Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus dem Snapshot %2 vom %3 wieder her.</translation>
     </message>
@@ -11501,6 +11694,30 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <source>It is unknown whether more is billed: %1</source>
         <translation>Ob weitere Kosten anfallen, ist unbekannt: %1</translation>
     </message>
+    <message>
+        <source>Storage &apos;%1&apos; is declared, with the backups and protection of its original. The next apply restores it from %2. To read it, add it to an instance&apos;s `storages`.</source>
+        <translation>Speicher &apos;%1&apos; ist deklariert, mit den Backups und dem Schutz des Originals. Das nächste Anwenden stellt ihn aus %2 wieder her. Um ihn zu lesen, fügen Sie ihn den `storages` einer Instanz hinzu.</translation>
+    </message>
+    <message>
+        <source>No commit has its entry, so it was rebuilt from meta-state. Check it: that lacks comments, and settings that were never recorded.</source>
+        <translation>Kein Commit enthält den Eintrag, daher wurde er aus dem Meta-Zustand rekonstruiert. Prüfen Sie ihn: Dort fehlen Kommentare und nie aufgezeichnete Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is not declared.</source>
+        <translation>Speicher &apos;%1&apos; ist nicht deklariert.</translation>
+    </message>
+    <message>
+        <source>The volume of storage &apos;%1&apos; (%2) is already gone, so no snapshot is taken.</source>
+        <translation>Das Volume von Speicher &apos;%1&apos; (%2) existiert nicht mehr, daher entsteht kein Snapshot.</translation>
+    </message>
+    <message>
+        <source>It has no snapshot.</source>
+        <translation>Es gibt keinen Snapshot davon.</translation>
+    </message>
+    <message>
+        <source>Its newest snapshot is %1.</source>
+        <translation>Sein neuester Snapshot ist %1.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::MetaStateUpdate</name>
@@ -11860,6 +12077,10 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Generated from the schema. Keys marked * are required. A list of one word needs no brackets.</source>
         <translation>Aus dem Schema generiert. Mit * markierte Schlüssel sind erforderlich. Eine Liste aus einem Wort braucht keine Klammern.</translation>
+    </message>
+    <message>
+        <source>Changes how runs are carried out</source>
+        <translation>Ändert, wie Läufe ausgeführt werden</translation>
     </message>
 </context>
 <context>
@@ -13154,10 +13375,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Anwenden: %1</translation>
     </message>
     <message>
-        <source>Apply the changes</source>
-        <translation>Änderungen anwenden</translation>
-    </message>
-    <message>
         <source>Read its report: %1</source>
         <translation>Bericht lesen: %1</translation>
     </message>
@@ -13188,6 +13405,14 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Next step</source>
         <translation>Nächster Schritt</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>nicht aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>Apply to change the access</source>
+        <translation>Anwenden, um den Zugang zu ändern</translation>
     </message>
 </context>
 <context>
@@ -13590,40 +13815,16 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Aus Latin-1 konvertieren</translation>
     </message>
     <message>
-        <source>These values are implied by csis.yaml. To edit them, convert the project to separate files.</source>
-        <translation>Diese Werte ergeben sich aus csis.yaml. Wandeln Sie das Projekt in einzelne Dateien um, um sie zu bearbeiten.</translation>
-    </message>
-    <message>
         <source>Convert…</source>
         <translation>Umwandeln…</translation>
+    </message>
+    <message>
+        <source>These values are implied by csis.yaml. Edit a home volume in the form. For the rest, convert the project to separate files.</source>
+        <translation>Diese Werte ergeben sich aus csis.yaml. Ein Home-Volume bearbeiten Sie im Formular. Für alles andere wandeln Sie das Projekt in getrennte Dateien um.</translation>
     </message>
 </context>
 <context>
     <name>csis::shell::EffectView</name>
-    <message>
-        <source>Storage %1 will be created.</source>
-        <translation>Speicher %1 wird angelegt.</translation>
-    </message>
-    <message>
-        <source>Storage %1 will move from %2 to %3.</source>
-        <translation>Speicher %1 geht von %2 nach %3.</translation>
-    </message>
-    <message>
-        <source>Instance %1 will be created.</source>
-        <translation>Instanz %1 wird angelegt.</translation>
-    </message>
-    <message>
-        <source>machine type %1 → %2</source>
-        <translation>Maschinentyp %1 → %2</translation>
-    </message>
-    <message>
-        <source>image %1 → %2</source>
-        <translation>Image %1 → %2</translation>
-    </message>
-    <message>
-        <source>storages attached</source>
-        <translation>angehängte Speicher</translation>
-    </message>
     <message>
         <source>What a run would do</source>
         <translation>Was ein Lauf täte</translation>
@@ -13635,52 +13836,12 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
             <numerusform>… und %n weitere</numerusform>
         </translation>
     </message>
-    <message>
-        <source>group %1 → %2</source>
-        <translation>Gruppe %1 → %2</translation>
-    </message>
-    <message>
-        <source>hostname</source>
-        <translation>Rechnername</translation>
-    </message>
-    <message>
-        <source>session type</source>
-        <translation>Sitzungstyp</translation>
-    </message>
-    <message>
-        <source>%1 will be renamed to %2 and keep its data.</source>
-        <translation>%1 wird in %2 umbenannt; die Daten bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>Storage %1 would have to be replaced (%2: %3 → %4). The gate blocks that.</source>
-        <translation>Speicher %1 müsste ersetzt werden (%2: %3 → %4). Das Gate blockiert das.</translation>
-    </message>
-    <message>
-        <source>Storage %1 is no longer declared and will be removed if the gate allows it.</source>
-        <translation>Speicher %1 ist nicht mehr deklariert und wird entfernt, wenn das Gate es erlaubt.</translation>
-    </message>
-    <message>
-        <source>Instance %1 will be replaced. Its root volume is lost; its storages are kept.</source>
-        <translation>Instanz %1 wird ersetzt. Ihr Root-Volume geht verloren; ihre Speicher bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>Instance %1 will change: %2.</source>
-        <translation>Instanz %1 wird geändert: %2.</translation>
-    </message>
-    <message>
-        <source>Instance %1 is no longer declared and will be removed if the gate allows it.</source>
-        <translation>Instanz %1 ist nicht mehr deklariert und wird entfernt, wenn das Gate es erlaubt.</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n error(s) before you run.</source>
         <translation>
             <numerusform>Beheben Sie vor dem Lauf %n Fehler.</numerusform>
             <numerusform>Beheben Sie vor dem Lauf %n Fehler.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Instance %1 must be replaced for this edit to take effect.</source>
-        <translation>Instanz %1 muss ersetzt werden, damit diese Änderung wirkt.</translation>
     </message>
     <message>
         <source>%1 is planned after %2, whose state it reads.</source>
@@ -13697,18 +13858,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Estimated from the meta-state. A plan gives the exact changes.</source>
         <translation>Aus dem Meta-Zustand geschätzt. Ein Plan zeigt die genauen Änderungen.</translation>
-    </message>
-    <message>
-        <source>Instance %1 will be resized, which restarts it: %2.</source>
-        <translation>Die Größe der Instanz %1 wird geändert, wodurch sie neu startet: %2.</translation>
-    </message>
-    <message>
-        <source>Storage %1 will be resized from %2 GiB to %3 GiB.</source>
-        <translation>Speicher %1 wird von %2 GiB auf %3 GiB vergrößert.</translation>
-    </message>
-    <message>
-        <source>Storage %1 would shrink from %2 GiB to %3 GiB, which EBS does not support.</source>
-        <translation>Speicher %1 würde von %2 GiB auf %3 GiB schrumpfen, was EBS nicht unterstützt.</translation>
     </message>
 </context>
 <context>
@@ -14118,37 +14267,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>%1 on %2</source>
         <translation>%1 auf %2</translation>
-    </message>
-</context>
-<context>
-    <name>csis::shell::ItemEdits</name>
-    <message>
-        <source>The name %1 is taken</source>
-        <translation>Der Name %1 ist vergeben</translation>
-    </message>
-    <message>
-        <source>Enter a name</source>
-        <translation>Geben Sie einen Namen ein</translation>
-    </message>
-    <message>
-        <source>%1 has no entry of its own that mounts %2</source>
-        <translation>%1 hat keinen eigenen Eintrag, der %2 einhängt</translation>
-    </message>
-    <message>
-        <source>Cannot move %2 to %1</source>
-        <translation>%2 lässt sich nicht nach %1 verschieben</translation>
-    </message>
-    <message>
-        <source>The project has no file for this kind of item</source>
-        <translation>Das Projekt hat keine Datei für diese Art von Eintrag</translation>
-    </message>
-    <message>
-        <source>%1 is required</source>
-        <translation>%1 ist erforderlich</translation>
-    </message>
-    <message>
-        <source>%1 has no entry of its own</source>
-        <translation>%1 hat keinen eigenen Eintrag</translation>
     </message>
 </context>
 <context>
@@ -16236,26 +16354,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Image</translation>
     </message>
     <message>
-        <source>machine type</source>
-        <translation>Maschinentyp</translation>
-    </message>
-    <message>
-        <source>group</source>
-        <translation>Gruppe</translation>
-    </message>
-    <message>
-        <source>storages</source>
-        <translation>Speicher</translation>
-    </message>
-    <message>
-        <source>session</source>
-        <translation>Sitzung</translation>
-    </message>
-    <message>
-        <source>host name</source>
-        <translation>Rechnername</translation>
-    </message>
-    <message>
         <source>Generations</source>
         <translation>Generationen</translation>
     </message>
@@ -16264,20 +16362,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Generationen, neueste zuerst</translation>
     </message>
     <message>
-        <source>Launch parameters</source>
-        <translation>Startparameter</translation>
-    </message>
-    <message>
         <source>Instance</source>
         <translation>Instanz</translation>
-    </message>
-    <message>
-        <source>Parameter</source>
-        <translation>Wert</translation>
-    </message>
-    <message>
-        <source>Recorded</source>
-        <translation>Aufgezeichnet</translation>
     </message>
     <message>
         <source>Pins</source>
@@ -16395,16 +16481,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1: %2 → %3, Generation %4</translation>
     </message>
     <message>
-        <source>launch script</source>
-        <translation>Startskript</translation>
-    </message>
-    <message>
         <source>The Launch parameters tab lists any differences from the configuration.</source>
         <translation>Der Reiter „Startparameter“ zeigt Unterschiede zur Konfiguration.</translation>
-    </message>
-    <message>
-        <source>This value differs from the deployed instance. Revert it to leave the instance unchanged.</source>
-        <translation>Dieser Wert weicht von der bereitgestellten Instanz ab. Setzen Sie ihn zurück, damit sie unverändert bleibt.</translation>
     </message>
     <message>
         <source>Root module</source>
@@ -16457,6 +16535,22 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>as %1</source>
         <translation>als %1</translation>
+    </message>
+    <message>
+        <source>Pending changes</source>
+        <translation>Ausstehende Änderungen</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>In effect</source>
+        <translation>Wirksam</translation>
     </message>
 </context>
 <context>

@@ -106,6 +106,8 @@ def all_edits():
     schema = json.loads(subprocess.check_output([PROGRAM, "schema", "csis.yaml"]))
     for kind, name in (("users", "member"), ("storages", "data"), ("instances", "web")):
         for key, field in schema["$defs"][kind]["properties"].items():
+            if field is False:  # a retired key
+                continue
             by_type = {'/boolean"': True, '/textMap"': {"note": "a"}, '"object"': {"note": "a"}, '/texts"': ["other"]}
             value = next((value for word, value in by_type.items() if word in json.dumps(field)), field.get("default", "keep"))
             edits += [] if key in EDITS[kind] else [(kind, key, name, [value])]
