@@ -8766,16 +8766,28 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Nicht alles ist wirksam:</translation>
     </message>
     <message>
-        <source>This run did not finish applying %1. Apply again.</source>
-        <translation>Dieser Lauf hat %1 nicht vollständig angewendet. Wenden Sie erneut an.</translation>
-    </message>
-    <message>
         <source>The instance has not confirmed that. Check `status %1`, and apply again.</source>
         <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie `status %1`, und wenden Sie erneut an.</translation>
     </message>
     <message>
         <source>The applied state does not have that. Apply again; if it stays, check the project&apos;s modules with `upgrade-modules`.</source>
         <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; bleibt es dabei, prüfen Sie die Module des Projekts mit `upgrade-modules`.</translation>
+    </message>
+    <message>
+        <source>%1 is stopped, and must run to unmount. To finish, run `start %1` and apply.</source>
+        <translation>%1 ist gestoppt und muss zum Aushängen laufen. Führen Sie zum Abschluss `start %1` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>The gate blocked that.</source>
+        <translation>Das Gate hat das blockiert.</translation>
+    </message>
+    <message>
+        <source>This run did not finish applying %1. Fix what ended it, and apply again.</source>
+        <translation>Dieser Lauf hat %1 nicht vollständig angewendet. Beheben Sie die Ursache und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>This run did not apply %1. Run an apply that includes and allows it.</source>
+        <translation>Dieser Lauf hat %1 nicht angewendet. Starten Sie einen Lauf, der es einschließt und erlaubt.</translation>
     </message>
 </context>
 <context>

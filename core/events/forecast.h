@@ -14,7 +14,7 @@ namespace csis::events {
 struct PendingItem
 {
     enum class Action { Update, Create, Replace, Destroy, Forget };
-    /// Of an instance that has `updates`. WasStopped is what the last apply found.
+    /// Of an instance. WasStopped is what the last apply found.
     enum class Power { Unknown, Running, Stopped, WasStopped };
 
     QString root; ///< empty for a person

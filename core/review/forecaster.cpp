@@ -85,16 +85,25 @@ events::Forecast forecastOf(const PendingChanges &pending, const config::Configu
 }
 
 events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaState &meta,
-                              const QStringList &roots)
+                              const ApplyProgress &progress)
 {
+    const QStringList &roots = progress.roots;
     events::Remaining remaining;
     for (const events::PendingItem &found : pending.items) {
         events::PendingItem &item = remaining.items.emplace_back(found);
         if (!isApplicable(item))
             continue;
-        if (!roots.contains(item.root))
+        if (const QStringList advice = progress.refusals.value(aws::moduleAddress(item.ref()));
+            !advice.isEmpty())
+            item.obstacle = ChangeText::tr("The gate blocked that.") + u' ' + advice.join(u' ');
+        else if (!roots.contains(item.root) && progress.hasFailed)
             item.obstacle =
-                ChangeText::tr("This run did not finish applying %1. Apply again.").arg(item.root);
+                ChangeText::tr("This run did not finish applying %1. Fix what ended it, and apply again.")
+                    .arg(item.root);
+        else if (!roots.contains(item.root))
+            item.obstacle =
+                ChangeText::tr("This run did not apply %1. Run an apply that includes and allows it.")
+                    .arg(item.root);
         else if (!item.updates.isEmpty() && !item.waitsForStart())
             item.obstacle =
                 ChangeText::tr("The instance has not confirmed that. Check `status %1`, and apply again.")

@@ -13,8 +13,16 @@ events::Forecast forecastOf(const PendingChanges &pending, const config::Configu
                             const meta::MetaState &meta, const QStringList &roots,
                             const cost::PriceBook &prices);
 
-/// All of them after an apply that completed `roots`. Each has a reason and a next step.
+/// How far an apply got.
+struct ApplyProgress
+{
+    QStringList roots;                         ///< those that it applied completely, or found unchanged
+    QHash<QString, QStringList> refusals = {}; ///< what the gate advises, by module call
+    bool hasFailed = false;
+};
+
+/// All of them after an apply, each with a reason and a next step.
 events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaState &meta,
-                              const QStringList &roots);
+                              const ApplyProgress &progress);
 
 } // namespace csis::review

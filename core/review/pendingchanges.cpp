@@ -190,6 +190,9 @@ private:
     bool compareInside(const aws::InstanceView &view, ItemComparison &comparison, Pending &item)
     {
         using enum Pending::Power;
+        if (const auto isStopped = m_observed.isStopped.constFind(view.name);
+            isStopped != m_observed.isStopped.cend())
+            item.power = *isStopped ? Stopped : Running;
         const QString id = meta::instanceId(m_meta, view.name);
         const meta::InstanceContents &recorded = comparison.recorded().record().contents;
         const std::optional<meta::InstanceContents> known =
@@ -213,10 +216,8 @@ private:
         if (view.isLive && !view.replaced) {
             item.updates = update.changes;
             item.updatesAtBoot = known->fetchesAccounts && view.fetchesAccounts();
-            const auto isStopped = m_observed.isStopped.constFind(view.name);
-            item.power = isStopped != m_observed.isStopped.cend() ? (*isStopped ? Stopped : Running)
-                         : update.isPostponed                     ? WasStopped
-                                                                  : Unknown;
+            if (item.power == Unknown && update.isPostponed)
+                item.power = WasStopped;
         } else if (update.settings.isEmpty()) {
             item.obstacle = obstacle;
         }

@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/reviewtext.h"
+#include "core/secrets/opener.h"
 #include "tests/review/texts.h"
 #include "tests/simulation/account.h"
+#include "tests/support/countingrandom.h"
 
 using namespace Qt::StringLiterals;
 using namespace csis;
@@ -108,6 +110,46 @@ private Q_SLOTS:
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
     }
 
+    void whatIsBlockedHasItsOwnNextStep()
+    {
+        setInAws(u"aws_instance"_s, u"web"_s, u"instance_state"_s, u"stopped"_s);
+        m_lab->edit("backup: true", "backup: {keep_days: 3}");
+        m_lab->edit("storages: [shared]", "storages: []");
+        const QString conclusion = conclusionOf(m_lab->apply());
+        VERIFY_HAS(conclusion,
+                   "backup.keep_days: 14 → 3, which lowers its protection. The gate blocked that.");
+        VERIFY_HAS(conclusion, "--allow-change");
+        VERIFY_HAS(conclusion,
+                   "web is stopped, and must run to unmount. To finish, run `start web` and apply.");
+    }
+
+    void encryptedValuesAreComparedAndNeverShown()
+    {
+        CountingRandom random(3);
+        const auto identity = secrets::age::Identity::generate(random);
+        const std::array recipients{*identity->recipient()};
+        const auto sealed = [&](const QString &plain) {
+            return '"' + secrets::seal(plain, recipients, random)->toLatin1() + '"';
+        };
+        qputenv("CSIS_CONFIG_IDENTITY", secrets::viewOf(identity->text()).toByteArray());
+        const auto keys = [&](const QString &size, const QString &tag) {
+            return "size: " + sealed(size) + ", tags: {grant: " + sealed(tag) + '}';
+        };
+        const QByteArray first = keys(u"617"_s, u"hidden-one"_s);
+        const QByteArray again = keys(u"617"_s, u"hidden-one"_s);
+        m_lab->edit("size: 500 GiB", first);
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+        const QString recorded = QString::fromUtf8(fileBytes(m_lab->path(u"meta-state/resources.yaml"_s)));
+        QCOMPARE(recorded.count(u"ENC[age:"_s), 2);
+        m_lab->edit(first, again);
+        QVERIFY(!m_lab->command("status").out.contains("Not every"_L1));
+        m_lab->edit(again, keys(u"719"_s, u"hidden-two"_s));
+        const QString status = m_lab->command("status").out;
+        VERIFY_HAS(status, "Storage data – size: *** → ***; tags.grant: *** → ***.");
+        QVERIFY2(!(recorded + status).contains(QRegularExpression(uR"(hidden-|[ '](617|719)\b)"_s)),
+                 qPrintable(status));
+    }
+
     void aModuleThatIgnoresASettingIsFoundOut()
     {
         m_lab->edit("= var.volume_type\n", "= \"gp3\"\n", u"tfmodules/aws_storage_ebs/main.tf"_s);
@@ -184,3 +226,4 @@ private Q_SLOTS:
 
 CSIS_TEST_MAIN(TestRemaining)
 #include "tst_remaining.moc"
+#include <QRegularExpression>

@@ -90,7 +90,7 @@ class AccountView:
             return None
 
     def read_buckets(self):
-        for bucket in (one["Name"] for one in self.s3.list_buckets()["Buckets"]):
+        for bucket in (one["Name"] for one in self.s3.list_buckets()["Buckets"] if not one["Name"].endswith("-state")):
             self.put(
                 bucket.rpartition("-")[2],
                 tags_of(self.bucket_part("get_bucket_tagging", bucket, "TagSet")),

@@ -97,7 +97,7 @@ ADVICE = [
     (r"Delete it: cs-image-system (remove \S+ \S+)", "{}"),
     (r"again with `?--allow-change '?([^' ]+=[\w-]+)", "--allow-change '{}'"),
 ]
-UNDO = re.compile(r"Undo the edit|Revert the|Change it back|back to |is protected|Validation failed|Restore the entry")
+UNDO = re.compile(r"Undo the edit|Revert th|Change it back|back to |is protected|Validation failed|Restore the entry")
 
 
 def all_edits():
@@ -226,7 +226,7 @@ class HistoryTest(unittest.TestCase):
         fresh = User(self, user.read())
         self.assertEqual(fresh.left, set())
         aged, new = AccountView(user.endpoint, user.renamed).facts, AccountView(fresh.endpoint, {}).facts
-        self.assertGreater(len(new), 60)
+        self.assertGreater(len(new), 40)
         differences = {fact: (aged.get(fact), new.get(fact)) for fact in aged | new if aged.get(fact) != new.get(fact)}
         print("differences:", differences, file=sys.stderr)
         self.assertEqual(

@@ -68,6 +68,20 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(studio.path(implied)));
     }
 
+    void theFormDeclaresAnImpliedHome()
+    {
+        Studio studio(u"minimal"_s);
+        QVERIFY(studio.open());
+        choose(studio, {u"storages"_s, u"web-home"_s});
+        QTRY_VERIFY(control<QLineEdit>(studio.window(), u"size"_s));
+        keepPictures(&studio.window(), u"single-file-home"_s);
+        auto *size = control<QLineEdit>(studio.window(), u"size"_s);
+        QTest::keyClicks(size, u"100"_s);
+        QTest::keyClick(size, Qt::Key_Return);
+        QTRY_VERIFY(textOf(studio, single).contains("  - name: web-home\n    size: 100\n"_L1));
+        QCOMPARE(studio.window().tabs()->currentFile(), single);
+    }
+
     void aRenamedUserKeepsTheId()
     {
         Studio studio(u"minimal"_s);

@@ -36,12 +36,13 @@ void reportRemaining(const RunContext &context)
         context.note(sentence);
     if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
         return;
-    const events::Remaining remaining = review::remainingOf(
-        pending, context.tree.meta, scripts.problems.isEmpty() ? context.appliedRoots : QStringList());
+    review::ApplyProgress progress = context.progress;
+    progress.hasFailed = !context.error.isEmpty() || context.stopped();
+    const events::Remaining remaining = review::remainingOf(pending, context.tree.meta, progress);
     // A plan may have held more than the list, such as the repair of a change made in AWS.
-    const bool isComplete = context.error.isEmpty() && !context.stopped() &&
+    const bool isComplete = !progress.hasFailed && scripts.problems.isEmpty() &&
                             std::ranges::all_of(context.plannedRoots, [&](const QString &root) {
-                                return context.appliedRoots.contains(root);
+                                return progress.roots.contains(root);
                             });
     if (remaining.isEmpty() && !isComplete)
         return;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/projectroot.h"
 
+#include "core/base/tofustate.h"
 #include "core/events/codec.h"
 #include "core/gate/receipts.h"
 #include "core/meta/applied.h"
@@ -201,8 +202,12 @@ void ProjectRoot::explainFailedPlan(int exitCode) const
 void ProjectRoot::readGateResult(const process::Outcome &outcome)
 {
     RootRun::readGateResult(outcome);
-    for (events::Change &change : m_gate.changes)
+    for (events::Change &change : m_gate.changes) {
         change.declaredBy = m_root.sanctions.value(change.sanctionedBy);
+        if (QStringList &advice = m_context.progress.refusals[moduleCallOf(change.address)];
+            !change.explanation.isEmpty() && !advice.contains(change.explanation))
+            advice.append(change.explanation);
+    }
     // Without a state, every output is new in every plan.
     if (m_terms && !terraform::estateAt(m_root.location).isEmpty()) {
         m_terms->removeIf([](const auto &term) { return term.key().startsWith("output."_L1); });
@@ -267,7 +272,7 @@ Result<void> ProjectRoot::record()
         return failure(recorded.error().id,
                        tr("%1 was applied but not recorded: %2").arg(name(), recorded.error().message));
     if (m_outcome != Partial && status() == Status::Ok)
-        m_context.appliedRoots.append(name());
+        m_context.progress.roots.append(name());
     if (m_outcome != Partial)
         m_termination.lift();
     m_termination.enforce();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/intent.h"
+#include "core/review/forecaster.h"
 #include "workers/pipeline/request.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/rootinputs.h"
@@ -43,8 +44,8 @@ struct RunContext : RunSession
     QList<lifecycle::RemovalDecision> removals;
     QHash<QString, bool> isStopped; ///< by instance, as AWS reported it before the plans
     QStringList plannedRoots;       ///< empty until the run begins to plan
-    QStringList appliedRoots;       ///< those that this run has applied completely, or found unchanged
-    bool needsBootstrap = false;    ///< that is why the run was blocked
+    review::ApplyProgress progress;
+    bool needsBootstrap = false; ///< that is why the run was blocked
 
     bool blockFor(const lifecycle::Block &reason);
     /// Whether the run includes the lifecycle of a storage or an instance.
