@@ -16,25 +16,30 @@ using namespace Qt::StringLiterals;
 namespace csis {
 namespace {
 
-qsizetype editDistance(QStringView a, QStringView b)
+// Stops once the distance is certain to exceed `limit`.
+qsizetype editDistance(QStringView a, QStringView b, qsizetype limit)
 {
-    std::vector<qsizetype> row(b.size() + 1);
-    std::iota(row.begin(), row.end(), 0);
-    std::vector<qsizetype> last, beforeLast; // for two swapped letters, which count as one edit
+    const qsizetype width = b.size() + 1;
+    QVarLengthArray<qsizetype, 96> rows(3 * width);
+    QVarLengthArray<QChar, 32> folded(b.begin(), b.end());
+    for (QChar &c : folded)
+        c = c.toCaseFolded();
+    qsizetype *row = rows.data(), *last = row + width, *beforeLast = last + width; // two swapped letters count as one edit
+    std::iota(row, last, 0);
     for (qsizetype i = 0; i < a.size(); ++i) {
-        beforeLast.swap(last);
-        last = row;
-        qsizetype diagonal = row[0];
-        row[0] = i + 1;
+        row = std::exchange(beforeLast, std::exchange(last, row));
+        const QChar letter = a[i].toCaseFolded();
+        qsizetype least = row[0] = i + 1;
         for (qsizetype j = 0; j < b.size(); ++j) {
-            const qsizetype substituted = diagonal + (a[i].toCaseFolded() == b[j].toCaseFolded() ? 0 : 1);
-            diagonal = row[j + 1];
-            row[j + 1] = std::min({row[j] + 1, row[j + 1] + 1, substituted});
+            row[j + 1] = std::min({row[j] + 1, last[j + 1] + 1, last[j] + (letter == folded[j] ? 0 : 1)});
             if (i > 0 && j > 0 && a[i] == b[j - 1] && a[i - 1] == b[j])
                 row[j + 1] = std::min(row[j + 1], beforeLast[j - 1] + 1);
+            least = std::min(least, row[j + 1]);
         }
+        if (least > limit)
+            return least;
     }
-    return row.back();
+    return row[b.size()];
 }
 
 // True for what neither lower case nor the other names' rules would change.
@@ -130,7 +135,7 @@ QStringList didYouMean(QStringView word, const QStringList &names, qsizetype mos
     for (const QString &name : names) {
         if (std::abs(name.size() - word.size()) > limit)
             continue;
-        if (const qsizetype distance = editDistance(word, name); distance <= limit)
+        if (const qsizetype distance = editDistance(word, name, limit); distance <= limit)
             near.emplace_back(distance, name);
     }
     std::ranges::stable_sort(near, {}, &std::pair<qsizetype, QString>::first);
