@@ -270,6 +270,13 @@ Value iopsArgument(const StorageCall &c)
     return onlyIf(old < baseline || old > std::min<qint64>(80000, qint64(500) * volume.size), baseline);
 }
 
+terraform::SourceList iopsKeys(const StorageCall &c)
+{
+    if (c.item.volume.iops || iopsArgument(c).isNull())
+        return {c.item.key(u"iops"_s)};
+    return fromBuilder(u"variables.volume_type"_s, {u"volume_type"_s, u"size"_s, u"iops"_s})(c);
+}
+
 bool hasMountTargets(const StorageCall &c)
 {
     return c.item.efs.createsMountTargets && !c.item.efs.admitsAttachedOnly &&
@@ -583,8 +590,7 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
         {u"name"_s, "name", [](auto &c) { return c.item.name; }},
         {u"size"_s, "size", [](auto &c) { return c.item.volume.size; }, fromBuilder(u"size"_s, {u"size"_s}),
          {{.attribute = u"aws_ebs_volume.this.size"_s, .checksDrift = true}}},
-        {u"iops"_s, "iops", iopsArgument,
-         fromBuilder(u"variables.volume_type"_s, {u"volume_type"_s, u"size"_s, u"iops"_s}),
+        {u"iops"_s, "iops", iopsArgument, iopsKeys,
          {{.declared = declaredIops, .attribute = u"aws_ebs_volume.this.iops"_s, .read = volumeSpeed(u"iops"_s, {u"gp3"_s, u"io1"_s, u"io2"_s}),
            .isLeftAlone = [](auto &c) { return c.item.volume.effectiveType() == "gp3"_L1 && iopsArgument(c).isNull(); }, .checksDrift = true}}},
         {u"throughput"_s, "throughput", [](auto &c) { return ifSet(c.item.volume.throughput); }, {},

@@ -365,7 +365,8 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
         if (isMounted && *present == record)
             continue;
 
-        const QString size = QString::number(declaredSize(view, name));
+        const QString size =
+            record.size == QString::number(declaredSize(view, name)) ? record.size : hiddenValue;
         if (name == InstanceContents::rootVolume)
             update.changes.append(tr("grow the root file system to %1 GiB").arg(size));
         else if (isMounted && (present->volume.isEmpty() || present->volume == record.volume))
