@@ -286,6 +286,13 @@ private:
             const bool isUnconfirmed =
                 block.reason == "missing"_L1 || block.reason == "rename"_L1 || block.reason == "removals"_L1;
             for (const model::ItemRef &ref : block.items) {
+                const model::Storage *storage =
+                    ref.kind == aws::storagesKind ? m_configuration.storage(ref.name) : nullptr;
+                const model::Instance *instance =
+                    ref.kind == aws::instancesKind ? m_configuration.instance(ref.name) : nullptr;
+                if ((storage && aws::hasEncryptedPart(storage->type)) ||
+                    (instance && aws::hasEncryptedPart(instance->type)))
+                    continue; // its builder is not known
                 auto item = std::ranges::find(m_changes.items, ref, &Pending::ref);
                 if (item == m_changes.items.end())
                     item = m_changes.items.insert(item,

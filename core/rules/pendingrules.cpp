@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The list of pending changes, as problems.
 #include "core/base/plainmessage.h"
+#include "core/lifecycle/projectchanges.h"
 #include "core/review/changetext.h"
 #include "core/review/pendingchanges.h"
 #include "core/rules/areas.h"
@@ -123,7 +124,9 @@ void checkApplicable(const Subject &subject, Findings &findings)
 
 void checkBlocked(const Subject &subject, Findings &findings)
 {
-    reportChanges(subject, findings, true);
+    if (lifecycle::projectChanges(subject.configuration, subject.meta)
+            .isEmpty()) // project.changed says it once for all items
+        reportChanges(subject, findings, true);
 }
 
 } // namespace

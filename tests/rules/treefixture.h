@@ -4,6 +4,7 @@
 
 #include "core/base/memoryworld.h"
 #include "core/config/loader.h"
+#include "core/lifecycle/moves.h"
 #include "core/rules/finish.h"
 
 #include <QDir>
@@ -64,7 +65,8 @@ public:
         judged.meta = records.state;
         judged.diagnostics += records.diagnostics;
         if (judged.loaded.configuration) {
-            const rules::Subject subject{*judged.loaded.configuration, records.state, true, tree.files.value(config::stateReportFile)};
+            const meta::MetaState moved = lifecycle::withDeclaredMoves(*judged.loaded.configuration, records.state);
+            const rules::Subject subject{*judged.loaded.configuration, moved, true, tree.files.value(config::stateReportFile)};
             judged.diagnostics += rules::validate(subject);
             judged.silenced = rules::finish(judged.diagnostics, subject, tree.files, judged.loaded.documents);
         }
