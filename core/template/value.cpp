@@ -74,7 +74,7 @@ QString quotedText(QStringView text)
             if (c == quote)
                 quoted += u'\\';
             if (c.unicode() < 0x20 || c.unicode() == 0x7f)
-                quoted += u"\\x%1"_s.arg(c.unicode(), 2, 16, QChar(u'0'));
+                quoted += u"\\x%1"_s.arg(int(c.unicode()), 2, 16, QChar(u'0'));
             else
                 quoted += c;
         }

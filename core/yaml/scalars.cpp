@@ -37,7 +37,7 @@ QString doubleQuoted(const QString &value)
         else if (c == u'\r')
             text += u"\\r"_s;
         else if (needsEscape(c))
-            text += u"\\u%1"_s.arg(c.unicode(), 4, 16, QChar(u'0'));
+            text += u"\\u%1"_s.arg(int(c.unicode()), 4, 16, QChar(u'0'));
         else
             text += c;
     }

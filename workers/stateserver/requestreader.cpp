@@ -96,20 +96,20 @@ RequestReader::Step RequestReader::readHead(QByteArray &input)
     if (!parser.is_header_done())
         return refuse(400, u"invalid HTTP request"_s);
     const auto &fields = parser.get();
-    const auto countOf = [&fields](http::field name) {
+    const auto countOf = [&fields](auto name) {
         const auto range = fields.equal_range(name);
         return std::distance(range.first, range.second);
     };
     if (countOf(http::field::host) != 1)
         return refuse(400, u"exactly one Host header is required"_s);
-    if (countOf(http::field::content_length) > 1 || countOf(http::field::authorization) > 1 || countOf(http::field::content_md5) > 1)
+    if (countOf(http::field::content_length) > 1 || countOf(http::field::authorization) > 1 || countOf("Content-MD5") > 1)
         return refuse(400, u"duplicate Content-Length, Authorization or Content-MD5 header"_s);
     const std::string_view coding = fields[http::field::transfer_encoding];
     if (countOf(http::field::transfer_encoding) > 1 || (!coding.empty() && !boost::beast::iequals(coding, "chunked")))
         return refuse(400, u"only the chunked transfer encoding is supported"_s);
     input.remove(0, size);
     m_head = {bytesOf(fields.method_string()), bytesOf(fields.target()), bytesOf(fields[http::field::authorization]),
-              bytesOf(fields[http::field::content_md5])};
+              bytesOf(fields["Content-MD5"])};
     m_expectsContinue = boost::beast::iequals(fields[http::field::expect], "100-continue");
     m_keepsConnection = parser.keep_alive();
     m_hasHead = true;
