@@ -113,6 +113,8 @@ public:
 
 Q_SIGNALS:
     void caretMoved(int line, int column);
+    /// The typed text is in the document, and the proposals for it are about to be computed.
+    void aboutToComplete();
     void fixChosen(const csis::Fix &fix);
     void definitionAsked(int line, int column);
     void referencesAsked(int line, int column);

@@ -35,6 +35,7 @@ void YamlEditor::complete(bool asked)
 {
     if (!m_assist || !m_document || isReadOnly())
         return;
+    Q_EMIT aboutToComplete();
     const Proposals proposals = m_assist->complete(m_document->path(), m_document->text(), caretLine(), caretColumn());
     m_wordFrom = std::clamp(proposals.from, 0, caretColumn());
     const QString word = wordBefore(m_wordFrom);

@@ -176,6 +176,7 @@ editor::EditorView *EditorTabs::openFile(const QString &file)
         if (currentWidget() == shown)
             Q_EMIT caretMoved(file, line, column);
     });
+    connect(editor, &editor::YamlEditor::aboutToComplete, this, &EditorTabs::flush); // validation runs meanwhile
     connect(editor, &editor::YamlEditor::fixChosen, this, &EditorTabs::fixChosen);
     connect(editor, &editor::YamlEditor::definitionAsked, this,
             [this, file](int line, int column) { Q_EMIT definitionAsked(file, line, column); });
