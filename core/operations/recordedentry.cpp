@@ -45,8 +45,9 @@ yaml::Record typedRecord(const QString &value)
 // The recorded settings that are keys of the entry and differ from their defaults. Secrets stay encrypted.
 yaml::Record settingsAsKeys(const meta::ResourceRecord &record, const schema::Kind &kind)
 {
-    static const QMap<QString, QString> awsDefaults{
-        {u"iops"_s, u"3000"_s}, {u"throughput"_s, u"125"_s}, {u"backup"_s, u"false"_s}};
+    QMap<QString, QString> awsDefaults{{u"backup"_s, u"false"_s}};
+    if (record.settings.value(u"volume_type"_s) == "gp3"_L1)
+        awsDefaults.insert({{u"iops"_s, u"3000"_s}, {u"throughput"_s, u"125"_s}});
     yaml::Record entry;
     for (const auto &[path, value] :
          record.settings.asKeyValueRange()) { // `backup` comes before `backup.keep_days`

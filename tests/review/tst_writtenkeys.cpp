@@ -188,6 +188,35 @@ private Q_SLOTS:
                 30);
     }
 
+    void aLostEntryKeepsASpeedThatIsTheDefaultOfAnotherType()
+    {
+        const SimulatedProject lab(labProject().replace(
+            "storages:\n", "storages:\n  - {name: fast, size: 20, volume_type: io2, iops: 3000}\n"));
+        QCOMPARE(conclusionOf(lab.apply()), inEffect);
+        QVERIFY(writeBytes(lab.path(), labProject()));
+        QCOMPARE(lab.command("undelete storage fast").err, QString());
+        QCOMPARE(summaryOf(lab.plan().review), QString());
+    }
+
+    void aFailedUndeleteDeclaresNoEmptyVolume()
+    {
+        const SimulatedProject lab(
+            labProject().replace("storages:\n", "storages:\n  - {name: spare} # for trials\n"));
+        QCOMPARE(conclusionOf(lab.apply()), inEffect);
+        QCOMPARE(lab.command("remove spare").exit, 0);
+        QCOMPARE(conclusionOf(lab.apply()), inEffect);
+        const QByteArray before = fileBytes(lab.path());
+        const QString lock = lab.path(u".csis/records.lock"_s);
+        QVERIFY(QFile::remove(lock) && QDir().mkdir(lock));
+        const Printed failed = lab.command("undelete storage spare");
+        QCOMPARE(failed.exit, 1);
+        VERIFY_HAS(failed.err, "records.lock");
+        QCOMPARE(fileBytes(lab.path()), before);
+        QVERIFY(QDir().rmdir(lock));
+        VERIFY_HAS(lab.command("undelete storage spare").out, "The next apply restores it from snapshot");
+        VERIFY_HAS(QString::fromUtf8(fileBytes(lab.path())), "# for trials");
+    }
+
     void aVolumeThatIsGoneGetsNoSnapshot()
     {
         const SimulatedProject lab(labProject().replace("storages:\n", "storages:\n  - {name: spare}\n"));

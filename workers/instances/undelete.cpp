@@ -37,8 +37,8 @@ public:
     {
     }
 
-    /// Returns the files that it has changed.
-    Result<QStringList> restore()
+    /// Returns the files that it has changed. They are put back if `then` fails.
+    Result<QStringList> restore(const std::function<Result<void>()> &then = {})
     {
         declare();
         config::withdrawRequests(m_edit, aws::resourceId(m_tree.meta, m_item));
@@ -51,7 +51,7 @@ public:
             if (!m_tree.configuration->item(storage) && lifecycle::isRecorded(m_tree.meta, storage))
                 config::withdrawRequests(m_edit, aws::resourceId(m_tree.meta, storage));
         }
-        return saveEdit(m_tree, m_edit).transform([this] {
+        return saveEdit(m_tree, m_edit, then).transform([this] {
             QFile::remove(removedEntryFile(m_tree, m_item));
             return m_edit.files()->keys();
         });
@@ -168,14 +168,22 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
     }
     Result<StorageSnapshot> source =
         snapshot.isEmpty() ? snapshotToRestore(tree, name) : findSnapshot(tree, name, snapshot);
-    EntryRestorer restorer(tree, {aws::storagesKind, name});
-    if (const auto restored = source.and_then([&](const auto &) { return restorer.restore(); }); !restored)
-        return refusal(restored.error().message);
+    if (!source)
+        return refusal(source.error().message);
     source->storage = name;
-    CommandAnswer answer =
-        changeRecords(options, [&](const LoadedTree &now, const lifecycle::Occasion &occasion) {
+    CommandAnswer answer;
+    // With its entry but no scheduled restore, the next apply would create the volume empty.
+    EntryRestorer restorer(tree, {aws::storagesKind, name});
+    const Result<QStringList> restored = restorer.restore([&]() -> Result<void> {
+        answer = changeRecords(options, [&](const LoadedTree &now, const lifecycle::Occasion &occasion) {
             return scheduleRestore(now, *source, !snapshot.isEmpty(), occasion.run);
         });
+        if (answer.exit != 0)
+            return failure(u"undelete.refused"_s, answer.err.join(u'\n'));
+        return {};
+    });
+    if (!restored)
+        return refusal(restored.error().message);
     answer.out = restorer.notes + answer.out;
     return answer;
 }

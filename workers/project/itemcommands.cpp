@@ -147,7 +147,8 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
                             loaded, *item, [&](const QString &file) { return tree->texts.value(file); },
                             config::mentionsOf(loaded, *item), config::Referrers::Remove, *requests)
                             .transform(std::bind_front(editedFiles, std::cref(*tree)));
-    if (const auto saved = edited.and_then(std::bind_front(saveIfValid, std::cref(*tree))); !saved)
+    if (const auto saved = edited.and_then([&](const auto &files) { return saveIfValid(*tree, files); });
+        !saved)
         return refusal(saved.error().message);
     CommandAnswer answer{
         0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(*item), edited->keys().join(u", "_s))}, {}};

@@ -41,7 +41,8 @@ Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &
                      })
                      .transform([&](const QString &) { saved.append(file); });
     }
-    result = result.and_then(then);
+    if (then)
+        result = result.and_then(then);
     for (const QString &file : result ? QStringList() : saved) {
         if (!tree.texts.contains(file))
             QFile::remove(project.filePath(file));
@@ -52,7 +53,8 @@ Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &
     return result;
 }
 
-Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited)
+Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                         const std::function<Result<void>()> &then)
 {
     const config::Configuration &project = *tree.configuration;
     const Result<LoadedTree> after =
@@ -68,13 +70,14 @@ Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray>
         return failure(errors.first().id,
                        tr("Nothing was changed, because the project would not be valid: %1")
                            .arg(errors.first().message));
-    return saveFiles(tree, edited, [] { return Result<void>(); });
+    return saveFiles(tree, edited, then);
 }
 
-Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit)
+Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit,
+                      const std::function<Result<void>()> &then)
 {
     return edit.files().and_then([&](const QMap<QString, QByteArray> &edited) {
-        return edited.isEmpty() ? Result<void>() : saveIfValid(tree, edited);
+        return edited.isEmpty() ? saveFiles(tree, {}, then) : saveIfValid(tree, edited, then);
     });
 }
 

@@ -19,9 +19,11 @@ QMap<QString, QByteArray> editedFiles(const LoadedTree &tree, const QList<FileEd
 Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
                        const std::function<Result<void>()> &then);
 
-/// Writes nothing if the edit would cause a validation error.
-Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited);
-Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit);
+/// Writes nothing if the edit would cause a validation error. `then` is as for saveFiles().
+Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                         const std::function<Result<void>()> &then = {});
+Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit,
+                      const std::function<Result<void>()> &then = {});
 
 /// The list for the entry of a recorded item that is declared again, or of a copy of it.
 config::Place listForEntry(const LoadedTree &tree, const model::ItemRef &item);
