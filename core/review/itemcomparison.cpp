@@ -114,14 +114,18 @@ void ItemComparison::compareTags(const model::Tags &declared, const model::AwsRu
         if (!isDerived && !aws::isUnmanagedTag(runtime, key) && differs(stored, wanted))
             add({u"tags."_s + key, stored, wanted.isEmpty() ? u"\"\""_s : wanted});
     };
+    // Beside an absent tag, the text "none" needs quotes to differ.
+    const auto present = [](const QString &value) -> QString {
+        return value == unsetValue ? u'"' + value + u'"' : value;
+    };
     for (const auto &[key, value] : declared.asKeyValueRange())
-        compare(key, record.tags.value(key, unsetValue), value);
+        compare(key, record.tags.value(key, unsetValue), record.tags.contains(key) ? value : present(value));
     for (const auto &[key, value] : record.tags.asKeyValueRange()) {
         const bool isDefaultName =
             key == "Name"_L1 &&
             (value == m_pending.name || value == record.createdAs || record.movedFrom.contains(value));
         if (!declared.contains(key) && !record.moduleTags.contains(key) && !isDefaultName)
-            compare(key, value.isEmpty() ? hiddenValue : value, unsetValue);
+            compare(key, value.isEmpty() ? hiddenValue : present(value), unsetValue);
     }
 }
 

@@ -76,6 +76,15 @@ private Q_SLOTS:
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
     }
 
+    void aTagWithTheValueNoneIsNotAbsent()
+    {
+        m_lab->edit("backup: true", "backup: true, tags: {grant: none}");
+        VERIFY_HAS(m_lab->command("status").out, "tags.grant: none → \"none\"");
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+        m_lab->edit(", tags: {grant: none}", "");
+        VERIFY_HAS(m_lab->command("status").out, "tags.grant: \"none\" → none");
+    }
+
     void aPolicyIsAChangeWithoutAPlan()
     {
         m_lab->edit("backup: true", "backup: true, final_snapshot: false");
