@@ -4,6 +4,7 @@
 
 #include "core/hcl/body.h"
 #include "core/lifecycle/emit.h"
+#include "core/meta/fields.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -46,30 +47,6 @@ hcl::Value valueOf(const Record &record)
         return hcl::Value::map(entries, hcl::Layout::OneLine);
     }
     return hcl::Expression(record.text().toUtf8()); // a number or a truth value
-}
-
-QJsonValue jsonOf(const Record &record)
-{
-    if (record.isNull())
-        return {};
-    if (record.isText())
-        return record.text();
-    if (record.isList()) {
-        QJsonArray list;
-        for (const Record &one : record.list())
-            list.append(jsonOf(one));
-        return list;
-    }
-    if (record.isMap()) {
-        QJsonObject object;
-        for (const auto &[key, value] : record.map())
-            object.insert(key, jsonOf(value));
-        return object;
-    }
-    const QString text = record.text();
-    if (text == "true"_L1 || text == "false"_L1)
-        return text == "true"_L1;
-    return text.toLongLong();
 }
 
 Record recordOf(const QJsonValue &json)
@@ -148,7 +125,7 @@ QByteArray backendFileOf(const QString &workspace, const Record &place)
 
 QByteArray StateMove::encode() const
 {
-    const QJsonObject object{{u"workspace"_s, workspace}, {u"from"_s, jsonOf(from)}, {u"to"_s, jsonOf(to)},
+    const QJsonObject object{{u"workspace"_s, workspace}, {u"from"_s, meta::jsonOf(from)}, {u"to"_s, meta::jsonOf(to)},
                              {u"run"_s, run},             {u"tool"_s, tool},         {u"lineage"_s, lineage}, {u"content"_s, content},
                              {u"serial"_s, serial},
                              {u"backup"_s, backup.isEmpty() ? QJsonValue() : QJsonValue(backup)}, {u"already"_s, already}};

@@ -368,6 +368,8 @@ template<class T> Shape shapeFor()
 
 QJsonValue jsonOf(const Record &record)
 {
+    if (record.isNull())
+        return {};
     QJsonArray list;
     QJsonObject object;
     for (const Record &item : record.list())
