@@ -179,7 +179,7 @@ private Q_SLOTS:
             return csis::test::bestTime([&] {
                 for (const int position : {0, panel.view()->verticalScrollBar()->maximum()}) {
                     panel.view()->verticalScrollBar()->setValue(position);
-                    panel.view()->viewport()->repaint();
+                    QVERIFY(!panel.view()->viewport()->grab().isNull()); // repaint() does nothing until the window is exposed
                 }
             });
         };
