@@ -17,12 +17,4 @@ QByteArray formBody(const AwsRequest &request)
     return body;
 }
 
-AwsRequest paged(AwsRequest request, int size, const QString &token)
-{
-    request.parameters.append({u"MaxResults"_s, QString::number(size)});
-    if (!token.isEmpty())
-        request.parameters.append({u"NextToken"_s, token});
-    return request;
-}
-
 } // namespace csis::live

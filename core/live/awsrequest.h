@@ -32,7 +32,4 @@ struct AwsCall {
     QString region; ///< if it is not the client's
 };
 
-/// The same question for one page of at most `size` entries, going on at `token` unless it is empty.
-AwsRequest paged(AwsRequest request, int size, const QString &token);
-
 } // namespace csis::live

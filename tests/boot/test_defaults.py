@@ -132,6 +132,18 @@ class Verify(ProjectTest):
         self.assertNotIn("may still run", self.verify(lambda target: answers.pop(target, (400, {"__type": "AccessDenied"}))))
         self.assertEqual(answers, {})
 
+    def test_an_outage_does_not_cancel_a_command(self):
+        polls = [(400, {"__type": "InvalidPluginName"}), *[(503, {})] * 5, (200, {"Status": "Failed", "ResponseCode": 1})]
+        asked = []
+
+        def answer(target):
+            asked.append(target)
+            return polls.pop(0) if target.endswith("Invocation") else (200, {"Command": {"CommandId": "c"}})
+
+        self.verify(answer)
+        self.assertEqual(polls, [])
+        self.assertNotIn("AmazonSSM.CancelCommand", asked)
+
     def test_a_command_that_cannot_be_cancelled_is_named(self):
         answers = {"AmazonSSM.SendCommand": (200, {"Command": {"CommandId": "c"}})}
         self.assertIn("Command c may still run", self.verify(lambda target: answers.get(target, (400, {"__type": "AccessDenied"}))))

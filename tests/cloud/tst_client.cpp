@@ -239,7 +239,7 @@ private Q_SLOTS:
                 std::this_thread::sleep_for(std::chrono::milliseconds(5));
             stop.request_stop();
         });
-        const auto vpcs = asking.vpcs(stop.get_token());
+        const auto vpcs = asking.stoppedBy(stop.get_token()).vpcs();
         later.join();
         QVERIFY(!vpcs);
         QCOMPARE(vpcs.error().id, u"http.cancelled"_s);

@@ -182,7 +182,7 @@ private Q_SLOTS:
 
     void requests()
     {
-        QCOMPARE(live::formBody(live::paged({u"ec2"_s, u"DescribeVpcs"_s, {}}, 1000, u"a+b/="_s)),
+        QCOMPARE(live::formBody({u"ec2"_s, u"DescribeVpcs"_s, {{u"MaxResults"_s, u"1000"_s}, {u"NextToken"_s, u"a+b/="_s}}}),
                  QByteArray("Action=DescribeVpcs&Version=2016-11-15&MaxResults=1000&NextToken=a%2Bb%2F%3D"));
         QCOMPARE(live::formBody({u"sts"_s, u"GetCallerIdentity"_s, {}}), QByteArray("Action=GetCallerIdentity&Version=2011-06-15"));
     }

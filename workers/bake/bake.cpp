@@ -372,7 +372,7 @@ private:
                     if (caller.account != bake.account)
                         return failure(u"account.wrong"_s,
                                        tr("the credentials are not those of account %1").arg(bake.account));
-                    return cloud::removeBakeResources(client, bake.token, kept, stop.get_token());
+                    return cloud::removeBakeResources(client.stoppedBy(stop.get_token()), bake.token, kept);
                 });
         });
     }

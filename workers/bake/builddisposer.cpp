@@ -82,8 +82,10 @@ Result<void> BuildDisposer::survey(const operations::Disposable &build, const st
 {
     if (!m_accounts.contains(build.runtime)) {
         const auto client = imageClient(m_tree, build.runtime, m_environment);
-        const auto images = client.and_then([&](const cloud::AwsClient &aws) { return aws.ownImages(stop); });
-        const auto machines = images.and_then([&](const auto &) { return client->machinesNamed({}, stop); });
+        const auto images =
+            client.and_then([&](const cloud::AwsClient &aws) { return aws.stoppedBy(stop).ownImages(); });
+        const auto machines =
+            images.and_then([&](const auto &) { return client->stoppedBy(stop).machinesNamed({}); });
         const auto templates =
             machines.and_then([&](const auto &) { return launchTemplatesByImage(*client); });
         if (!templates)

@@ -83,10 +83,9 @@ live::AccountFacts unanswered(const model::AwsRuntime &runtime, const Error &err
     return facts;
 }
 
-Result<live::CallerIdentity> identityOf(const AwsClient &client, const model::AwsRuntime &runtime, const QProcessEnvironment &environment,
-                                        const std::stop_token &stop)
+Result<live::CallerIdentity> identityOf(const AwsClient &client, const model::AwsRuntime &runtime, const QProcessEnvironment &environment)
 {
-    Result<live::CallerIdentity> identity = client.callerIdentity(stop);
+    Result<live::CallerIdentity> identity = client.callerIdentity();
     const QString profile = profileOf(runtime, environment);
     if (!identity && identity.error().id == "aws.session"_L1 && !profile.isEmpty())
         return failure(identity.error().id, identity.error().message + tr("; renew the session or the keys of profile '%1'").arg(profile));
@@ -109,7 +108,7 @@ Result<AwsClient> clientOf(const model::AwsRuntime &runtime, const QProcessEnvir
         return std::unexpected(access.error());
     if (access->keys.isEmpty())
         return failure(u"aws.session"_s, tr("there are no credentials"));
-    return AwsClient(*access, runtime.region, retries);
+    return AwsClient(*access, runtime.region, retries).stoppedBy(stop);
 }
 
 live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const LookOptions &options,
@@ -125,14 +124,14 @@ live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEn
     facts.region = runtime.region;
     facts.profile = runtime.credentials.profileName;
     facts.asked = asked;
-    facts.identity = identityOf(client, runtime, environment, stop);
+    facts.identity = identityOf(client, runtime, environment);
     // Who is not known, cannot be reached or was called off gets no further question.
     if (!facts.identity && facts.identity.error().id != "aws.fault"_L1)
         return none(facts.identity.error());
-    facts.vpcs = client.vpcs(stop);
-    facts.subnets = client.subnets(stop);
-    facts.groups = client.securityGroups(stop);
-    facts.zones = client.zones(stop);
+    facts.vpcs = client.vpcs();
+    facts.subnets = client.subnets();
+    facts.groups = client.securityGroups();
+    facts.zones = client.zones();
     aws::BootstrapInputs located = needs;
     if (!stop.stop_requested() && needs.subnet == "default"_L1)
         located.subnet = defaultSubnetId(client, runtime).value_or(QString());
@@ -148,7 +147,7 @@ Result<live::CallerIdentity> askIdentity(const model::AwsRuntime &runtime, const
                                          const std::stop_token &stop)
 {
     const Result<AwsClient> client = clientOf(runtime, environment, retries, stop);
-    return client ? identityOf(*client, runtime, environment, stop) : std::unexpected(client.error());
+    return client ? identityOf(*client, runtime, environment) : std::unexpected(client.error());
 }
 
 live::AccountLook noLook(const config::Configuration &configuration, const Error &why)

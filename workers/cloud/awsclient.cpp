@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/awsclient.h"
 
+#include "workers/cloud/requests.h"
 #include "workers/cloud/say.h"
 
 #include <QUrl>
@@ -12,7 +13,6 @@ namespace csis::cloud {
 namespace {
 
 constexpr int pageSize = 500; // the most that every question takes
-constexpr int mostPages = 500; // a service that always has another page does not keep us for ever
 
 // What was removed by a question whose answer got lost is not known any more when it is asked again.
 bool isUnknown(const Error &error, const QString &code)
@@ -28,11 +28,18 @@ QList<std::pair<QString, QString>> tagged(const QString &name)
     return {{u"Filter.1.Name"_s, u"tag:Name"_s}, {u"Filter.1.Value.1"_s, name}};
 }
 
+template<class T>
+Result<QList<T>> pages(const AwsClient &client, live::AwsRequest request, Result<live::Page<T>> (*read)(const QByteArray &))
+{
+    request.parameters.append({u"MaxResults"_s, QString::number(pageSize)});
+    return readPages<T>(client, request, read);
+}
+
 } // namespace
 
-Result<QByteArray> AwsClient::call(const live::AwsCall &call, const std::stop_token &stop) const
+Result<QByteArray> AwsClient::call(const live::AwsCall &call) const
 {
-    const Result<net::Response> response = m_connection.send(call, stop);
+    const Result<net::Response> response = m_connection.send(call, m_stop);
     if (!response)
         return std::unexpected(response.error());
     if (response->status == 200)
@@ -40,59 +47,35 @@ Result<QByteArray> AwsClient::call(const live::AwsCall &call, const std::stop_to
     return std::unexpected(m_connection.errorIn(*response, call.name));
 }
 
-Result<QByteArray> AwsClient::ask(const live::AwsRequest &request, const std::stop_token &stop) const
+Result<QByteArray> AwsClient::ask(const live::AwsRequest &request) const
 {
     return call({.service = request.service, .name = request.action, .method = "POST", .body = live::formBody(request),
-                 .contentType = "application/x-www-form-urlencoded; charset=utf-8"}, stop);
+                 .contentType = "application/x-www-form-urlencoded; charset=utf-8"});
 }
 
-Result<live::Element> AwsClient::query(const live::AwsRequest &request, const std::stop_token &stop) const
+Result<live::Element> AwsClient::query(const live::AwsRequest &request) const
 {
-    return ask(request, stop).and_then([](const QByteArray &body) { return live::parse(body, {}); });
+    return ask(request).and_then([](const QByteArray &body) { return live::parse(body, {}); });
 }
 
-Result<QByteArray> AwsClient::call(const QString &service, const QString &target, const QByteArray &json, const std::stop_token &stop) const
+Result<QByteArray> AwsClient::call(const QString &service, const QString &target, const QByteArray &json) const
 {
     return call({.service = service, .name = target.section(u'.', -1), .method = "POST", .body = json,
-                 .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()}, stop);
+                 .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()});
 }
 
-Result<QByteArray> AwsClient::get(const QString &service, const QString &path, const std::stop_token &stop) const
+Result<QByteArray> AwsClient::get(const QString &service, const QString &path) const
 {
-    return call({.service = service, .name = path.section(u'?', 0, 0), .path = path}, stop);
+    return call({.service = service, .name = path.section(u'?', 0, 0), .path = path});
 }
 
-template<class T>
-Result<QList<T>> AwsClient::pages(const live::AwsRequest &question, Result<live::Page<T>> (*read)(const QByteArray &), const std::stop_token &stop) const
+Result<live::CallerIdentity> AwsClient::callerIdentity() const
 {
-    QList<T> all;
-    QString token;
-    const QString &action = question.action;
-    for (int page = 0; page < mostPages; ++page) {
-        const Result<QByteArray> body = ask(live::paged(question, pageSize, token), stop);
-        if (!body)
-            return std::unexpected(body.error());
-        const Result<live::Page<T>> answer = read(*body);
-        if (!answer)
-            return failure(answer.error().id, action + u": "_s + answer.error().message);
-        all += answer->items;
-        // The same token again would be the same page again.
-        if (answer->next.isEmpty())
-            return all;
-        if (answer->next == token)
-            break;
-        token = answer->next;
-    }
-    return failure(u"aws.answer"_s, tr("%1: the response has too many pages").arg(action));
-}
-
-Result<live::CallerIdentity> AwsClient::callerIdentity(const std::stop_token &stop) const
-{
-    const Result<QByteArray> body = ask({u"sts"_s, u"GetCallerIdentity"_s, {}}, stop);
+    const Result<QByteArray> body = ask({u"sts"_s, u"GetCallerIdentity"_s, {}});
     return body ? live::readCallerIdentity(*body) : std::unexpected(body.error());
 }
 
-Result<live::AwsKeys> AwsClient::assumeRole(const live::SignIn &role, const std::stop_token &stop) const
+Result<live::AwsKeys> AwsClient::assumeRole(const live::SignIn &role) const
 {
     live::AwsRequest request{u"sts"_s,
                              u"AssumeRole"_s,
@@ -101,50 +84,44 @@ Result<live::AwsKeys> AwsClient::assumeRole(const live::SignIn &role, const std:
                               {u"DurationSeconds"_s, QString::number(role.seconds)}}};
     if (!role.externalId.isEmpty())
         request.parameters.append({u"ExternalId"_s, role.externalId});
-    const Result<QByteArray> body = ask(request, stop);
+    const Result<QByteArray> body = ask(request);
     return body ? live::readAssumedRole(*body) : std::unexpected(body.error());
 }
 
-Result<QList<live::Vpc>> AwsClient::vpcs(const std::stop_token &stop) const
+Result<QList<live::Vpc>> AwsClient::vpcs() const
 {
-    return pages<live::Vpc>({u"ec2"_s, u"DescribeVpcs"_s, {}}, live::readVpcs, stop);
+    return pages<live::Vpc>(*this, {u"ec2"_s, u"DescribeVpcs"_s, {}}, live::readVpcs);
 }
 
-Result<QList<live::Subnet>> AwsClient::subnets(const std::stop_token &stop) const
+Result<QList<live::Subnet>> AwsClient::subnets() const
 {
-    return pages<live::Subnet>({u"ec2"_s, u"DescribeSubnets"_s, {}}, live::readSubnets, stop);
+    return pages<live::Subnet>(*this, {u"ec2"_s, u"DescribeSubnets"_s, {}}, live::readSubnets);
 }
 
-Result<QList<live::SecurityGroup>> AwsClient::securityGroups(const std::stop_token &stop) const
+Result<QList<live::SecurityGroup>> AwsClient::securityGroups() const
 {
-    return pages<live::SecurityGroup>({u"ec2"_s, u"DescribeSecurityGroups"_s, {}}, live::readSecurityGroups, stop);
+    return pages<live::SecurityGroup>(*this, {u"ec2"_s, u"DescribeSecurityGroups"_s, {}}, live::readSecurityGroups);
 }
 
-Result<QList<live::Zone>> AwsClient::zones(const std::stop_token &stop) const
+Result<QList<live::Zone>> AwsClient::zones() const
 {
     // All at once: this question knows no pages.
-    const Result<QByteArray> body = ask({u"ec2"_s, u"DescribeAvailabilityZones"_s, {}}, stop);
-    if (!body)
-        return std::unexpected(body.error());
-    Result<live::Page<live::Zone>> answer = live::readZones(*body);
-    if (!answer)
-        return failure(answer.error().id, u"DescribeAvailabilityZones: "_s + answer.error().message);
-    return std::move(answer->items);
+    return readPages<live::Zone>(*this, {u"ec2"_s, u"DescribeAvailabilityZones"_s, {}}, live::readZones);
 }
 
-Result<QList<live::Machine>> AwsClient::machinesNamed(const QString &name, const std::stop_token &stop) const
+Result<QList<live::Machine>> AwsClient::machinesNamed(const QString &name) const
 {
-    return pages<live::Machine>({u"ec2"_s, u"DescribeInstances"_s, tagged(name)}, live::readMachines, stop);
+    return pages<live::Machine>(*this, {u"ec2"_s, u"DescribeInstances"_s, tagged(name)}, live::readMachines);
 }
 
-Result<QList<live::Resource>> AwsClient::volumesNamed(const QString &name, const std::stop_token &stop) const
+Result<QList<live::Resource>> AwsClient::volumesNamed(const QString &name) const
 {
-    return pages<live::Resource>({u"ec2"_s, u"DescribeVolumes"_s, tagged(name)}, live::readVolumes, stop);
+    return pages<live::Resource>(*this, {u"ec2"_s, u"DescribeVolumes"_s, tagged(name)}, live::readVolumes);
 }
 
-Result<QList<live::Resource>> AwsClient::snapshotsNamed(const QString &name, const std::stop_token &stop) const
+Result<QList<live::Resource>> AwsClient::snapshotsNamed(const QString &name) const
 {
-    return pages<live::Resource>({u"ec2"_s, u"DescribeSnapshots"_s, tagged(name) << std::pair(u"Owner.1"_s, u"self"_s)}, live::readSnapshots, stop);
+    return pages<live::Resource>(*this, {u"ec2"_s, u"DescribeSnapshots"_s, tagged(name) << std::pair(u"Owner.1"_s, u"self"_s)}, live::readSnapshots);
 }
 
 Result<QList<live::Resource>> AwsClient::fileSystems() const
@@ -165,26 +142,26 @@ Result<QList<live::Resource>> AwsClient::fileSystems() const
     return failure(u"aws.answer"_s, tr("the list of file systems has too many pages"));
 }
 
-Result<void> AwsClient::deregisterImage(const QString &id, const std::stop_token &stop) const
+Result<void> AwsClient::deregisterImage(const QString &id) const
 {
-    const auto gone = ask({u"ec2"_s, u"DeregisterImage"_s, {{u"ImageId"_s, id}}}, stop);
+    const auto gone = ask({u"ec2"_s, u"DeregisterImage"_s, {{u"ImageId"_s, id}}});
     return gone || isUnknown(gone.error(), u"InvalidAMIID."_s) ? Result<void>() : std::unexpected(gone.error());
 }
 
-QStringList AwsClient::deleteSnapshots(const QStringList &ids, const std::stop_token &stop) const
+QStringList AwsClient::deleteSnapshots(const QStringList &ids) const
 {
     QStringList left;
     for (const QString &id : ids) {
-        const auto gone = ask({u"ec2"_s, u"DeleteSnapshot"_s, {{u"SnapshotId"_s, id}}}, stop);
+        const auto gone = ask({u"ec2"_s, u"DeleteSnapshot"_s, {{u"SnapshotId"_s, id}}});
         if (!gone && !isUnknown(gone.error(), u"InvalidSnapshot.NotFound"_s))
             left.append(id);
     }
     return left;
 }
 
-Result<QList<live::OwnImage>> AwsClient::ownImages(const std::stop_token &stop) const
+Result<QList<live::OwnImage>> AwsClient::ownImages() const
 {
-    return pages<live::OwnImage>({u"ec2"_s, u"DescribeImages"_s, {{u"Owner.1"_s, u"self"_s}, {u"IncludeDisabled"_s, u"true"_s}}}, live::readOwnImages, stop);
+    return pages<live::OwnImage>(*this, {u"ec2"_s, u"DescribeImages"_s, {{u"Owner.1"_s, u"self"_s}, {u"IncludeDisabled"_s, u"true"_s}}}, live::readOwnImages);
 }
 
 } // namespace csis::cloud

@@ -99,8 +99,8 @@ Result<net::Request> awsTransferRequest(const QProcessEnvironment &environment, 
 bool isTransient(const Error &error)
 {
     static const QStringList ids{u"http.timeout"_s, u"http.cut-off"_s, u"http.network"_s};
-    static const QStringList serverCodes{u"InternalError"_s, u"InternalFailure"_s, u"ServiceUnavailable"_s,
-                                         u"Unavailable"_s};
+    static const QStringList serverCodes{u"InternalError"_s, u"InternalFailure"_s, u"InternalServerError"_s,
+                                         u"ServiceUnavailable"_s, u"Unavailable"_s};
     return ids.contains(error.id) || serverCodes.contains(error.code) || live::isThrottlingCode(error.code) ||
            live::isTransientCode(error.code);
 }

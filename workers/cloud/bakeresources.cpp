@@ -17,10 +17,7 @@ namespace {
 class BakeSweep
 {
 public:
-    BakeSweep(const AwsClient &client, QString token, std::stop_token stop)
-        : m_client(client), m_token(std::move(token)), m_stop(std::move(stop))
-    {
-    }
+    BakeSweep(const AwsClient &client, QString token) : m_client(client), m_token(std::move(token)) {}
 
     Result<QStringList> run(const QStringList &keptImages)
     {
@@ -31,13 +28,9 @@ public:
         removeImages(keptImages);
         const QList<live::Element> groups = tagged(u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1);
         // A group is in use until its instance has terminated.
-        constexpr int polls = 60;
-        for (int poll = 0;
-             poll < polls && !groups.isEmpty() && m_failures.isEmpty() && !liveInstances().isEmpty();
-             ++poll) {
-            if (!waitFor(std::chrono::seconds(5), m_stop))
-                break;
-        }
+        std::ignore = waitUntil(m_client, {std::chrono::minutes(5)}, [&] {
+            return groups.isEmpty() || !m_failures.isEmpty() || liveInstances().isEmpty();
+        });
         for (const live::Element &group : groups)
             remove(u"DeleteSecurityGroup"_s, u"GroupId"_s, group["groupId"_L1].text);
         if (m_failures.isEmpty())
@@ -47,10 +40,10 @@ public:
     }
 
 private:
-    QList<live::Element> list(const QString &action, QLatin1StringView set, const QueryParameters &more = {})
+    QueryParameters ownTag() const { return ec2Filters({{u"tag:"_s + packer::bakeTag, m_token}}); }
+
+    QList<live::Element> listed(const Result<QList<live::Element>> &found)
     {
-        const auto found =
-            describe(m_client, action, set, ec2Filters({{u"tag:"_s + packer::bakeTag, m_token}}) + more);
         if (!found)
             m_failures.append(found.error().message);
         return found.value_or(QList<live::Element>());
@@ -65,7 +58,7 @@ private:
     QList<live::Element> tagged(const QString &action, QLatin1StringView set,
                                 const QueryParameters &more = {})
     {
-        QList<live::Element> found = list(action, set, more);
+        QList<live::Element> found = listed(describe(m_client, action, set, ownTag() + more));
         found.removeIf([this](const live::Element &resource) { return !isOurs(resource); });
         return found;
     }
@@ -73,11 +66,9 @@ private:
     QStringList liveInstances()
     {
         QStringList ids;
-        for (const live::Element &reservation : list(u"DescribeInstances"_s, "reservationSet"_L1)) {
-            for (const live::Element &instance : reservation["instancesSet"_L1].children) {
-                if (isOurs(instance) && instance["instanceState"_L1]["name"_L1].text != "terminated"_L1)
-                    ids.append(instance["instanceId"_L1].text);
-            }
+        for (const live::Element &instance : listed(describeInstances(m_client, ownTag()))) {
+            if (isOurs(instance) && instance["instanceState"_L1]["name"_L1].text != "terminated"_L1)
+                ids.append(instance["instanceId"_L1].text);
         }
         return ids;
     }
@@ -108,7 +99,6 @@ private:
 
     const AwsClient &m_client;
     QString m_token;
-    std::stop_token m_stop;
     QStringList m_removed;
     QStringList m_failures;
 };
@@ -154,9 +144,9 @@ Result<QString> findVendorImage(const AwsClient &client, const packer::VendorIma
 }
 
 Result<QStringList> removeBakeResources(const AwsClient &client, const QString &token,
-                                        const QStringList &keptImages, const std::stop_token &stop)
+                                        const QStringList &keptImages)
 {
-    return BakeSweep(client, token, stop).run(keptImages);
+    return BakeSweep(client, token).run(keptImages);
 }
 
 } // namespace csis::cloud

@@ -24,6 +24,6 @@ Result<QString> findVendorImage(const AwsClient &client, const packer::VendorIma
 /// Removes the instances, key pairs, security groups and, unless they are among `keptImages`, the AMIs and
 /// snapshots that have this value of packer::bakeTag. Returns their IDs. The error names what is left.
 Result<QStringList> removeBakeResources(const AwsClient &client, const QString &token,
-                                        const QStringList &keptImages, const std::stop_token &stop);
+                                        const QStringList &keptImages);
 
 } // namespace csis::cloud

@@ -75,12 +75,12 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
 {
     const Result<QString> vpc = vpcOfSubnet(client, managed.subnet);
     const Result<QString> group = managed.clientGroup ? findClientGroup(client, managed) : QString();
-    const auto reservations = describe(client, u"DescribeInstances"_s, "reservationSet"_L1, {});
+    const auto instances = describeInstances(client);
     const auto groups = describe(client, u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1, {});
     if (!vpc || !group)
         return std::unexpected(vpc ? group.error() : vpc.error());
-    if (!reservations || !groups)
-        return std::unexpected(groups ? reservations.error() : groups.error());
+    if (!instances || !groups)
+        return std::unexpected(groups ? instances.error() : groups.error());
     const auto hasGroup = [&](const live::Element &list) {
         return !group->isEmpty() && std::ranges::any_of(list.children, [&](const live::Element &one) {
             return one["groupId"_L1].text == *group;
@@ -89,19 +89,17 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
     QStringList users;
     QStringList neighbors;
     bool servesProjects = false;
-    for (const live::Element &reservation : *reservations) {
-        for (const live::Element &instance : reservation["instancesSet"_L1].children) {
-            const QString profile = instance["iamInstanceProfile"_L1]["arn"_L1].text.section(u'/', -1);
-            if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1)
-                continue;
-            const live::AwsTags tags = instance["tagSet"_L1].tags();
-            keepServiceRole(managed, kept, tags.value(u"csis_schedule"_s), instance["instanceId"_L1].text);
-            servesProjects |= instance["vpcId"_L1].text == *vpc && tags.contains(aws::projectTag);
-            if (managed.instanceProfiles.contains(profile) || hasGroup(instance["groupSet"_L1]))
-                users.append(instance["instanceId"_L1].text);
-            else if (instance["vpcId"_L1].text == *vpc)
-                neighbors.append(instance["instanceId"_L1].text);
-        }
+    for (const live::Element &instance : *instances) {
+        const QString profile = instance["iamInstanceProfile"_L1]["arn"_L1].text.section(u'/', -1);
+        if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1)
+            continue;
+        const live::AwsTags tags = instance["tagSet"_L1].tags();
+        keepServiceRole(managed, kept, tags.value(u"csis_schedule"_s), instance["instanceId"_L1].text);
+        servesProjects |= instance["vpcId"_L1].text == *vpc && tags.contains(aws::projectTag);
+        if (managed.instanceProfiles.contains(profile) || hasGroup(instance["groupSet"_L1]))
+            users.append(instance["instanceId"_L1].text);
+        else if (instance["vpcId"_L1].text == *vpc)
+            neighbors.append(instance["instanceId"_L1].text);
     }
     for (const live::Element &other : *groups) {
         if (std::ranges::any_of(other["ipPermissions"_L1].children,
@@ -144,25 +142,23 @@ Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &
         return QString();
     const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, network.vpc}});
     const auto tables = describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, inVpc);
-    const auto reservations = describe(client, u"DescribeInstances"_s, "reservationSet"_L1, inVpc);
-    if (!tables || !reservations)
-        return std::unexpected(tables ? reservations.error() : tables.error());
+    const auto instances = describeInstances(client, inVpc);
+    if (!tables || !instances)
+        return std::unexpected(tables ? instances.error() : tables.error());
     const auto usesTable = [&](const live::Element &attached) {
         return routesOf(*tables, attached["subnetId"_L1].text).table == table;
     };
     QStringList others;
-    for (const live::Element &reservation : *reservations) {
-        for (const live::Element &instance : reservation["instancesSet"_L1].children) {
-            const live::AwsTags tags = instance["tagSet"_L1].tags();
-            if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1 ||
-                tags.value(aws::projectTag) == aws::projectTagValue(project) ||
-                (!usesTable(instance) &&
-                 std::ranges::none_of(instance["networkInterfaceSet"_L1].children, usesTable)))
-                continue;
-            const QString &id = instance["instanceId"_L1].text;
-            others.append(tags.contains(u"Name"_s) ? u"%1 (%2)"_s.arg(id, tags.value(u"Name"_s).simplified())
-                                                   : id);
-        }
+    for (const live::Element &instance : *instances) {
+        const live::AwsTags tags = instance["tagSet"_L1].tags();
+        if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1 ||
+            tags.value(aws::projectTag) == aws::projectTagValue(project) ||
+            (!usesTable(instance) &&
+             std::ranges::none_of(instance["networkInterfaceSet"_L1].children, usesTable)))
+            continue;
+        const QString &id = instance["instanceId"_L1].text;
+        others.append(tags.contains(u"Name"_s) ? u"%1 (%2)"_s.arg(id, tags.value(u"Name"_s).simplified())
+                                               : id);
     }
     if (others.isEmpty())
         return QString();
@@ -220,18 +216,14 @@ Result<void> dropExistingServiceRoles(const AwsClient &client, aws::BootstrapInp
 Result<QStringList> usersOfEndpoints(const AwsClient &client, const QString &subnet)
 {
     return vpcOfSubnet(client, subnet)
-        .and_then([&](const QString &vpc) {
-            return describe(client, u"DescribeInstances"_s, "reservationSet"_L1,
-                            ec2Filters({{u"vpc-id"_s, vpc}}));
-        })
-        .transform([](const QList<live::Element> &reservations) {
+        .and_then(
+            [&](const QString &vpc) { return describeInstances(client, ec2Filters({{u"vpc-id"_s, vpc}})); })
+        .transform([](const QList<live::Element> &instances) {
             QStringList ids;
-            for (const live::Element &reservation : reservations) {
-                for (const live::Element &instance : reservation["instancesSet"_L1].children) {
-                    if (instance["instanceState"_L1]["name"_L1].text != "terminated"_L1 &&
-                        !instance["tagSet"_L1].tags().contains(aws::internetTag))
-                        ids.append(instance["instanceId"_L1].text);
-                }
+            for (const live::Element &instance : instances) {
+                if (instance["instanceState"_L1]["name"_L1].text != "terminated"_L1 &&
+                    !instance["tagSet"_L1].tags().contains(aws::internetTag))
+                    ids.append(instance["instanceId"_L1].text);
             }
             return ids;
         });

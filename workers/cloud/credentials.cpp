@@ -156,7 +156,7 @@ private:
     Result<live::AwsKeys> roleKeys(const live::SignIn &way, const live::AwsKeys &own) const
     {
         const AwsClient client({own, withSettings(m_settings, way.profile, m_environment)}, m_region, m_retries);
-        Result<live::AwsKeys> opened = client.assumeRole(way, m_stop);
+        Result<live::AwsKeys> opened = client.stoppedBy(m_stop).assumeRole(way);
         if (!opened)
             return failure(opened.error().id, tr("profile '%1' cannot assume its role: %2").arg(way.profile, opened.error().message));
         return opened;

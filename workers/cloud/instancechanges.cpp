@@ -20,12 +20,10 @@ struct PrimaryInterface
 
 Result<PrimaryInterface> primaryInterfaceOf(const AwsClient &client, const QString &id)
 {
-    const auto found =
-        describe(client, u"DescribeInstances"_s, "reservationSet"_L1, {{u"InstanceId.1"_s, id}});
+    const auto found = describeInstances(client, {{u"InstanceId.1"_s, id}});
     if (!found)
         return std::unexpected(found.error());
-    for (const live::Element &reservation : *found) {
-        const live::Element &instance = reservation["instancesSet"_L1]["item"_L1];
+    for (const live::Element &instance : *found) {
         for (const live::Element &one : instance["networkInterfaceSet"_L1].children) {
             const live::Element &association = one["association"_L1];
             const bool hasAddress = !association["publicIp"_L1].text.isEmpty();
@@ -52,7 +50,6 @@ Result<void> setInstanceType(const AwsClient &client, const QString &instance, c
 
 Result<void> setPublicAddress(const AwsClient &client, const QString &instance, bool isOn)
 {
-    constexpr int attempts = 40;
     const auto switched = primaryInterfaceOf(client, instance).and_then([&](const PrimaryInterface &primary) {
         return client.ask({u"ec2"_s,
                            u"ModifyNetworkInterfaceAttribute"_s,
@@ -61,15 +58,14 @@ Result<void> setPublicAddress(const AwsClient &client, const QString &instance, 
     });
     if (!switched)
         return std::unexpected(switched.error());
-    for (int i = 0; i < attempts; ++i) {
-        const Result<PrimaryInterface> now = primaryInterfaceOf(client, instance);
-        if (!now || !now->isRunning || now->isElastic || now->hasAddress == isOn)
-            return now.transform([](const PrimaryInterface &) {});
-        waitFor(std::chrono::seconds(3), {});
-    }
-    return failure(
+    const Error timeout{
         u"aws.timeout"_s,
-        tr("EC2 has not switched the public address of %1 after two minutes. Apply again.").arg(instance));
+        tr("EC2 has not switched the public address of %1 after two minutes. Apply again.").arg(instance)};
+    return waitUntil(client, {std::chrono::minutes(2), timeout}, [&] {
+        return primaryInterfaceOf(client, instance).transform([isOn](const PrimaryInterface &now) {
+            return !now.isRunning || now.isElastic || now.hasAddress == isOn;
+        });
+    });
 }
 
 } // namespace csis::cloud

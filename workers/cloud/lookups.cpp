@@ -14,41 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace csis::cloud {
 
-QueryParameters ec2Filters(const QueryParameters &filters)
-{
-    QueryParameters parameters;
-    for (qsizetype i = 0; i < filters.size(); ++i) {
-        parameters.append({u"Filter.%1.Name"_s.arg(i + 1), filters[i].first});
-        parameters.append({u"Filter.%1.Value.1"_s.arg(i + 1), filters[i].second});
-    }
-    return parameters;
-}
-
-Result<QList<live::Element>> describe(const AwsClient &client, const QString &action, QLatin1StringView set,
-                                      const QueryParameters &parameters)
-{
-    constexpr int maxPages = 500;
-    QList<live::Element> items;
-    QueryParameters next;
-    for (int page = 0; page < maxPages; ++page) {
-        const auto response =
-            client.ask({u"ec2"_s, action, parameters + next}).and_then([](const QByteArray &body) {
-                return live::parse(body, {});
-            });
-        if (!response)
-            return std::unexpected(response.error());
-        if ((*response)[set].isMissing())
-            return live::noList(set);
-        for (const live::Element &item : (*response)[set].children)
-            items.append(item);
-        const QString token = (*response)["nextToken"_L1].text;
-        if (token.isEmpty())
-            return items;
-        next = {{u"NextToken"_s, token}};
-    }
-    return failure(u"aws.answer"_s, tr("%1: the response has too many pages").arg(action));
-}
-
 Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock)
 {
     QString id = stock.amiId;

@@ -4,18 +4,9 @@
 
 #include "core/aws/stockimage.h"
 #include "core/live/awselement.h"
-#include "workers/cloud/awsclient.h"
+#include "workers/cloud/requests.h"
 
 namespace csis::cloud {
-
-using QueryParameters = QList<std::pair<QString, QString>>;
-
-/// `Filter.N` parameters, from pairs of filter name and value.
-QueryParameters ec2Filters(const QueryParameters &filters);
-
-/// The entries of the list `set` on all pages of an EC2 Describe call.
-Result<QList<live::Element>> describe(const AwsClient &client, const QString &action, QLatin1StringView set,
-                                      const QueryParameters &parameters);
 
 struct Ami
 {

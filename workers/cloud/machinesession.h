@@ -13,7 +13,7 @@ namespace csis::cloud {
 /// account can use. Errors: "machine.absent", "machine.several".
 Result<live::Machine> machineAmong(const QList<live::Machine> &all, const QString &name, const QString &recorded);
 /// The same, asked for. Errors besides: those of AwsClient.
-Result<live::Machine> machineNamed(const AwsClient &client, const QString &name, const QString &recorded, const std::stop_token &stop = {});
+Result<live::Machine> machineNamed(const AwsClient &client, const QString &name, const QString &recorded);
 
 /// When runOnMachine() gives up on a command that is sent now.
 QDateTime commandDeadline(int seconds);
@@ -22,6 +22,6 @@ QDateTime commandDeadline(int seconds);
 /// (no agent answers for it, now), "machine.timeout" (it went on for longer than `seconds`), those of AwsClient.
 /// After any error, it cancels a command that it has sent.
 Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &machine, const QString &script, int seconds,
-                                      const QString &comment, const std::stop_token &stop = {});
+                                      const QString &comment);
 
 } // namespace csis::cloud

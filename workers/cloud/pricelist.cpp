@@ -34,8 +34,7 @@ bool isRecent(const cost::PriceTable *table)
     return age >= 0 && age < daysUntilPricesAreOld;
 }
 
-Result<void> fetchProducts(cost::PriceTable &table, const cost::ProductQuery &query, const AwsClient &client,
-                           const std::stop_token &stop)
+Result<void> fetchProducts(cost::PriceTable &table, const cost::ProductQuery &query, const AwsClient &client)
 {
     QString token;
     for (int page = 0; page < mostPricePages; ++page) {
@@ -47,9 +46,8 @@ Result<void> fetchProducts(cost::PriceTable &table, const cost::ProductQuery &qu
                                  .contentType = "application/x-amz-json-1.1",
                                  .target = "AWSPriceListService.GetProducts",
                                  .region = u"us-east-1"_s};
-        const Result<QString> next = client.call(call, stop).and_then([&](const QByteArray &body) {
-            return cost::addProducts(table, query, body);
-        });
+        const Result<QString> next = client.call(call).and_then(
+            [&](const QByteArray &body) { return cost::addProducts(table, query, body); });
         if (!next)
             return std::unexpected(next.error());
         if (next->isEmpty())
@@ -72,7 +70,7 @@ Result<cost::PriceTable> fetchPrices(const model::AwsRuntime &runtime, const QPr
         return std::unexpected(client.error());
     cost::PriceTable table{runtime.region, {{u"AWS Price List"_s, QDate::currentDate()}}, {}};
     for (const cost::ProductQuery &query : cost::productQueries()) {
-        if (const Result<void> fetched = fetchProducts(table, query, *client, stop); !fetched)
+        if (const Result<void> fetched = fetchProducts(table, query, *client); !fetched)
             return std::unexpected(fetched.error());
     }
     if (!table.rates.contains(cost::Meter::Instance))

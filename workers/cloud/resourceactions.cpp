@@ -17,11 +17,6 @@ using namespace std::chrono_literals;
 namespace csis::cloud {
 namespace {
 
-std::chrono::milliseconds pollPause(const AwsClient &client)
-{
-    return std::min<std::chrono::milliseconds>(5s, client.connection().retries().longestPause);
-}
-
 Result<live::Element> askEc2(const AwsClient &client, const QString &action,
                              const QList<std::pair<QString, QString>> &parameters)
 {
@@ -38,21 +33,6 @@ Result<live::Element> askS3(const AwsClient &client, const live::AwsCall &call)
     return client.call(call).and_then([](const QByteArray &body) { return live::parse(body, {}); });
 }
 
-// What is awaited goes on in AWS, so an outage on the way there is no reason to give it up.
-Result<live::Element> pollEc2(const AwsClient &client, const QString &action,
-                              const QList<std::pair<QString, QString>> &parameters, const Progress &progress)
-{
-    const QDeadlineTimer deadline(15min);
-    for (bool isFirst = true;; isFirst = false) {
-        Result<live::Element> answer = askEc2(client, action, parameters);
-        if (answer || !isTransient(answer.error()) || deadline.hasExpired())
-            return answer;
-        if (isFirst)
-            progress(tr("Trying again for up to 15 minutes: %1").arg(answer.error().message));
-        waitFor(pollPause(client), {});
-    }
-}
-
 struct InstanceState
 {
     QString name;
@@ -60,15 +40,14 @@ struct InstanceState
     QDateTime started;
 };
 
-Result<InstanceState> pollInstance(const AwsClient &client, const QString &instance, const Progress &progress)
+Result<InstanceState> stateOfInstance(const AwsClient &client, const QString &instance)
 {
-    return pollEc2(client, u"DescribeInstances"_s, {{u"InstanceId.1"_s, instance}}, progress)
-        .transform([](const live::Element &answer) {
-            const live::Element &item = answer["reservationSet"_L1]["item"_L1]["instancesSet"_L1]["item"_L1];
-            return InstanceState{item["instanceState"_L1]["name"_L1].text,
-                                 item["stateReason"_L1]["message"_L1].text,
-                                 QDateTime::fromString(item["launchTime"_L1].text, Qt::ISODate)};
-        });
+    return describeInstances(client, {{u"InstanceId.1"_s, instance}}).transform([](const auto &found) {
+        const live::Element item = found.value(0);
+        return InstanceState{item["instanceState"_L1]["name"_L1].text,
+                             item["stateReason"_L1]["message"_L1].text,
+                             QDateTime::fromString(item["launchTime"_L1].text, Qt::ISODate)};
+    });
 }
 
 // S3 reports an error for each key that it did not delete, and expects the transient ones to be retried.
@@ -163,24 +142,26 @@ Result<QString> startSnapshot(const AwsClient &client, const QString &volume, co
 Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress)
 {
     const QDeadlineTimer becomesVisible(1min);
-    for (QString shown;; waitFor(pollPause(client), {})) {
-        const Result<live::Element> answer =
-            pollEc2(client, u"DescribeSnapshots"_s, {{u"SnapshotId.1"_s, snapshot}}, progress);
+    QString shown;
+    return waitUntil(client, {.progress = progress}, [&]() -> Result<bool> {
+        const auto answer =
+            describe(client, u"DescribeSnapshots"_s, "snapshotSet"_L1, {{u"SnapshotId.1"_s, snapshot}});
         if (!answer && isNotFound(answer.error()) && !becomesVisible.hasExpired())
-            continue;
+            return false;
         if (!answer)
             return std::unexpected(answer.error());
-        const live::Element &item = (*answer)["snapshotSet"_L1]["item"_L1];
+        const live::Element item = answer->value(0);
         const QString &status = item["status"_L1].text;
         if (status == "completed"_L1)
-            return {};
+            return true;
         if (status != "pending"_L1)
             return failure(u"snapshot.failed"_s,
                            tr("Snapshot %1 failed (%2). The volume is untouched; run again to retry.")
                                .arg(snapshot, status + u' ' + item["statusMessage"_L1].text));
         if (std::exchange(shown, item["progress"_L1].text) != item["progress"_L1].text)
             progress(tr("Snapshot %1: %2").arg(snapshot, shown));
-    }
+        return false;
+    });
 }
 
 Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot)
@@ -193,27 +174,28 @@ Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot)
 
 Result<bool> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress)
 {
-    const QList<std::pair<QString, QString>> which{{u"InstanceId.1"_s, instance}};
-    bool requested = false;
-    for (const QDeadlineTimer deadline(15min); !deadline.hasExpired();) {
-        const Result<InstanceState> found = pollInstance(client, instance, progress);
-        if (!found)
-            return std::unexpected(found.error());
-        const QString &state = found->name;
-        if (state == "stopped"_L1 || state == "terminated"_L1)
-            return state == "stopped"_L1;
-        if (state == "running"_L1 && !std::exchange(requested, true)) {
-            if (const auto stopping = askEc2(client, u"StopInstances"_s, which); !stopping)
-                return std::unexpected(stopping.error());
-            continue;
-        }
-        progress(tr("Instance %1 is %2").arg(instance, state));
-        waitFor(pollPause(client), {});
-    }
-    return failure(
+    const Error timeout{
         u"instance.timeout"_s,
         tr("Instance %1 did not stop within 15 minutes. Stop it in the AWS console, then run again.")
-            .arg(instance));
+            .arg(instance)};
+    bool requested = false;
+    QString state;
+    const auto hasEnded = [&](const InstanceState &found) -> Result<bool> {
+        state = found.name;
+        if (state == "stopped"_L1 || state == "terminated"_L1)
+            return true;
+        if (state == "running"_L1 && !requested)
+            return askEc2(client, u"StopInstances"_s, {{u"InstanceId.1"_s, instance}})
+                .transform([&](const auto &) {
+                    requested = true;
+                    return false;
+                });
+        progress(tr("Instance %1 is %2").arg(instance, state));
+        return false;
+    };
+    return waitUntil(client, {15min, timeout, progress},
+                     [&] { return stateOfInstance(client, instance).and_then(hasEnded); })
+        .transform([&] { return state == "stopped"_L1; });
 }
 
 Result<void> startInstance(const AwsClient &client, const QString &instance, const Progress &progress)
@@ -222,12 +204,15 @@ Result<void> startInstance(const AwsClient &client, const QString &instance, con
     // as when a volume's key cannot be used.
     std::optional<QDeadlineTimer> becomesVisible;
     bool hasBegun = false;
-    for (const QDeadlineTimer deadline(15min); !deadline.hasExpired();) {
-        const Result<InstanceState> state = pollInstance(client, instance, progress);
+    const Error timeout{
+        u"instance.timeout"_s,
+        tr("Instance %1 did not start within 15 minutes. Check it in the AWS console.").arg(instance)};
+    return waitUntil(client, {15min, timeout, progress}, [&]() -> Result<bool> {
+        const Result<InstanceState> state = stateOfInstance(client, instance);
         if (!state)
             return std::unexpected(state.error());
         if (state->name == "running"_L1)
-            return {};
+            return true;
         const bool isStopped = state->name == "stopped"_L1;
         hasBegun = hasBegun || state->name == "pending"_L1;
         if (state->name == "terminated"_L1 ||
@@ -240,14 +225,11 @@ Result<void> startInstance(const AwsClient &client, const QString &instance, con
                 !starting)
                 return std::unexpected(starting.error());
             becomesVisible.emplace(1min);
-            continue;
+            return false;
         }
         progress(tr("Instance %1 is %2").arg(instance, state->name));
-        waitFor(pollPause(client), {});
-    }
-    return failure(
-        u"instance.timeout"_s,
-        tr("Instance %1 did not start within 15 minutes. Check it in the AWS console.").arg(instance));
+        return false;
+    });
 }
 
 Result<void> rebootInstance(const AwsClient &client, const QString &instance)
@@ -258,7 +240,7 @@ Result<void> rebootInstance(const AwsClient &client, const QString &instance)
 
 Result<bool> hasJustStarted(const AwsClient &client, const QString &instance)
 {
-    return pollInstance(client, instance, [](const QString &) {}).transform([](const InstanceState &state) {
+    return stateOfInstance(client, instance).transform([](const InstanceState &state) {
         return (state.name == "pending"_L1 || state.name == "running"_L1) && state.started.isValid() &&
                std::chrono::abs(QDateTime::currentDateTimeUtc() - state.started) < 3min;
     });
@@ -330,7 +312,8 @@ Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const Q
         fruitlessRounds = *failed < objects.size() ? 0 : fruitlessRounds + 1;
         if (*failed > 0) {
             previous.clear();
-            waitFor(std::min(retries.pause * (1 << std::min(fruitlessRounds, 10)), retries.longestPause), {});
+            client.pause(
+                std::min(retries.pause * (1 << std::min(fruitlessRounds, 10)), retries.longestPause));
         }
         deleted += objects.size() - *failed;
         progress(tr("Objects deleted from %1: %2").arg(bucket, QString::number(deleted)));

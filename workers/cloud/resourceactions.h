@@ -2,13 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/cloud/awsclient.h"
+#include "workers/cloud/requests.h"
 
 #include <functional>
 
 namespace csis::cloud {
-
-using Progress = std::function<void(const QString &line)>;
 
 // Each action is safe to repeat after an interruption.
 

@@ -70,7 +70,7 @@ struct InstanceUpdater::Job
     }
 
     /// Repeats the update while something may still succeed by itself.
-    void run(const cloud::AwsClient &client, const cloud::Progress &progress, const std::stop_token &stop)
+    void run(const cloud::AwsClient &client, const cloud::Progress &progress)
     {
         constexpr int commandSeconds = 300;
         bool isSet = false;
@@ -79,26 +79,26 @@ struct InstanceUpdater::Job
         progress((isFirstBoot() ? tr("Waiting for the report of instance %1 (%2)")
                                 : tr("Updating instance %1 (%2)"))
                      .arg(name, id));
-        for (QString shown;;) {
+        QString shown;
+        std::ignore = cloud::waitUntil(client, {.firstPause = std::chrono::seconds(3)}, [&] {
             const QDateTime now = QDateTime::currentDateTimeUtc();
             answer =
                 cloud::runOnMachine(client, id, update.script(now, cloud::commandDeadline(commandSeconds)),
-                                    commandSeconds, u"update "_s + name, stop);
+                                    commandSeconds, u"update "_s + name);
             outcome = update.outcome(answer ? answer->out : QString(), now);
             // EC2 reports an instance as running before its agent has registered.
             const bool isStarting =
                 isUnreachable() && (isFirstBoot() || cloud::hasJustStarted(client, id).value_or(false));
             const bool isBounded = isStarting && !isFirstBoot() && !isSet; // by hasJustStarted()
             if ((!isStarting && outcome.awaited.isEmpty()) || (deadline.hasExpired() && !isBounded))
-                return;
+                return true;
             const QString text =
                 isStarting ? tr("Instance %1 has just started. Waiting for its SSM agent.").arg(name)
                            : tr("Waiting for instance %1: %2").arg(name, outcome.awaited.join(u"; "_s));
             if (std::exchange(shown, text) != text)
                 progress(text);
-            if (!cloud::waitFor(std::chrono::seconds(3), stop))
-                return;
-        }
+            return false;
+        });
     }
 };
 
@@ -159,8 +159,7 @@ Result<QList<events::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan
     return effects;
 }
 
-Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances,
-                                      const std::stop_token &stop)
+Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances)
 {
     constexpr int parallelUpdates = 8;
     QStringList problems;
@@ -184,7 +183,7 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
     QThreadPool pool;
     pool.setMaxThreadCount(parallelUpdates);
     for (Job &job : jobs)
-        pool.start([&job, &progress, &stop, client] { job.run(client, progress, stop); });
+        pool.start([&job, &progress, client] { job.run(client, progress); });
     pool.waitForDone();
     for (const Job &job : jobs) {
         if (const Result<void> finished = finish(job); !finished)

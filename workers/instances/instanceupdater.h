@@ -24,8 +24,7 @@ public:
     /// Updates the instances, given as IDs by name, in parallel, and records their reports. An unreachable
     /// instance stays pending, and is an error only if it has never reported or keeps access that should be
     /// revoked.
-    Result<void> perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances,
-                         const std::stop_token &stop = {});
+    Result<void> perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances);
 
 private:
     struct Job;

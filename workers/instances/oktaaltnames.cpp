@@ -6,11 +6,10 @@
 #include "workers/cloud/awsconnection.h"
 #include "workers/cloud/machinesession.h"
 #include "workers/cloud/oktaclient.h"
+#include "workers/cloud/requests.h"
 #include "workers/process/aside.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/say.h"
-
-#include <QDeadlineTimer>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -22,18 +21,18 @@ using identity::RegisteredServer;
 
 // A new instance needs a few minutes until its Systems Manager agent answers.
 Result<live::Invocation> sendNames(const cloud::AwsClient &client, const QString &id,
-                                   const QStringList &names, const std::stop_token &stop)
+                                   const QStringList &names)
 {
     constexpr int waitSeconds = 300;
-    const QDeadlineTimer deadline{std::chrono::seconds(waitSeconds)};
-    for (;;) {
-        Result<live::Invocation> answer =
-            cloud::runOnMachine(client, id, identity::altNamesScript(names, waitSeconds), 2 * waitSeconds,
-                                u"add AltNames"_s, stop);
-        if (answer || answer.error().id != "machine.unreachable"_L1 || deadline.hasExpired() ||
-            !cloud::waitFor(5s, stop))
-            return answer;
-    }
+    Result<live::Invocation> answer;
+    const auto isDelivered = [&] {
+        answer = cloud::runOnMachine(client, id, identity::altNamesScript(names, waitSeconds),
+                                     2 * waitSeconds, u"add AltNames"_s);
+        return answer || answer.error().id != "machine.unreachable"_L1;
+    };
+    return cloud::waitUntil(client, {.limit = std::chrono::seconds(waitSeconds), .firstPause = 3s},
+                            isDelivered)
+        .and_then([&] { return answer; });
 }
 
 } // namespace
@@ -120,7 +119,7 @@ Result<void> OktaAltNames::writeTo(const QString &instance, const Pending &pendi
         return {};
     m_inputs.session.console.say(tr("Instance %1: waiting until it has enrolled in Okta").arg(instance));
     const Result<live::Invocation> answer =
-        process::aside([&] { return sendNames(access->client, machine->id, names, stop); });
+        process::aside([&] { return sendNames(access->client.stoppedBy(stop), machine->id, names); });
     if (!answer)
         return std::unexpected(answer.error());
     if (!answer->isGood())

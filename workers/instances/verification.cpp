@@ -58,7 +58,7 @@ Result<Heard> hear(const cloud::AwsClient &client, const live::Machine &machine,
         heard.seconds = int(clock.elapsed() / 1000);
         if (operations::hasLaunched(heard.output) || hasEnded || left <= 0)
             return heard;
-        cloud::waitFor(std::min<std::chrono::milliseconds>(betweenQuestions, std::chrono::milliseconds(left)), {});
+        client.pause(std::min<std::chrono::milliseconds>(betweenQuestions, std::chrono::milliseconds(left)));
     }
 }
 

@@ -110,8 +110,9 @@ private:
         if (!m_context.request.runtimeScope().isEmpty() && runtime != m_context.request.runtimeScope())
             return {};
         const auto images = process::aside([&] {
-            return client(runtime).and_then(
-                [&](const cloud::AwsClient &aws) { return aws.ownImages(m_context.stopSource.get_token()); });
+            return client(runtime).and_then([&](const cloud::AwsClient &aws) {
+                return aws.stoppedBy(m_context.stopSource.get_token()).ownImages();
+            });
         });
         return images.transform([&](const QList<live::OwnImage> &all) {
             m_releases.tags +=

@@ -45,7 +45,7 @@ Result<void> awaitFirstReports(RunContext &context, const lifecycle::Root &root,
         });
     });
     const Result<void> confirmed = process::aside(
-        [&] { return updater.perform(access->client, launched, context.stopSource.get_token()); });
+        [&] { return updater.perform(access->client.stoppedBy(context.stopSource.get_token()), launched); });
     return context.reloadRecords().and_then([&] { return confirmed; });
 }
 

@@ -43,7 +43,7 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
         context.accounts.value(runtime.name).isEmpty())
         return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
     return process::aside([&]() -> live::Readiness {
-        const auto client = cloud::clientOf(runtime, context.target.environment);
+        const auto client = context.clientOf(runtime);
         const Result<QString> subnet = client.and_then(
             [&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
         if (!client)
@@ -115,26 +115,23 @@ QMap<QString, QString> typesOfStoppedInstances(RunContext &context)
         if (!runtime || byId.isEmpty() || context.accounts.value(runtime->name).isEmpty())
             continue;
         const auto stopped = process::aside([&] {
-            return cloud::clientOf(*runtime, context.target.environment)
-                .and_then([](const cloud::AwsClient &client) {
-                    return cloud::describe(client, u"DescribeInstances"_s, "reservationSet"_L1,
-                                           cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
-                });
+            return context.clientOf(*runtime).and_then([](const cloud::AwsClient &client) {
+                return cloud::describeInstances(
+                    client, cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
+            });
         });
         if (!stopped)
             continue;
         for (const model::Instance *instance : std::as_const(byId))
             context.isStopped.insert(instance->name, false);
-        for (const live::Element &reservation : *stopped) {
-            for (const live::Element &found : reservation["instancesSet"_L1].children) {
-                const model::Instance *instance = byId.value(found["instanceId"_L1].text);
-                if (!instance)
-                    continue;
-                context.isStopped.insert(instance->name, true);
-                if (const QString &type = found["instanceType"_L1].text;
-                    type != aws::machineTypeOf(*context.emitted, *instance))
-                    types.insert(instance->name, type);
-            }
+        for (const live::Element &found : *stopped) {
+            const model::Instance *instance = byId.value(found["instanceId"_L1].text);
+            if (!instance)
+                continue;
+            context.isStopped.insert(instance->name, true);
+            if (const QString &type = found["instanceType"_L1].text;
+                type != aws::machineTypeOf(*context.emitted, *instance))
+                types.insert(instance->name, type);
         }
     }
     return types;

@@ -62,6 +62,11 @@ GitHistory RunContext::history() const
                       request.isDryRun() ? GitHistory::Fetching::Never : GitHistory::Fetching::IfNeeded);
 }
 
+Result<cloud::AwsClient> RunContext::clientOf(const model::AwsRuntime &runtime) const
+{
+    return cloud::clientOf(runtime, target.environment, {}, stopSource.get_token());
+}
+
 void RunContext::amend(const std::function<void(config::Configuration &)> &change)
 {
     const auto changed = [&](const config::Configuration &original) {

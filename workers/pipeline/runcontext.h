@@ -4,6 +4,7 @@
 
 #include "core/lifecycle/intent.h"
 #include "core/review/forecaster.h"
+#include "workers/cloud/awsclient.h"
 #include "workers/pipeline/request.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/rootinputs.h"
@@ -51,6 +52,8 @@ struct RunContext : RunSession
     /// Whether the run includes the lifecycle of a storage or an instance.
     bool covers(const model::ItemRef &item) const;
     GitHistory history() const;
+    /// Signs in, which may block. Stopping the run stops the client.
+    Result<cloud::AwsClient> clientOf(const model::AwsRuntime &runtime) const;
     /// Changes the configuration for the rest of this run only.
     void amend(const std::function<void(config::Configuration &)> &change);
 

@@ -448,7 +448,8 @@ CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &sess
                    .target = {targetName(Target::Cloud)},
                    .tree = request.tree.root,
                    .digest = configuration.digest});
-    const Result<QString> result = cloud::clientOf(*runtime, QProcessEnvironment::systemEnvironment())
+    const Result<QString> result = cloud::clientOf(*runtime, QProcessEnvironment::systemEnvironment(), {},
+                                                   session.stopSource.get_token())
                                        .and_then([&](const cloud::AwsClient &client) {
                                            return Bootstrap(request, session, *tree, *runtime, client).run();
                                        });

@@ -30,8 +30,9 @@ Result<cloud::Access> providerAccess(const ProviderPlace &provider, const QStrin
     for (const AssumedRole &role : provider.roles) {
         const Result<live::AwsKeys> keys =
             cloud::AwsClient(*access, region)
+                .stoppedBy(stop)
                 .assumeRole(
-                    {.role = role.arn, .sessionName = role.sessionName, .externalId = role.externalId}, stop);
+                    {.role = role.arn, .sessionName = role.sessionName, .externalId = role.externalId});
         if (!keys)
             return std::unexpected(keys.error());
         access->keys = *keys;
@@ -74,7 +75,7 @@ Result<AwsSite> AwsSite::signIn(const ProviderPlace &provider, const QProcessEnv
         settings.insert(u"AWS_MAX_ATTEMPTS"_s, QString::number(attempts));
     return providerAccess(provider, place.region, settings, stop).and_then([&](const cloud::Access &access) {
         const cloud::AwsClient client(access, place.region);
-        return client.callerIdentity(stop).transform([&](const live::CallerIdentity &caller) {
+        return client.stoppedBy(stop).callerIdentity().transform([&](const live::CallerIdentity &caller) {
             place.account = caller.account;
             place.partition = caller.arn.section(u':', 1, 1);
             return AwsSite(client.connection(), place);
