@@ -29,6 +29,15 @@ struct Remedy
     QStringList arguments = {}; ///< options to add to the same command; empty if it takes more than that
     QString title = {};
 
+    static Remedy runAgain(const QString &title, const QStringList &options)
+    {
+        return {Kind::RunAgain, options, title};
+    }
+    static Remedy command(const QString &title, const QStringList &words)
+    {
+        return {Kind::Command, words, title};
+    }
+
     friend bool operator==(const Remedy &, const Remedy &) = default;
 };
 

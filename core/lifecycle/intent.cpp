@@ -138,7 +138,8 @@ private:
                 "To create the volume without that data, run again with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module),
              {item},
-             {{tr("Create it without the data"), {u"--allow-change"_s, module + u"=recreate"_s}},
+             {gate::Remedy::runAgain(tr("Create it without the data"),
+                                     {u"--allow-change"_s, module + u"=recreate"_s}),
               command(tr("Restore it from the snapshot"), u"undelete"_s, item)}});
     }
 
@@ -270,17 +271,16 @@ private:
                   .arg(describeItems({item})));
     }
 
-    static Remedy command(const QString &title, const QString &verb, const model::ItemRef &item,
-                          const QStringList &options = {})
+    static gate::Remedy command(const QString &title, const QString &verb, const model::ItemRef &item,
+                                const QStringList &options = {})
     {
-        return {title, QStringList{verb, item.kind.chopped(1), item.name} + options,
-                gate::Remedy::Kind::Command};
+        return gate::Remedy::command(title, QStringList{verb, item.kind.chopped(1), item.name} + options);
     }
 
     void offer(const QString &reason, const model::ItemRef &item, QString message,
-               const QList<Remedy> &commands)
+               const QList<gate::Remedy> &commands)
     {
-        for (const Remedy &one : commands)
+        for (const gate::Remedy &one : commands)
             message += u"\n  %1: %2"_s.arg(one.title, commandText(m_configuration, one.arguments));
         m_review.blocks.append({reason, message, {item}, commands});
     }
@@ -416,14 +416,15 @@ private:
                 m_review.likelyMoves.append({key.first, removed.first().name, added.first().name});
                 rename.message +=
                     tr("If this is a rename, run again with --move to keep the resource and its data.");
-                rename.remedies.append({tr("Treat as a rename"), {u"--move"_s}});
+                rename.remedies.append(gate::Remedy::runAgain(tr("Treat as a rename"), {u"--move"_s}));
             } else {
                 rename.message += tr("Add `moved_from: [old name]` to each entry that you renamed.");
             }
             if (std::ranges::none_of(m_removals, &Removal::isUndecided)) {
                 rename.message +=
                     u' ' + tr("To remove the old and create the new, run again with --no-move.");
-                rename.remedies.append({tr("Remove the old and create the new"), {u"--no-move"_s}});
+                rename.remedies.append(
+                    gate::Remedy::runAgain(tr("Remove the old and create the new"), {u"--no-move"_s}));
             }
             m_review.blocks.prepend(rename);
         }
@@ -460,7 +461,7 @@ private:
              cause + u' ' +
                  tr("Restore what is missing, or confirm the destroy with --allow-removals %1.").arg(number),
              items,
-             {{tr("Confirm the removals"), {u"--allow-removals"_s, number}}}});
+             {gate::Remedy::runAgain(tr("Confirm the removals"), {u"--allow-removals"_s, number})}});
     }
 
     const config::Configuration &m_configuration;

@@ -8,14 +8,6 @@
 
 namespace csis::lifecycle {
 
-/// Flags that let a blocked run continue, or a command that does.
-struct Remedy
-{
-    QString title;
-    QStringList arguments;
-    gate::Remedy::Kind kind = gate::Remedy::Kind::RunAgain;
-};
-
 /// A command as the user types it, for the target that `configuration` applies to.
 QString commandText(const config::Configuration &configuration, const QStringList &arguments);
 
@@ -25,7 +17,7 @@ struct Block
     QString reason; ///< as in the event `blocked`
     QString message;
     QList<model::ItemRef> items; ///< no destroy is allowed for these
-    QList<Remedy> remedies;
+    QList<gate::Remedy> remedies;
 };
 
 struct IntentReview

@@ -50,8 +50,8 @@ public:
                    {u"project"_s,
                     message,
                     {},
-                    {{tr("Make this copy a new project"), separate, gate::Remedy::Kind::Command},
-                     {tr("Rename the project"), rename, gate::Remedy::Kind::Command}}}});
+                    {gate::Remedy::command(tr("Make this copy a new project"), separate),
+                     gate::Remedy::command(tr("Rename the project"), rename)}}});
     }
 
     void compareRegion(const QString &root, const QString &region)
@@ -136,7 +136,7 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
         ProjectComparison::tr("This project was shut down with `destroy`. To create its resources again, run "
                               "`bootstrap` if you had used it, and run again with --redeploy."),
         {},
-        {{ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}}}};
+        {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s})}};
     const auto add = [&](const auto &item) {
         if (roots.value(item.type).isShutDown)
             block.items.append(item.ref());

@@ -64,7 +64,7 @@ public:
                "configuration that was applied. To overwrite those changes instead, run again with %2")
                 .arg(changes.join(u'\n'), words.join(u' ')),
             m_conflicts.values(),
-            {{tr("Overwrite those changes"), arguments}}};
+            {gate::Remedy::runAgain(tr("Overwrite those changes"), arguments)}};
     }
 
 private:

@@ -246,7 +246,7 @@ void explainInactive(RunContext &context, Lifecycle lifecycle)
 }
 
 // A dry run contacts nothing, so a real run may keep more builds than this lists.
-bool listWithoutAws(RunContext &context)
+StageResult listWithoutAws(RunContext &context)
 {
     const QString runtime = context.request.runtimeScope();
     meta::MetaState records = context.tree.meta;
@@ -273,15 +273,15 @@ bool listWithoutAws(RunContext &context)
     }
     for (const QString &line : std::as_const(lines))
         context.note(line);
-    return true;
+    return StageResult::Done;
 }
 
-bool finish(RunContext &context, EffectsRun &run)
+StageResult finish(RunContext &context, EffectsRun &run)
 {
     const bool ok = run.run() == RootRun::Status::Ok;
     if (!context.request.stopsAtGate())
         context.summary.apply.insert(run.name(), ok ? ApplyOutcome::Executed : ApplyOutcome::Failed);
-    return ok || context.fail(tr("Apply failed for lifecycle %1").arg(run.name()));
+    return ok ? StageResult::Done : context.fail(tr("Apply failed for lifecycle %1").arg(run.name()));
 }
 
 } // namespace
@@ -296,10 +296,10 @@ QList<events::Step> buildLifecycleSteps(const RunContext &context)
     return steps;
 }
 
-bool runBuildLifecycles(RunContext &context)
+StageResult runBuildLifecycles(RunContext &context)
 {
     if (!context.request.plans() && !context.request.listsCommands())
-        return true;
+        return StageResult::Done;
     explainInactive(context, Lifecycle::Release);
     explainInactive(context, Lifecycle::Retention);
     if (context.request.isDryRun())
@@ -307,13 +307,13 @@ bool runBuildLifecycles(RunContext &context)
     std::optional<Releases> planned;
     if (isActive(context, Lifecycle::Release)) {
         ReleaseRun run(context);
-        if (!finish(context, run))
-            return false;
+        if (const StageResult result = finish(context, run); result != StageResult::Done)
+            return result;
         if (context.request.stopsAtGate())
             planned = run.releases();
     }
     if (!isActive(context, Lifecycle::Retention))
-        return true;
+        return StageResult::Done;
     RetentionRun run(context, planned);
     return finish(context, run);
 }

@@ -10,7 +10,7 @@ namespace csis::runs {
 QList<events::Step> buildLifecycleSteps(const RunContext &context);
 
 /// Runs the lifecycles `release` and `retention`, if they were requested. Without `bake_images` it only says
-/// that they are off. Returns false after failing the run.
-bool runBuildLifecycles(RunContext &context);
+/// that they are off.
+StageResult runBuildLifecycles(RunContext &context);
 
 } // namespace csis::runs

@@ -41,7 +41,7 @@ QString executableName(const config::Configuration &configuration, const QString
 
 } // namespace
 
-bool Generation::prepare()
+StageResult Generation::prepare()
 {
     lifecycle::RunOptions options = m_run.options();
     options.stoppedTypes = typesOfStoppedInstances(m_run);
@@ -59,7 +59,6 @@ bool Generation::prepare()
     }
     for (const QString &note : std::as_const(m_run.emission.notes))
         m_run.console.detail(note);
-    bool ok = !hasErrors(m_run.emission.diagnostics);
     for (const lifecycle::LifecycleEmission &one : std::as_const(m_run.emission.lifecycles)) {
         lifecycle::Summary::Part &summary = m_run.part(lifecycle::lifecycleName(one.lifecycle));
         summary.status = one.error.isEmpty() ? u"generated"_s : u"failed"_s;
@@ -67,9 +66,9 @@ bool Generation::prepare()
         summary.deferredCommands = one.deferredCommands;
         summary.runnerScript = one.runnerScript.isEmpty() ? QString() : m_run.path(one.runnerScript);
         if (!one.error.isEmpty())
-            ok = m_run.fail(one.error);
+            m_run.fail(one.error);
     }
-    if (!ok)
+    if (!m_run.error.isEmpty() || hasErrors(m_run.emission.diagnostics))
         return m_run.fail(tr("Generation failed"));
     for (const QString &name : std::as_const(m_request.migrateState)) {
         if (std::ranges::find(m_run.emission.roots, name, &lifecycle::Root::name) ==
@@ -80,7 +79,7 @@ bool Generation::prepare()
     for (const auto &[series, action] : m_run.summary.bakePlan.asKeyValueRange())
         m_run.console.detail(u"bake plan: %1: %2"_s.arg(series, action));
     listSteps();
-    return true;
+    return StageResult::Done;
 }
 
 void Generation::listSteps()
@@ -111,7 +110,7 @@ void Generation::listSteps()
     m_run.events.send(events::StepsPlanned{steps + buildLifecycleSteps(m_run)});
 }
 
-bool Generation::write()
+StageResult Generation::write()
 {
     const PlannedStep write{{.id = u"write"_s, .title = tr("Write the generated files")}};
     QElapsedTimer clock;
@@ -151,12 +150,10 @@ bool Generation::write()
                 : tr("First bind: instance %1 -> build %2 (series head)").arg(bind.key(), *bind));
     }
 
-    if (m_request.plans()) // a plan validates, too
-        return checkTools();
-    return m_request.noTool ? m_request.isDryRun() || validateFiles() : checkTools() && validateFiles();
+    return StageResult::Done;
 }
 
-bool Generation::validateFiles()
+StageResult Generation::validateFiles()
 {
     QHash<QString, QString> initialized; // the latest folder of each tool
     for (const PlannedRoot &planned : std::as_const(m_roots)) {
@@ -164,7 +161,7 @@ bool Generation::validateFiles()
         bool reads = false; // the steps before `init` change the generated files
         for (PlannedStep step : planned.generation) {
             if (m_run.stopped())
-                return false;
+                return StageResult::Stopped;
             if (m_request.noTool) {
                 m_run.runner->skip(step, tr("--no-tool"));
                 continue;
@@ -184,11 +181,12 @@ bool Generation::validateFiles()
             if (m_run.runner->run(step).ok())
                 continue;
             m_run.part(planned.root->lifecycle).status = u"failed"_s;
-            return !m_run.stopped() && m_run.fail(tr("[%1] after-phase hooks failed for %2")
-                                                      .arg(planned.root->lifecycle, planned.root->phase));
+            return m_run.stopped() ? StageResult::Stopped
+                                   : m_run.fail(tr("[%1] after-phase hooks failed for %2")
+                                                    .arg(planned.root->lifecycle, planned.root->phase));
         }
     }
-    return true;
+    return StageResult::Done;
 }
 
 // A plan does not rewrite a file only to put its own run ID in it.
@@ -204,7 +202,7 @@ void Generation::keepUnchangedFiles()
     }
 }
 
-bool Generation::checkTools()
+StageResult Generation::checkTools()
 {
     QSet<QString> missing;
     for (const PlannedRoot &planned : m_roots) {
@@ -218,16 +216,15 @@ bool Generation::checkTools()
         m_run.fail(sentence);
         missing.insert(binary);
     }
-    return missing.isEmpty();
+    return missing.isEmpty() ? StageResult::Done : StageResult::Failed;
 }
 
 // The files were generated from meta-state as it was before the apply, with the requests that are now carried
 // out.
-bool Generation::regenerate()
+StageResult Generation::regenerate()
 {
-    if (!m_request.applies() || m_run.stopped() ||
-        std::ranges::none_of(m_run.emission.roots, &lifecycle::Root::mayApply))
-        return true;
+    if (std::ranges::none_of(m_run.emission.roots, &lifecycle::Root::mayApply))
+        return StageResult::Done;
     lifecycle::RunOptions options = m_run.options();
     options.migrateState.clear();
     options.allowedChanges.clear();
@@ -245,9 +242,10 @@ bool Generation::regenerate()
             }
             return files::writeEmission(m_request.root, emission, targetPath(m_request.target, {}));
         });
-    return written ||
-           m_run.report(tr("Everything was applied, but the generated files could not be updated: %1")
-                            .arg(written.error().message));
+    return written
+               ? StageResult::Done
+               : m_run.report(tr("Everything was applied, but the generated files could not be updated: %1")
+                                  .arg(written.error().message));
 }
 
 void Generation::drawAliases(lifecycle::RunOptions &options)

@@ -7,17 +7,18 @@
 
 namespace csis::runs {
 
-/// The generated files of a run, and the steps that follow from them. A function that returns false has
-/// failed the run.
+/// The generated files of a run, and the steps that follow from them.
 class Generation
 {
 public:
     explicit Generation(RunContext &run) : m_run(run) {}
 
     /// Generates the files in memory and announces the steps. Meta-state stays locked until write().
-    bool prepare();
-    bool write();
-    bool regenerate();
+    StageResult prepare();
+    StageResult write();
+    StageResult checkTools();
+    StageResult validateFiles();
+    StageResult regenerate();
     /// Unlocks meta-state, and returns the aliases that no instance has used to the pool.
     void close();
     const QList<PlannedRoot> &roots() const { return m_roots; }
@@ -26,8 +27,6 @@ private:
     void drawAliases(lifecycle::RunOptions &options);
     void listSteps();
     void keepUnchangedFiles();
-    bool checkTools();
-    bool validateFiles();
 
     RunContext &m_run;
     const RunRequest &m_request = m_run.request;

@@ -58,10 +58,10 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
 
 } // namespace
 
-bool checkReadiness(RunContext &context)
+StageResult checkReadiness(RunContext &context)
 {
     if (context.request.target != Target::Cloud || context.request.isShutdown)
-        return true;
+        return StageResult::Done;
     QList<live::Shortfall> blocking;
     for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
         QList<lifecycle::Root> roots = context.emission.roots;
@@ -85,7 +85,7 @@ bool checkReadiness(RunContext &context)
             context.note(tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s)));
     }
     if (blocking.isEmpty())
-        return !context.stopped();
+        return StageResult::Done;
     QStringList lines{tr("The account is not ready, so nothing was changed.")};
     for (const live::Shortfall &shortfall : std::as_const(blocking))
         lines.append(context.conceal(shortfall.message));

@@ -8,7 +8,7 @@ namespace csis::runs {
 
 /// Stops a run before its first root module if the account lacks something that a later one needs. A run that
 /// only plans gets warnings. Nothing is requested unless a root module or an instance is new or changed.
-bool checkReadiness(RunContext &context);
+StageResult checkReadiness(RunContext &context);
 
 /// The types that stopped instances have in AWS, where the project declares others. If the request fails,
 /// the plan's check blocks the change instead. It also fills `context.isStopped`.

@@ -12,7 +12,6 @@
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/pendingreports.h"
 #include "workers/pipeline/preflight.h"
-#include "workers/pipeline/removalreview.h"
 #include "workers/pipeline/restorecheck.h"
 #include "workers/pipeline/rootscheduler.h"
 #include "workers/pipeline/runchecks.h"
@@ -34,10 +33,44 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+StageResult failUnless(RunContext &run, const auto &result)
+{
+    return result ? StageResult::Done : run.fail(result.error().message);
+}
+
+StageResult copyModules(RunContext &run)
+{
+    if (!lacksImpliedModules(*run.tree.configuration))
+        return StageResult::Done;
+    const Result<void> copied = copyImpliedModules(*run.tree.configuration, run.request.keepsMetaState());
+    if (copied && !run.request.isSpeculative())
+        run.note(tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
+    return failUnless(run, copied);
+}
+
+StageResult installTool(RunContext &run)
+{
+    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment());
+        !usable && run.request.plans())
+        return run.report(usable.error().message);
+    return run.request.noTool ? StageResult::Done
+                              : failUnless(run, tools::installOpenTofuIfNeeded(*run.tree.configuration));
+}
+
+StageResult checkRepository(RunContext &run)
+{
+    return failUnless(run, canCommit(run.request.root, QProcessEnvironment::systemEnvironment()));
+}
+
+StageResult resolveImages(RunContext &run)
+{
+    return failUnless(run, resolveStockImages(run.tree, run.request.runtimeScope(), run.console.say));
+}
+
 void noteExceededBudget(const RunContext &run)
 {
     const config::Configuration &configuration = *run.tree.configuration;
-    if (!run.request.plans() || !configuration.settings.config.monthlyBudget)
+    if (!configuration.settings.config.monthlyBudget)
         return;
     const cost::Estimate estimate = cost::estimate(configuration, run.tree.meta, cloud::cachedPrices());
     if (estimate.isOverBudget())
@@ -72,13 +105,13 @@ int ProjectRun::run()
                                      .target = {targetName(m_request.target)},
                                      .tree = m_request.project(),
                                      .digest = m_run.tree.configuration->digest});
-    bool ok = sequence() && !m_run.stopped();
+    bool ok = runStages(stages(), m_run) == StageResult::Done;
     if (m_run.stopped())
         m_run.fail(tr("stopped"));
     m_generation.close();
     ok = report(ok);
     if (ok && m_request.commit) // the commit holds the journal, and the summary then names the commit
-        ok = report(commitRun(m_run));
+        ok = report(commitRun(m_run) == StageResult::Done);
     return m_run.finish(ok ? 0 : 1, m_run.summary.error, m_run.folder->file(u"summary.json"_s));
 }
 
@@ -90,57 +123,56 @@ void ProjectRun::stop()
         QTimer::singleShot(std::chrono::seconds(1), &m_timerContext, [this] { stop(); });
 }
 
-bool ProjectRun::sequence()
+QList<Stage> ProjectRun::stages()
 {
-    if (m_run.tree.loads && lacksImpliedModules(*m_run.tree.configuration)) {
-        if (const Result<void> copied =
-                copyImpliedModules(*m_run.tree.configuration, m_request.keepsMetaState());
-            !copied)
-            return m_run.fail(copied.error().message);
-        if (!m_request.isSpeculative())
-            m_run.note(tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
-    }
-    RemovalReview removals(m_run);
+    const auto of = [this](auto function) { return std::bind_front(function, std::ref(m_run)); };
+    const auto own = [this](auto function) { return std::bind_front(function, this); };
+    const auto files = [this](auto function) { return std::bind_front(function, &m_generation); };
+    const auto removals = [this](auto function) { return std::bind_front(function, &m_removals); };
+    const RunRequest &r = m_request;
     // A project that does not load goes straight to validation, which says why.
-    if (m_run.tree.loads && !connectTarget())
-        return false;
-    if (m_run.tree.loads && m_request.plans() &&
-        !(m_request.isShutdown ? removals.requestAll() : prepareRestores(m_run)))
-        return false;
-    if (m_request.stateQuery)
-        queryState();
-    if (m_request.commit) {
-        if (const auto possible = canCommit(m_request.root, QProcessEnvironment::systemEnvironment());
-            !possible)
-            return m_run.fail(possible.error().message);
-    }
-    if (!validate())
-        return false;
-    if (!m_request.isDryRun() && !m_request.isShutdown &&
-        m_request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage)) {
-        if (const auto resolved = resolveStockImages(m_run.tree, m_request.runtimeScope(), m_run.console.say);
-            !resolved)
-            return m_run.fail(resolved.error().message);
-    }
-    noteExceededBudget(m_run);
-    removals.findProofs();
-    removals.askForNames();
-    const bool applied = m_generation.prepare() && m_generation.write() && checkIntent(m_run) && runRoots() &&
-                         runBuildLifecycles(m_run);
-    removals.saveSightings();
-    reportRemaining(m_run);
-    return applied && saveReview() && m_generation.regenerate();
+    const bool loads = m_run.tree.loads;
+    const bool plans = loads && r.plans();
+    const bool launches = !r.isShutdown && r.lifecycles.contains(lifecycle::Lifecycle::InstanceImage);
+    // clang-format off
+    return {
+        {"modules",    loads,                        of(copyModules)},
+        {"tool",       loads,                        of(installTool)},
+        {"target",     loads,                        own(&ProjectRun::connectTarget)},
+        {"project",    plans,                        of(checkProject)},
+        {"accounts",   plans,                        of(checkAccounts)},
+        {"readiness",  plans,                        of(checkReadiness)},
+        {"backends",   plans,                        own(&ProjectRun::openBackends)},
+        {"recovery",   plans,                        of(recoverApplies)},
+        {"sync",       plans,                        of(checkBackends)},
+        {"project",    plans,                        of(checkProject)}, // against what the backends had
+        {"renames",    loads,                        of(recordMoves)},
+        {"shutdown",   plans && r.isShutdown,        removals(&RemovalReview::requestAll)},
+        {"restores",   plans && !r.isShutdown,       of(prepareRestores)},
+        {"drift",      r.stateQuery,                 own(&ProjectRun::queryState)},
+        {"repository", r.commit,                     of(checkRepository)},
+        {"validation", true,                         own(&ProjectRun::validate)},
+        {"images",     launches && !r.isDryRun(),    of(resolveImages)},
+        {"budget",     plans,                        of(noteExceededBudget)},
+        {"evidence",   true,                         removals(&RemovalReview::findProofs)},
+        {"names",      r.asksForNames,               removals(&RemovalReview::askForNames)},
+        {"generation", true,                         files(&Generation::prepare)},
+        {"files",      true,                         files(&Generation::write)},
+        {"programs",   plans || !r.noTool,           files(&Generation::checkTools)},
+        {"syntax",     !plans && !(r.noTool && r.isDryRun()), files(&Generation::validateFiles)},
+        {"intent",     true,                         of(checkIntent)},
+        {"roots",      true,                         own(&ProjectRun::runRoots)},
+        {"builds",     true,                         of(runBuildLifecycles)},
+        {"sightings",  true,                         removals(&RemovalReview::saveSightings), "evidence"},
+        {"remaining",  true,                         of(reportRemaining), "evidence"},
+        {"review",     !r.reviewFile.isEmpty(),      own(&ProjectRun::saveReview)},
+        {"refresh",    r.applies(),                  files(&Generation::regenerate)},
+    };
+    // clang-format on
 }
 
-bool ProjectRun::connectTarget()
+StageResult ProjectRun::connectTarget()
 {
-    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment());
-        !usable && m_request.plans())
-        return m_run.report(usable.error().message);
-    if (!m_request.noTool) {
-        if (const auto installed = tools::installOpenTofuIfNeeded(*m_run.tree.configuration); !installed)
-            return m_run.fail(installed.error().message);
-    }
     Result<TargetEnvironment> target =
         prepareTarget(m_request.root, m_request.target, m_run.tree, m_request.plans());
     if (!target)
@@ -154,17 +186,10 @@ bool ProjectRun::connectTarget()
     if (!findSandboxRecords(m_request.root).sandbox.isEmpty())
         m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. "
                              "Move them with `cs-image-system sandbox move-records`."));
-    if (!m_request.plans())
-        return recordMoves(m_run);
     // This emission only names the root modules. The one that is written follows the recovery.
-    m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
-    if (!checkProject(m_run) || !checkAccounts(m_run) || !checkReadiness(m_run))
-        return false;
-    openBackends();
-    if (!recoverApplies(m_run))
-        return false;
-    m_isBehind = !checkBackends(m_run) && m_run.blocked;
-    return m_run.error.isEmpty() && !m_run.stopped() && checkProject(m_run) && recordMoves(m_run);
+    if (m_request.plans())
+        m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
+    return StageResult::Done;
 }
 
 void ProjectRun::openBackends()
@@ -201,7 +226,7 @@ void ProjectRun::queryState()
     }
 }
 
-bool ProjectRun::validate()
+StageResult ProjectRun::validate()
 {
     const QList<Diagnostic> found =
         validateTree(m_run.tree, m_request.isDryRun(), tools::toolEnvironment(), m_request.migrateState)
@@ -217,18 +242,15 @@ bool ProjectRun::validate()
         }
     }
     const qsizetype errors = m_run.summary.validationErrors.size();
-    return errors == 0 || m_run.fail(tr("Validation failed with %1 error(s)").arg(errors));
+    return errors == 0 ? StageResult::Done : m_run.fail(tr("Validation failed with %1 error(s)").arg(errors));
 }
 
-bool ProjectRun::saveReview()
+StageResult ProjectRun::saveReview()
 {
-    if (m_request.reviewFile.isEmpty() || m_run.stopped())
-        return true;
-    const Result<void> written = files::replaceFile(m_request.reviewFile, m_run.plannedTerms.encode());
-    return written || m_run.report(written.error().message);
+    return m_run.require(files::replaceFile(m_request.reviewFile, m_run.plannedTerms.encode()));
 }
 
-bool ProjectRun::runRoots()
+StageResult ProjectRun::runRoots()
 {
     using enum lifecycle::ApplyOutcome;
     using Status = RootRun::Status;
@@ -270,7 +292,7 @@ bool ProjectRun::runRoots()
                                                : tr("The gate was not passed in lifecycle %1").arg(name));
         }
     }
-    return ok;
+    return ok ? StageResult::Done : m_run.fail({});
 }
 
 void ProjectRun::listCommands(const QString &lifecycle) const
@@ -290,8 +312,8 @@ bool ProjectRun::report(bool ok)
     const bool isEmptyPlan = ok && m_request.stopsAtGate() && m_run.summary.waiting.isEmpty() &&
                              plans.size() == m_generation.roots().size() &&
                              std::ranges::all_of(plans, &gate::PlanTerms::isEmpty);
-    if (!m_request.keepsMetaState() && !m_isBehind && !isEmptyPlan)
-        ok = writeJournal(m_run, ok) && ok;
+    if (!m_request.keepsMetaState() && !m_run.isBehind && !isEmptyPlan)
+        ok = writeJournal(m_run, ok) == StageResult::Done && ok;
     writeSummary(m_run, ok);
     return ok;
 }

@@ -3,6 +3,8 @@
 #pragma once
 
 #include "workers/pipeline/generation.h"
+#include "workers/pipeline/removalreview.h"
+#include "workers/pipeline/stages.h"
 
 namespace csis::runs {
 
@@ -23,21 +25,21 @@ public:
     const lifecycle::Summary &summary() const { return m_run.summary; }
 
 private:
-    bool sequence();
-    bool connectTarget();
+    QList<Stage> stages();
+    StageResult connectTarget();
     void openBackends();
     void queryState();
-    bool validate();
-    bool runRoots();
+    StageResult validate();
+    StageResult runRoots();
     void listCommands(const QString &lifecycle) const;
-    bool saveReview();
+    StageResult saveReview();
     bool report(bool ok);
 
     RunContext m_run;
     const RunRequest &m_request = m_run.request;
     Generation m_generation{m_run};
+    RemovalReview m_removals{m_run};
     QObject m_timerContext;
-    bool m_isBehind = false; ///< then no tracked file is changed, so that the user can pull
 };
 
 } // namespace csis::runs

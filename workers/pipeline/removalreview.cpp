@@ -48,8 +48,6 @@ void RemovalReview::saveSightings() const
 
 void RemovalReview::askForNames()
 {
-    if (!m_run.request.asksForNames)
-        return;
     const lifecycle::IntentReview review =
         lifecycle::reviewIntent(*m_run.emitted, m_run.tree.meta, m_run.options());
     if (std::ranges::count(review.blocks, u"missing"_s, &lifecycle::Block::reason) != review.blocks.size())
@@ -107,7 +105,7 @@ Result<QList<model::RemovalRequest>> RemovalReview::requestsForAll() const
     return requests;
 }
 
-bool RemovalReview::requestAll()
+StageResult RemovalReview::requestAll()
 {
     const Result<QList<model::RemovalRequest>> requests = requestsForAll();
     if (!requests)
@@ -126,7 +124,7 @@ bool RemovalReview::requestAll()
     return confirmShutdown();
 }
 
-bool RemovalReview::confirmShutdown()
+StageResult RemovalReview::confirmShutdown()
 {
     const meta::MetaState &meta = m_run.tree.meta;
     for (const model::ItemRef &item : lifecycle::deployedItems(meta)) {
@@ -149,7 +147,7 @@ bool RemovalReview::confirmShutdown()
     const QString &id = m_run.emitted->settings.id;
     if (!m_run.request.asksForNames ||
         m_run.askForName(u"destroy"_s, tr("Type the project's name, %1, to shut it down:").arg(id), id))
-        return true;
+        return StageResult::Done;
     return m_run.report(tr("That is not the project's name. Nothing was deleted."));
 }
 

@@ -17,13 +17,13 @@ public:
     void findProofs();
     /// Lets the user confirm each deletion without evidence by its name, if nothing else blocks the run.
     void askForNames();
-    /// For `destroy`: requests the removal of everything. Returns false after failing the run.
-    bool requestAll();
+    /// For `destroy`: requests the removal of everything.
+    StageResult requestAll();
     void saveSightings() const;
 
 private:
     Result<QList<model::RemovalRequest>> requestsForAll() const;
-    bool confirmShutdown();
+    StageResult confirmShutdown();
 
     RunContext &m_run;
     CheckoutEvidence m_evidence;

@@ -30,7 +30,7 @@ Result<void> recordFinalSnapshot(RunContext &run, const QString &storage,
 
 } // namespace
 
-bool prepareRestores(RunContext &run)
+StageResult prepareRestores(RunContext &run)
 {
     for (const model::Storage &storage : run.emitted->storages) {
         const meta::ResourceRecord record = meta::Resources(run.tree.meta).find(storage.kind, storage.name);
@@ -54,7 +54,7 @@ bool prepareRestores(RunContext &run)
                                  "volume without its data, run again with --allow-change %3=recreate.")
                                   .arg(storage.name, recorded.error().message, module));
     }
-    return true;
+    return StageResult::Done;
 }
 
 } // namespace csis::runs

@@ -7,8 +7,7 @@
 namespace csis::runs {
 
 /// Looks in AWS for the final snapshot of each deleted volume that the run would create again, and records
-/// what it finds. Also lets the run create the lost volumes that `undelete` has given a snapshot. Returns
-/// false after failing the run.
-bool prepareRestores(RunContext &run);
+/// what it finds. Also lets the run create the lost volumes that `undelete` has given a snapshot.
+StageResult prepareRestores(RunContext &run);
 
 } // namespace csis::runs

@@ -39,10 +39,10 @@ Result<void> writeMoves(RunContext &context, const RecordStore &store, const QLi
 
 } // namespace
 
-bool recordMoves(RunContext &context)
+StageResult recordMoves(RunContext &context)
 {
     if (context.request.keepsMetaState())
-        return true;
+        return StageResult::Done;
     const Result<RecordStore> store = context.takeRecords();
     if (!store)
         return context.fail(store.error().message);
@@ -54,10 +54,10 @@ bool recordMoves(RunContext &context)
         moved = writeMoves(
             context, *store,
             lifecycle::reviewIntent(configuration, context.tree.meta, context.options()).likelyMoves);
-    return moved || context.fail(moved.error().message);
+    return moved ? StageResult::Done : context.fail(moved.error().message);
 }
 
-bool checkAccounts(RunContext &context)
+StageResult checkAccounts(RunContext &context)
 {
     QMap<QString, QStringList> rootsByRuntime;
     for (const lifecycle::Root &root : std::as_const(context.emission.roots))
@@ -70,28 +70,28 @@ bool checkAccounts(RunContext &context)
         target.accounts.append({context.conceal(context.accounts.value(runtime)), runtime});
     }
     context.events.send(target);
-    return true;
+    return StageResult::Done;
 }
 
-bool recoverApplies(RunContext &context)
+StageResult recoverApplies(RunContext &context)
 {
     for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
         if (const Result<void> recovered = ApplyRecorder(context, root).recover(); !recovered)
             return context.report(recovered.error().message);
     }
-    return true;
+    return StageResult::Done;
 }
 
-bool checkBackends(RunContext &context)
+StageResult checkBackends(RunContext &context)
 {
     QList<std::shared_ptr<SharedBackend>> backends = context.backends;
     backends.removeIf(
         [&](const auto &one) { return context.request.migrateState.contains(one->root().name); });
     if (backends.isEmpty())
-        return true;
+        return StageResult::Done;
     MetaStateUpdate update = process::aside([&] { return MetaStateUpdate(backends, context.history()); });
     if (context.stopped())
-        return false;
+        return StageResult::Stopped;
     const Result<RecordStore> store = context.takeRecords();
     if (const Result<void> read =
             store.and_then([&](const RecordStore &) { return context.reloadRecords(); });
@@ -112,6 +112,7 @@ bool checkBackends(RunContext &context)
     if (!update.blocks.isEmpty()) {
         update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
                                 "`cs-image-system state sync`, which changes no resource."));
+        context.isBehind = true;
         return context.block({u"behind"_s,
                               update.blocks.join(u'\n'),
                               {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}}});
@@ -125,13 +126,13 @@ bool checkBackends(RunContext &context)
         context.note(update.reports.join(u'\n') + u'\n' +
                      (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
                                                       : tr("meta-state is now up to date.")));
-    return true;
+    return StageResult::Done;
 }
 
-bool checkProject(RunContext &context)
+StageResult checkProject(RunContext &context)
 {
     const auto changes = lifecycle::projectChanges(*context.emitted, context.tree.meta);
-    return changes.isEmpty() || context.blockFor(changes.first().block);
+    return changes.isEmpty() ? StageResult::Done : context.blockFor(changes.first().block);
 }
 
 QString removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal)
@@ -152,28 +153,28 @@ QString removalNote(const RunContext &context, const lifecycle::RemovalDecision 
                        : tr("Its newest snapshot is %1.").arg(snapshots->first().snapshot.id));
 }
 
-bool checkIntent(RunContext &context)
+StageResult checkIntent(RunContext &context)
 {
     const lifecycle::IntentReview review =
         lifecycle::reviewIntent(*context.emitted, context.tree.meta, context.options());
-    bool clear = true;
+    StageResult result = StageResult::Done;
     for (const lifecycle::Block &block :
          review.blocks +
              operations::attachmentBlocks(context.emission.roots, *context.emitted, context.tree.meta)) {
         if (context.request.plans() &&
             std::ranges::any_of(block.items, std::bind_front(&RunContext::covers, &context)))
-            clear = context.blockFor(block);
+            result = context.blockFor(block);
         else
             context.console.say(tr("warning: %1").arg(block.message));
     }
     context.removals = review.removals;
-    if (!clear || !context.request.plans() || context.request.isShutdown)
-        return clear;
+    if (result != StageResult::Done || !context.request.plans() || context.request.isShutdown)
+        return result;
     for (const lifecycle::RemovalDecision &removal : review.removals) {
         if (context.covers(removal.item) && lifecycle::isDeployed(context.tree.meta, removal.item))
             context.note(removalNote(context, removal));
     }
-    return true;
+    return StageResult::Done;
 }
 
 QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &account,

@@ -7,22 +7,22 @@
 
 namespace csis::runs {
 
-// What a run settles before it plans. Each function returns false after failing the run.
+// What a run settles before it plans.
 
 /// Records the renames that the configuration declares or that --move confirms.
-bool recordMoves(RunContext &context);
+StageResult recordMoves(RunContext &context);
 /// Checks the AWS account of each root module of the emission, and sends the event `target`.
-bool checkAccounts(RunContext &context);
+StageResult checkAccounts(RunContext &context);
 /// Finishes recording the applies that earlier runs left unfinished.
-bool recoverApplies(RunContext &context);
+StageResult recoverApplies(RunContext &context);
 /// Compares meta-state with the backends before a run plans. A checkout whose history lacks a recorded apply
 /// stops the run, unless that was asked to update meta-state. Any other is updated.
-bool checkBackends(RunContext &context);
+StageResult checkBackends(RunContext &context);
 /// Blocks a run whose `id` or `region` is not that of the recorded resources.
-bool checkProject(RunContext &context);
+StageResult checkProject(RunContext &context);
 /// Reports the destroys that need a decision from the user. They fail a run that plans, and are warnings
 /// otherwise.
-bool checkIntent(RunContext &context);
+StageResult checkIntent(RunContext &context);
 
 // Checks of a project's plan that ask AWS.
 

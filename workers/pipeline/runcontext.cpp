@@ -42,14 +42,6 @@ lifecycle::RunOptions RunContext::options() const
     return options;
 }
 
-bool RunContext::blockFor(const lifecycle::Block &reason)
-{
-    events::Blocked event{reason.reason, reason.message};
-    for (const lifecycle::Remedy &remedy : reason.remedies)
-        event.remedies.append({remedy.kind, remedy.arguments, remedy.title});
-    return block(event);
-}
-
 bool RunContext::covers(const model::ItemRef &item) const
 {
     return request.lifecycles.contains(item.kind == aws::storagesKind ? lifecycle::Lifecycle::Storage

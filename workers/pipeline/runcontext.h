@@ -47,8 +47,12 @@ struct RunContext : RunSession
     QStringList plannedRoots;       ///< empty until the run begins to plan
     review::ApplyProgress progress;
     bool needsBootstrap = false; ///< that is why the run was blocked
+    bool isBehind = false;       ///< likewise; then no tracked file is changed, so that the user can pull
 
-    bool blockFor(const lifecycle::Block &reason);
+    StageResult blockFor(const lifecycle::Block &why)
+    {
+        return block({why.reason, why.message, why.remedies});
+    }
     /// Whether the run includes the lifecycle of a storage or an instance.
     bool covers(const model::ItemRef &item) const;
     GitHistory history() const;

@@ -21,7 +21,7 @@ QString summaryError(const RunContext &run)
 
 } // namespace
 
-bool writeJournal(RunContext &run, bool ok)
+StageResult writeJournal(RunContext &run, bool ok)
 {
     yaml::Record apply{yaml::Record::Map{}};
     for (const auto &[name, outcome] : run.summary.apply.asKeyValueRange())
@@ -38,7 +38,7 @@ bool writeJournal(RunContext &run, bool ok)
         return run.writeRecords(store, {{u"runs.yaml"_s, journal}});
     });
     if (added)
-        return true;
+        return StageResult::Done;
     run.console.say(added.error().message);
     return run.fail(tr("the run could not be added to meta-state/runs.yaml: %1").arg(added.error().message));
 }
@@ -57,7 +57,7 @@ void writeSummary(RunContext &run, bool ok)
     }
 }
 
-bool commitRun(RunContext &run)
+StageResult commitRun(RunContext &run)
 {
     const QString &generated = run.emitted->settings.generationDirectory;
     if (run.opened) {
@@ -78,7 +78,7 @@ bool commitRun(RunContext &run)
         run.console.say(tr("warning: the configuration has uncommitted changes, which --commit does not "
                            "include. Commit them before you push, or other checkouts will lack them."));
     run.summary.metaStateCommit = answer->commit;
-    return true;
+    return StageResult::Done;
 }
 
 } // namespace csis::runs

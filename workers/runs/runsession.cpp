@@ -50,20 +50,20 @@ void RunSession::stop()
         stopWork();
 }
 
-bool RunSession::fail(const QString &message)
+StageResult RunSession::fail(const QString &message)
 {
     if (error.isEmpty())
         error = message;
-    return false;
+    return stopped() ? StageResult::Stopped : blocked ? StageResult::Blocked : StageResult::Failed;
 }
 
-bool RunSession::report(const QString &message)
+StageResult RunSession::report(const QString &message)
 {
     console.say(errorPrefix + message);
     return fail(message);
 }
 
-bool RunSession::block(const events::Blocked &reason)
+StageResult RunSession::block(const events::Blocked &reason)
 {
     blocked = true;
     events.send(reason);

@@ -18,6 +18,9 @@ struct Channels
     AnswerReader *answers = nullptr; ///< without one, every question is declined
 };
 
+/// How a stage of a run ended. Blocked means that the run needs a decision from the user.
+enum class StageResult { Done, Blocked, Failed, Stopped };
+
 /// What every run has, whether of a project, of `bootstrap` or of a stateless root module: its folder, its
 /// events, its processes and its result.
 struct RunSession : Channels
@@ -46,12 +49,17 @@ struct RunSession : Channels
     void stop();
     bool stopped() const { return stopsAsked > 0; }
 
-    /// Keeps the first error. Always returns false.
-    bool fail(const QString &message);
+    /// Keeps the first error.
+    StageResult fail(const QString &message);
     /// Prints the error, too.
-    bool report(const QString &message);
-    /// Reports that the run needs a decision from the user. Always returns false.
-    bool block(const events::Blocked &reason);
+    StageResult report(const QString &message);
+    /// Reports the error, if there is one.
+    StageResult require(const Result<void> &result)
+    {
+        return result ? StageResult::Done : report(result.error().message);
+    }
+    /// Reports that the run needs a decision from the user.
+    StageResult block(const events::Blocked &reason);
     /// Waits for the user's answer. No earlier answer counts, even for the same plan.
     bool ask(const events::Ask &question) const;
     /// Shows `prompt`, and returns whether the user types `name`.
