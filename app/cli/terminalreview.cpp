@@ -44,7 +44,7 @@ void TerminalReview::ask(const events::Ask &question)
     events::Ask shown = question;
     m_approval.reset();
     if (::isatty(STDIN_FILENO)) {
-        m_approval.emplace(review, desk::Approval::Deletions::Unconfirmed);
+        m_approval.emplace(review);
         m_approval->cover(question, review);
         QStringList roots{question.root};
         for (const desk::SummaryLine &line : review.summary)
@@ -52,7 +52,7 @@ void TerminalReview::ask(const events::Ask &question)
         roots.removeDuplicates();
         shown.root = roots.join(u", "_s);
         if (roots.size() > 1)
-            m_view.message(tr("A later plan asks again if it goes beyond this summary, or deletes data."));
+            m_view.message(tr("A later plan asks again if it goes beyond this summary."));
     }
     m_view.take(shown);
 }

@@ -148,6 +148,12 @@ void TerminalView::take(const events::ResourceProgress &progress)
     drawStatus();
 }
 
+void TerminalView::take(const events::Plan &plan)
+{
+    if (plan.pass)
+        line(tr("%1: pass %2").arg(plan.root).arg(*plan.pass));
+}
+
 void TerminalView::take(const events::Gate &gate)
 {
     if (gate.unchanged) {

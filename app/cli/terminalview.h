@@ -24,6 +24,7 @@ public:
     void take(const events::StepFinished &finished);
     void take(const events::Output &output);
     void take(const events::ResourceProgress &progress);
+    void take(const events::Plan &plan);
     void take(const events::Gate &gate);
     void take(const events::Ask &ask);
     void take(const events::Resources &found);

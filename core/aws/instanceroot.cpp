@@ -9,6 +9,7 @@
 #include "core/aws/securitygroup.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
+#include "core/aws/volumemoves.h"
 #include "core/base/names.h"
 #include "core/secrets/references.h"
 
@@ -172,19 +173,10 @@ void detach(terraform::GatedRoot &gated, terraform::RootResult &result, const Sc
     if (instance.detached.isEmpty())
         return;
     const SourceList why{instance.key(u"storages"_s)};
-    const QString workdir = scope.configuration.root + u'/' + place.folder;
     for (const meta::LaunchMount &mount : instance.detached) {
         const QString reason = u"instance %1 no longer mounts %2"_s.arg(instance.name, mount.storage);
         gated.effects.append({terraform::EffectKind::Unmount, instance.name + u':' + mount.storage, why});
-        gated.beforeApply.append(
-            {terraform::systemStep(StepKind::Unmount, u"unmount %1 on %2"_s.arg(mount.storage, instance.name),
-                                   scope.configuration.root, scope.overlays,
-                                   {u"unmount"_s, u"storage"_s, u"--instance"_s, instance.name, u"--storage"_s,
-                                    mount.storage, u"--mount-point"_s, mount.mountPoint, u"--workdir"_s, workdir},
-                                   QCoreApplication::translate("csis::aws", "The storage is unmounted before it is detached: %1.").arg(reason)),
-             why});
-        gated.beforeApply.last().step.item = instance.name;
-        gated.beforeApply.last().step.storage = mount.storage;
+        gated.beforeApply.append({unmountStep(scope, place, instance.name, mount, reason), why});
         gated.unmounted.append({instance.name + u':' + mount.storage, why});
         result.unmounts.insert(gated.unmounted.last().first, instance.launchedRun);
         if (mount.type == "ebs"_L1) {
@@ -398,6 +390,13 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     }
     if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
         gated.effects.append({terraform::EffectKind::UpdateInstances, gated.root, liveSources(root.instances.first()->view)});
+    SourceList moved;
+    for (const VolumeMove &move : volumeMoves(scope.configuration, scope.meta)) {
+        if (root.decommissioned.contains(move.from) || owner.instances.contains(scope.configuration.instance(move.from)))
+            moved.append({{instancesKind, move.to}, u"storages"_s});
+    }
+    if (!moved.isEmpty())
+        gated.effects.append({terraform::EffectKind::Detach, gated.root, moved});
     changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));
     const bool isBlocked = std::ranges::any_of(root.decommissioned, [&](const QString &name) { return blocked.contains({instancesKind, name}); });
     if (root.instances.isEmpty() && !root.hasRetained && !isBlocked) {

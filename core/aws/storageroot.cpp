@@ -6,6 +6,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
+#include "core/aws/volumemoves.h"
 
 #include <algorithm>
 
@@ -152,6 +153,8 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
         gated.effects += transition.effects;
         if (expiresOnlyNewVersions(storage))
             result.allowed.append({moduleAddress(storage.ref()), u"new-expiry"_s, u"storage %1 has kept no old versions so far"_s.arg(storage.name)});
+        if (storage.isRestoredInPlace)
+            addRestoreInPlace(gated, scope, root.view.place, storage.ref());
         addStateChanges(changes, root.view, storage);
     }
     changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));

@@ -5,6 +5,7 @@
 #include "core/aws/policytag.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/serviceroles.h"
+#include "core/aws/volumemoves.h"
 #include "core/base/names.h"
 #include "core/terraform/modulesource.h"
 
@@ -45,6 +46,7 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
     view.name = storage.name;
     view.label = hclLabel(storage.name);
     view.finalSnapshot = takesFinalSnapshot(scope.configuration, storage);
+    view.isRestoredInPlace = isRestoredInPlace(storage, scope.meta);
     view.allowedGroups = storage.groups;
     for (const QString &group : storage.groups) {
         if (const auto identity = identity::identityOf(scope.configuration, group))

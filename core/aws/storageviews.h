@@ -35,6 +35,7 @@ struct StorageView : model::StorageOptions {
     std::optional<QString> current; ///< recorded
     int generation = 1;
     bool finalSnapshot = false;
+    bool isRestoredInPlace = false;
     meta::ResourceRecord recorded;
     QString archive; ///< Name tag of the snapshot of an archived volume, as recorded
     QList<identity::GroupIdentity> groups; ///< in declaration order; groups without identity are left out

@@ -19,10 +19,11 @@ bool onlyCreates(const ItemChanges &planned)
                                [](const ResourceChange &one) { return one.action == ReviewAction::Create; });
 }
 
-bool isExpectedCreation(const ItemChanges &planned, const ExpectedItem &expected)
+bool hasExpectedValues(const ItemChanges &planned, const ExpectedItem &expected)
 {
     for (const ResourceChange &change : planned.resources) {
-        if (change.attributes.isEmpty()) // its plan could not be read
+        if (change.attributes.isEmpty() &&
+            change.action != ReviewAction::Destroy) // its plan could not be read
             return false;
         for (const gate::Attribute &attribute : change.attributes) {
             if (const SettingChange *shown = expected.setting(keyOfAttribute(change, attribute.path));
@@ -30,7 +31,7 @@ bool isExpectedCreation(const ItemChanges &planned, const ExpectedItem &expected
                 return false;
         }
     }
-    return onlyCreates(planned);
+    return true;
 }
 
 bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
@@ -38,8 +39,10 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
     using enum events::EffectKind;
     const bool isNew = expected.action == ExpectedItem::Action::Create;
     if (kind == UpdateInstances)
-        return isNew || !expected.updates.isEmpty();
-    if (kind == Unmount)
+        return isNew || !expected.updates.isEmpty() || !expected.detached.isEmpty();
+    if (expected.isDeleted())
+        return kind == Stop || kind == Snapshot || kind == Detach || kind == Retire || kind == Alias;
+    if (kind == Unmount || kind == Detach)
         return !expected.detached.isEmpty();
     if (kind == SetTypes)
         return expected.setting(u"machine_type") != nullptr;
@@ -50,19 +53,19 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
 
 } // namespace
 
-bool Approval::isExpected(const ItemChanges &planned) const
+bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &planned)
 {
-    if (planned.destroysData || planned.isExposed || planned.blocked)
+    if (planned.isExposed || planned.blocked)
         return false;
-    if (planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())
+    if (!planned.destroysData && planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())
         return true;
-    const auto expected = std::ranges::find_if(*m_shown.expected, [&](const ExpectedItem &one) {
+    const auto expected = std::ranges::find_if(forecast, [&](const ExpectedItem &one) {
         // The first instance of a root module brings the security group that all of them use.
         if (planned.item.kind.isEmpty())
             return one.root == planned.root && one.action == ExpectedItem::Action::Create;
         return one.root == planned.root && one.ref() == planned.item;
     });
-    if (expected == m_shown.expected->end())
+    if (expected == forecast.end())
         return false;
     if (planned.item.kind.isEmpty())
         return onlyCreates(planned) && std::ranges::all_of(planned.resources, [](const ResourceChange &one) {
@@ -75,8 +78,15 @@ bool Approval::isExpected(const ItemChanges &planned) const
         !std::ranges::all_of(planned.effects,
                              [&](events::EffectKind kind) { return isExpectedEffect(kind, *expected); }))
         return false;
+    const bool keepsData = !expected->keepsSnapshot || planned.effects.contains(events::EffectKind::Snapshot);
+    if (expected->action == ExpectedItem::Action::Destroy)
+        return planned.action == ReviewAction::Destroy && keepsData;
+    if (expected->action == ExpectedItem::Action::Replace)
+        return planned.action == ReviewAction::Replace && keepsData && hasExpectedValues(planned, *expected);
+    if (planned.destroysData)
+        return false;
     if (expected->action == ExpectedItem::Action::Create)
-        return isExpectedCreation(planned, *expected);
+        return onlyCreates(planned) && hasExpectedValues(planned, *expected);
     return expected->action == ExpectedItem::Action::Update && unlistedChanges(planned, *expected).isEmpty();
 }
 
@@ -89,14 +99,12 @@ bool Approval::cover(const events::Ask &question, const Review &now)
     QList<ItemChanges> items = now.items;
     items.removeIf([&](const ItemChanges &item) { return item.root != root; });
     if (m_shown.approvable.contains(root))
-        return m_shown.approvable[root] == question.digest &&
-               (m_deletions == Deletions::Confirmed ||
-                std::ranges::none_of(items, &ItemChanges::destroysData));
+        return m_shown.approvable[root] == question.digest;
 
     return m_shown.expected && !now.loading && std::ranges::contains(now.gates, root, &events::Gate::root) &&
            std::ranges::all_of(now.warnings,
                                [this](const QString &one) { return m_shown.warnings.contains(one); }) &&
-           std::ranges::all_of(items, std::bind_front(&Approval::isExpected, this));
+           std::ranges::all_of(items, std::bind_front(isExpected, *m_shown.expected));
 }
 
 } // namespace csis::desk

@@ -6,25 +6,22 @@
 
 namespace csis::desk {
 
+/// Whether an item's plan does only what a forecast has announced.
+bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &planned);
+
 /// The user's approval of one review. It answers the run's later questions as long as their plans stay within
 /// what that review showed.
 class Approval
 {
 public:
-    /// Whether the user also confirmed the deletions of data, by typing their names.
-    enum class Deletions { Unconfirmed, Confirmed };
-
-    Approval(Review shown, Deletions deletions) : m_shown(std::move(shown)), m_deletions(deletions) {}
+    explicit Approval(Review shown) : m_shown(std::move(shown)) {}
 
     /// Whether the plan that `question` is about needs no new approval. `now` must have its plan details.
     /// Each root module is covered once at most.
     bool cover(const events::Ask &question, const Review &now);
 
 private:
-    bool isExpected(const ItemChanges &planned) const;
-
     Review m_shown;
-    Deletions m_deletions;
     QSet<QString> m_asked;
 };
 

@@ -168,6 +168,10 @@ struct Review
             if ((changes.destroysData || changes.widensAccess) && approvable.contains(changes.root))
                 names.append(changes.item.kind == resourceKind ? changes.root : changes.item.name);
         }
+        for (const events::PendingItem &later : expected.value_or(QList<events::PendingItem>())) {
+            if (later.isDeleted())
+                names.append(later.name);
+        }
         names.removeDuplicates();
         return names;
     }

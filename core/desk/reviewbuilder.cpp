@@ -148,6 +148,8 @@ void ReviewBuilder::take(const events::Estate &estate)
 void ReviewBuilder::take(const events::Plan &plan)
 {
     RootReport &root = m_roots[plan.root];
+    if (plan.pass && root.applied && root.gate)
+        m_earlierPasses += m_gates.itemsOf(root);
     if (!m_estate)
         root = {};
     root.plan = plan;
@@ -410,6 +412,7 @@ Review ReviewBuilder::build() const
         if (root.asked)
             review.approvable.insert(name, root.plan.digest);
     }
+    review.items += m_earlierPasses;
     if (m_estate)
         addEstate(review);
     if (m_forecast)

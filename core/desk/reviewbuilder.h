@@ -68,6 +68,7 @@ private:
     std::optional<events::Remaining> m_remaining;
     std::optional<events::Ask> m_nameQuestion;
     GateReview m_gates;
+    QList<ItemChanges> m_earlierPasses; ///< what they applied
     QStringList m_accounts;
     QMap<QString, RootReport> m_roots;
     QHash<QString, events::Step> m_steps;

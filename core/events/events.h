@@ -155,7 +155,8 @@ struct Plan
     QString root;
     Counts counts;
     QString digest;
-    QString path; ///< empty for a stateless run
+    QString path;                 ///< empty for a stateless run
+    std::optional<int> pass = {}; ///< from the second one of a root module
 };
 
 struct Gate : GateReport

@@ -88,10 +88,10 @@ inline constexpr std::array names<AccessChange::Kind>{"loses-login", "loses-sudo
 
 template<>
 inline constexpr std::array names<EffectKind>{
-    "check",           "stop",           "snapshot",     "snapshot", "empty",    "delete-snapshot",
-    "delete-snapshot", "update",         "unmount",      "check",    "snapshot", "set-type",
-    "release-address", "assign-address", "retire",       "alias",    "bake",     "release",
-    "tag-release",     "untag-release",  "delete-image", "unknown"};
+    "check",           "stop",           "snapshot",      "snapshot",     "empty",    "delete-snapshot",
+    "delete-snapshot", "update",         "unmount",       "check",        "snapshot", "set-type",
+    "release-address", "assign-address", "detach",        "retire",       "alias",    "bake",
+    "release",         "tag-release",    "untag-release", "delete-image", "unknown"};
 static_assert(names<EffectKind>.size() == std::size_t(EffectKind::Unknown) + 1);
 
 template<class T> inline constexpr auto of = nullptr;
@@ -201,7 +201,7 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
 CSIS_FIELDS(Forecast, always("items", &T::items));
 CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),
-            ifSet("path", &T::path));
+            ifSet("path", &T::path), ifSet("pass", &T::pass));
 CSIS_FIELDS(SideEffect, always("step", &T::step), always("kind", &T::kind), always("id", &T::id),
             always("text", &T::text), always("destroysData", &T::destroysData));
 CSIS_FIELDS(Gate, always("root", &T::root), always("unchanged", &T::unchanged),

@@ -40,6 +40,7 @@ struct PendingItem
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }
+    bool isDeleted() const { return action == Action::Destroy || action == Action::Replace; }
     bool waitsForStart() const { return power >= Power::Stopped && !updates.isEmpty(); }
     const SettingChange *setting(QStringView key) const
     {

@@ -28,6 +28,8 @@ public:
         const GuardFacts &facts = *m_verdict.plan.facts;
         for (const QString &sentence : facts.notEvaluated)
             notEvaluated(sentence);
+        if (facts.isPartial && !m_guards.allowsPartial)
+            notEvaluated(u"the plan is not complete: some changes were deferred, or it was limited with -target or -exclude; plan the whole root module"_s);
         reasons();
         losses();
         checks(facts);
@@ -187,7 +189,7 @@ private:
     {
         const bool knows = m_guards.addresses > 0 || !m_guards.standing.isEmpty();
         const bool creates = std::ranges::any_of(m_verdict.plan.changes, [](const Change &one) { return one.action == PlanAction::Create && !one.isData; });
-        if (!knows || !creates)
+        if (!knows || !creates || m_guards.allowsPartial)
             return;
         // Resources that vanished were in the state, and recreations() has dealt with each.
         if (facts.standing == 0 && facts.vanished.isEmpty()) {

@@ -30,6 +30,8 @@ struct Guards {
     qint64 revision = 0; ///< of the shared records that meta-state was last brought up to
     QMap<QString, QString> unseen; ///< what another checkout changed, by address
 
+    bool allowsPartial = false; ///< `gate-plan --partial`; not in the file
+
     bool isRecorded() const { return !lineage.isEmpty(); }
     friend bool operator==(const Guards &, const Guards &) = default;
 };

@@ -90,6 +90,7 @@ struct GuardFacts {
     QHash<QString, QSet<QString>> changedAttachments; ///< of the instances in `drifted` that have no other change
     QList<FailedCheck> failedChecks;
     QStringList accounts; ///< of the objects that stand, sorted
+    bool isPartial = false; ///< the plan leaves out some of the root module
     int standing = 0;     ///< managed objects that the plan found in the state
 };
 

@@ -13,14 +13,44 @@ namespace {
 
 constexpr auto reviewedFormat = "csis-reviewed-plans-1"_L1;
 
+bool isSameChange(const PlanTerm &now, const PlanTerm &approved)
+{
+    if (now.actions != approved.actions ||
+        now.values.value(u"before.id"_s) != approved.values.value(u"before.id"_s))
+        return false;
+    const bool isUpdate = now.actions.contains("update"_L1);
+    return std::ranges::all_of(now.values.keys(), [&](const QString &key) {
+        const QString path = key.sliced(key.startsWith("after"_L1) ? 5 : 6);
+        const QString before = u"before"_s + path;
+        const QString after = u"after"_s + path;
+        if (isUpdate && now.values.value(before) == now.values.value(after))
+            return true;
+        // Terms lack the values that are not known yet.
+        return approved.values.contains(after) ? approved.values[after] == now.values.value(after)
+                                               : !isUpdate || approved.values.contains(before);
+    });
+}
+
 } // namespace
+
+bool isWithin(const PlanTerms &now, const PlanTerms &approved)
+{
+    return std::ranges::all_of(now.keys(), [&](const QString &object) {
+        return object.startsWith("output."_L1) || isSameChange(now[object], approved.value(object));
+    });
+}
 
 QByteArray ReviewedPlans::encode() const
 {
     QJsonObject plans;
     for (const auto &[root, terms] : roots.asKeyValueRange())
         plans.insert(root, QJsonDocument::fromJson(encodeTerms(terms)).object());
-    return QJsonDocument(QJsonObject{{u"format"_s, reviewedFormat}, {u"roots"_s, plans}}).toJson();
+    QJsonObject expected;
+    for (const auto &[root, digest] : forecasts.asKeyValueRange())
+        expected.insert(root, digest);
+    return QJsonDocument(
+               QJsonObject{{u"format"_s, reviewedFormat}, {u"roots"_s, plans}, {u"forecasts"_s, expected}})
+        .toJson();
 }
 
 Result<ReviewedPlans> ReviewedPlans::decode(const QByteArray &bytes)
@@ -40,6 +70,8 @@ Result<ReviewedPlans> ReviewedPlans::decode(const QByteArray &bytes)
             return invalid();
         reviewed.roots.insert(root, *terms);
     }
+    for (const QString &root : document["forecasts"_L1].toObject().keys())
+        reviewed.forecasts.insert(root, document["forecasts"_L1][root].toString());
     return reviewed;
 }
 

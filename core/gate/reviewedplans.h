@@ -12,6 +12,8 @@ namespace csis::gate {
 struct ReviewedPlans
 {
     QMap<QString, PlanTerms> roots; ///< by target, lifecycle and builder
+    /// For each root module that could not be planned yet: a digest of what the review expected of it.
+    QMap<QString, QString> forecasts = {};
 
     QByteArray encode() const;
     /// Errors: "gate.approval".
@@ -20,5 +22,8 @@ struct ReviewedPlans
     /// Blocks a plan that would do anything else than the reviewed one of its root module.
     std::optional<Block> check(const QString &root, const PlanTerms &terms) const;
 };
+
+/// Whether `now` does only some of what `approved` would have done, to the same resources.
+bool isWithin(const PlanTerms &now, const PlanTerms &approved);
 
 } // namespace csis::gate

@@ -166,9 +166,7 @@ void judgeSection(const SectionRow &row, const dom::element &value, GuardFacts &
 {
     const QString name = json::toText(row.name);
     if (row.rule == SectionRule::MustHold) {
-        if (!json::isTrue(value)) {
-            notEvaluated(facts, u"the plan is not complete: some changes were deferred; plan the whole root module"_s);
-        }
+        facts.isPartial = !json::isTrue(value);
         return;
     }
     if (!json::hasContent(value))

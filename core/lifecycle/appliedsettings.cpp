@@ -99,7 +99,7 @@ bool isReliable(const AppliedRun &run, const meta::MetaState &meta, const model:
     const QMap<QString, QString> known = meta::Resources(meta).find(item.kind, item.name).parts;
     const bool isCreated =
         !id.isEmpty() && (!known.contains(address) || (!known[address].isEmpty() && known[address] != id));
-    return run.state && (!run.partial || isCreated);
+    return run.state && (!run.isPartialFor(item) || isCreated);
 }
 
 } // namespace
@@ -189,13 +189,14 @@ void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const
     if (state.resources.contains(address)) {
         // Side effects change the type of a stopped instance and assign a public address. The state shows
         // neither.
-        if (run.complete && state.at(address + u".instance_state"_s) == "stopped"_L1)
+        if (run.isCompleteFor(instance.ref()) && state.at(address + u".instance_state"_s) == "stopped"_L1)
             state.resources[address].insert(u"instance_type", instance.machineType);
         const SettingsReader<aws::InstanceCall> reader{
             configuration, state, {root, instance}, {sealedRoot, sealedView}};
         read.settings = reader.settings(aws::instanceSettings());
         reader.readTags(address, *runtime, read);
-        if (!run.complete && instance.isKept() && record.settings.value(u"internet"_s) == "false"_L1)
+        if (!run.isCompleteFor(instance.ref()) && instance.isKept() &&
+            record.settings.value(u"internet"_s) == "false"_L1)
             read.settings.insert(u"internet"_s, flagValue(false));
     }
     keepSettings(record, read, isReliable(run, scope.meta, instance.ref(), address));

@@ -12,7 +12,7 @@ namespace csis::lifecycle {
 void Standing::add(const aws::StorageRootView &root, const aws::StorageView &storage)
 {
     sources << storage.key(u"type"_s) << storage.key(u"name"_s) << storage.key(u"state"_s);
-    if (storage.current == u"active"_s && !storage.recorded.retained && aws::isLive(root, storage))
+    if (storage.current == u"active"_s && !storage.recorded.retained && !storage.isRestoredInPlace && aws::isLive(root, storage))
         addresses.append(u"module.storage_"_s + storage.label + u'.' + aws::dataAddress(root.capability));
 }
 

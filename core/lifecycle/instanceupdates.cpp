@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/declaration.h"
 #include "core/aws/reconciler.h"
+#include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
 #include "core/base/text.h"
 #include "core/lifecycle/appliedsettings.h"
@@ -183,7 +184,10 @@ meta::FileSystemRecord InstanceUpdates::fileSystem(const aws::InstanceView &view
     const int size = declaredSize(view, storage);
     if (size == 0)
         return {};
-    const QString volume = m_resources.record()[aws::storagesKind][storage][u"id"_s].text();
+    const model::Storage *entry = m_configuration.storage(storage);
+    const QString volume = entry && aws::isRestoredInPlace(*entry, m_meta)
+                               ? entry->snapshotId
+                               : m_resources.record()[aws::storagesKind][storage][u"id"_s].text();
     const QString text = QString::number(size);
     return {volume, isPublicValue(m_configuration, text) ? text : shortDigest(view.name + text)};
 }

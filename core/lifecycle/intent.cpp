@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/removalrecords.h"
+#include "core/aws/volumemoves.h"
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
@@ -101,6 +102,12 @@ private:
                 blockProtected(item);
             if (record.retained)
                 checkRetained(*storage, state);
+            if (const QString obstacle = aws::isRestoredInPlace(*storage, m_meta)
+                                             ? obstacleToRestore(m_configuration, m_meta, *storage)
+                                             : QString();
+                !obstacle.isEmpty())
+                block(u"restore"_s, item,
+                      obstacle + u' ' + tr("To cancel the restore, remove `replaces_volume`."));
         }
         const QString bucket = state.facts.value(u"bucket_name"_s);
         if (bucket.isEmpty() || (storage ? storage->state != "destroyed"_L1
@@ -339,27 +346,17 @@ private:
             m_removals.append({item, record, isUndecided});
     }
 
-    // OpenTofu would start the new attachment before the old one is gone.
     void checkMovedVolumes()
     {
-        const QSet<model::ItemRef> blocked = m_review.blockedItems();
-        QMultiHash<QString, QString> holders;
-        for (const auto &[name, launch] : m_meta.launchParams.asKeyValueRange()) {
-            for (const meta::LaunchMount &mount : launch.mounts) {
-                if (launch.launched && mount.type == "ebs"_L1)
-                    holders.insert(mount.storage, name);
-            }
-        }
-        for (const model::Instance &instance : m_configuration.instances) {
-            for (const model::StorageMapping &mapping : instance.storages) {
-                const model::ItemRef holder{aws::instancesKind, holders.value(mapping.storage)};
-                if (!holder.name.isEmpty() && !holders.contains(mapping.storage, instance.name) &&
-                    !blocked.contains(holder) && isDeployed(m_meta, holder))
-                    block(u"attached"_s, holder,
-                          tr("Storage '%1' is still attached to '%2', so moving it takes two applies. Apply "
-                             "without the mount on '%3', then add it and apply again.")
-                              .arg(mapping.storage, holder.name, instance.name));
-            }
+        for (const aws::VolumeMove &move : aws::volumeMoves(m_configuration, m_meta)) {
+            const model::ItemRef holder{aws::instancesKind, move.from};
+            if (!m_configuration.item(holder) && isDeployed(m_meta, holder) &&
+                aws::recordAtRemoval(m_configuration, m_meta, holder).retain)
+                block(u"attached"_s, holder,
+                      tr("Storage '%1' cannot move to '%3', because '%2' stays in AWS with its volumes. "
+                         "Apply the "
+                         "move before you remove '%2'.")
+                          .arg(move.storage, move.from, move.to));
         }
     }
 
@@ -524,6 +521,27 @@ QStringList instancesMounting(const meta::MetaState &meta, const QString &storag
             instances.append(name);
     }
     return instances;
+}
+
+QString obstacleToRestore(const config::Configuration &configuration, const meta::MetaState &meta,
+                          const model::Storage &storage)
+{
+    if (storage.protect || meta::Resources(meta).find(storage.kind, storage.name).protect)
+        return IntentReviewer::tr("Storage '%1' is protected, so its volume cannot be replaced. First apply "
+                                  "it with `protect: false`.")
+            .arg(storage.name);
+    for (const QString &name : instancesMounting(meta, storage.name)) {
+        if (!configuration.instance(name) || meta.pins.pendingReplacements.contains(name))
+            return IntentReviewer::tr(
+                       "Apply the removal or the replacement of instance '%1' before you restore '%2'.")
+                .arg(name, storage.name);
+        if (!aws::updatesMountsAtBoot(configuration, meta, name))
+            return IntentReviewer::tr("Instance '%1' could not mount a new volume for '%2'. First apply with "
+                                      "live updates while it "
+                                      "is running, or restore the snapshot with --as.")
+                .arg(name, storage.name);
+    }
+    return {};
 }
 
 const model::Storage *storageUsingBucket(const config::Configuration &configuration, const QString &bucket)

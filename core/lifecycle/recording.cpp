@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/storageviews.h"
+#include "core/aws/volumemoves.h"
 #include "core/identity/serverregistry.h"
 #include "core/lifecycle/emit.h"
 #include "core/gate/projectedstate.h"
@@ -98,7 +99,8 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
             continue; // nothing was created
         const QMap<QString, QString> facts = storageFacts(configuration, storage);
         const QString reached = reachedState(meta, run, storage.name, facts.value(u"type"_s), storage.state);
-        if (reached.isEmpty())
+        const bool isRestored = aws::isRestoredInPlace(storage, meta);
+        if (reached.isEmpty() || (isRestored && reached != active))
             continue;
         meta::StorageRecord &record = records[storage.name];
         const QMap<QString, QString> before = record.facts;
@@ -108,7 +110,9 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
             sealState(record, configuration, storage);
             changed = true;
         }
-        if (!run.partial) {
+        if (isRestored && run.state && run.state->modules.value(aws::moduleAddress(storage.ref())).parts.value(u"aws_ebs_volume.this"_s) != storage.replacesVolume)
+            record.facts.insert(u"snapshot_id"_s, storage.snapshotId);
+        if (!run.isPartialFor(storage.ref())) {
             record.facts.insert(u"builder"_s, root.name); // a retained archive may come back under another builder
             noteSettings(record.facts, configuration, storage);
             if (!storage.snapshotId.isEmpty() && !meta::Resources(meta).find(storage.kind, storage.name).lost.isEmpty())
@@ -151,7 +155,7 @@ public:
         for (const model::Instance &instance : m_configuration.instances) {
             if (instance.type != m_root.name)
                 continue;
-            if (m_run.partial && (!wasLaunched(instance.name) || awaitsRename(m_meta, instance.ref())))
+            if (m_run.isPartialFor(instance.ref()) && (!wasLaunched(instance.name) || awaitsRename(m_meta, instance.ref())))
                 continue;
             if (instance.ephemeral && isGone(instance.name)) {
                 countMoment(instance.name);
@@ -418,7 +422,8 @@ QStringList unappliedMounts(const config::Configuration &configuration, const me
             if (!storage || storage->type != producer)
                 continue;
             const meta::ResourceRecord record = resources.find(storage->kind, storage->name);
-            if (meta.storageState.value(storage->name).state != active || !record.movedFrom.isEmpty() || record.retained)
+            if (meta.storageState.value(storage->name).state != active || !record.movedFrom.isEmpty() || record.retained
+                || aws::isRestoredInPlace(*storage, meta))
                 names.append(storage->name);
         }
     }

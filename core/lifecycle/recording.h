@@ -24,6 +24,10 @@ struct AppliedRun {
     QMap<QString, QString> launchScripts{};             ///< by ID, of the instances whose contents are not recorded yet
     bool isShutdown = false;                            ///< the run belongs to `destroy`
     QStringList emptyVolumes{};                         ///< the storages whose volumes the plan created from no snapshot
+    QSet<model::ItemRef> finished{};                    ///< of a partial apply: the items for which all was done
+
+    bool isPartialFor(const model::ItemRef &item) const { return partial && !finished.contains(item); }
+    bool isCompleteFor(const model::ItemRef &item) const { return complete || finished.contains(item); }
 };
 
 struct Recorded {

@@ -34,7 +34,7 @@ public:
             meta::ResourceRecord record = observe(storage);
             const QString type = storageFacts(m_configuration, storage).value(u"type"_s);
             record.groups = storage.groups;
-            if (!m_run.partial)
+            if (!m_run.isPartialFor(storage.ref()))
                 record.shareMode =
                     type != "efs"_L1 || isEncrypted(storage, "share_mode"_L1) ? QString() : storage.shareMode;
             if (isEncrypted(storage, "public_read"_L1))
@@ -99,16 +99,17 @@ private:
         meta::ResourceRecord record = m_resources.find(item.kind, item.name);
         record.root = m_root.name;
         record.file = item.transient ? QString() : item.file;
+        const bool isPartial = m_run.isPartialFor(item.ref());
         // Nothing could lift the protection of a resource that a killed apply has deleted.
-        const bool isGone = m_run.partial && m_run.state && !record.id.isEmpty() &&
-                            !isInState(*m_run.state, m_meta, item.ref());
-        record.protect = (item.protect && !isGone) || (m_run.partial && record.protect);
+        const bool isGone =
+            isPartial && m_run.state && !record.id.isEmpty() && !isInState(*m_run.state, m_meta, item.ref());
+        record.protect = (item.protect && !isGone) || (isPartial && record.protect);
         record.finalSnapshot =
-            aws::takesFinalSnapshot(m_configuration, item) || (m_run.partial && record.finalSnapshot);
-        record.retain = item.onRemove == "retain"_L1 || (m_run.partial && record.retain);
+            aws::takesFinalSnapshot(m_configuration, item) || (isPartial && record.finalSnapshot);
+        record.retain = item.onRemove == "retain"_L1 || (isPartial && record.retain);
         const QMap<QString, QString> parts =
             m_run.state ? m_run.state->modules.value(aws::moduleAddress(item.ref())).parts : record.parts;
-        if (m_run.partial) {
+        if (isPartial) {
             record.parts.insert(parts);
             return record;
         }
@@ -132,8 +133,9 @@ private:
                                                   .state.at(u"aws_instance.this.instance_state"_s)
                                                   .toString()
                                                   .startsWith("stop"_L1);
-        record.contents =
-            known ? updates.afterApply(*view, *known, !m_run.partial, isStopped) : meta::InstanceContents();
+        record.contents = known
+                              ? updates.afterApply(*view, *known, !m_run.isPartialFor(view->ref()), isStopped)
+                              : meta::InstanceContents();
         recordSettings(record, m_decrypted, *view, m_run);
     }
 

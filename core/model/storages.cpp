@@ -221,6 +221,9 @@ const Kind &storageKind()
             .add(&Storage::snapshotId, {.name = u"snapshot_id"_s, .mayBeEncrypted = false,
                                         .doc = Say::tr("EBS only. The snapshot that a new volume is restored from."),
                                         .form = {Say::tr("Restore from snapshot"), Section::Other, Traits::Ebs}})
+            .add(&Storage::replacesVolume, {.name = u"replaces_volume"_s, .mayBeEncrypted = false,
+                                            .doc = Say::tr("EBS only. If the storage has the volume with this ID, an apply takes a snapshot of it and replaces it by one from `snapshot_id`."),
+                                            .form = {Say::tr("Volume to replace"), Section::Other, Traits::Ebs}})
             .object(&Storage::backup, {.name = u"backup"_s, .type = FieldType::Object,
                                        .doc = Say::tr("Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3."),
                                        .shorthand = backupShorthand(), .synonyms = {u"snapshots"_s},

@@ -63,6 +63,7 @@ struct StorageOptions {
     QString shareMode = QStringLiteral("2770");
     QString state = QStringLiteral("active");
     QString snapshotId;
+    QString replacesVolume;
     std::optional<Backup> backup;
 
     bool operator==(const StorageOptions &) const = default;

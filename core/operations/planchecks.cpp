@@ -6,9 +6,11 @@
 #include "core/aws/policytag.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/usagehistory.h"
+#include "core/aws/volumemoves.h"
 #include "core/base/text.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
+#include "core/terraform/backendstateless.h"
 
 using namespace Qt::StringLiterals;
 
@@ -265,6 +267,41 @@ QStringList PlanChecks::backupNotes() const
     return notes;
 }
 
+bool PlanChecks::changesOtherThan(const QStringList &names) const
+{
+    const auto excluded = itemsByAddress(lifecycle::itemKindOf(root), names);
+    return std::ranges::any_of(plan.summary.changes, [&](const gate::Change &change) {
+        return !change.isData && change.actions != QStringList{u"delete"_s} &&
+               !excluded.contains(moduleCallOf(change.address));
+    });
+}
+
+QStringList withReceivers(const lifecycle::Root &root, const config::Configuration &configuration,
+                          const meta::MetaState &meta, QStringList names)
+{
+    if (lifecycle::itemKindOf(root) == aws::storagesKind)
+        return names;
+    const QList<aws::VolumeMove> moves = aws::volumeMoves(configuration, meta);
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        for (const aws::VolumeMove &move : moves) {
+            if (move.from == names[i] && !names.contains(move.to))
+                names.append(move.to);
+        }
+    }
+    return names;
+}
+
+bool canPostpone(const lifecycle::Root &root, const meta::MetaState &meta, const QStringList &names)
+{
+    // OpenTofu cannot leave out what it has to move. The teardown of ephemeral instances plans everything.
+    const auto isRenamed = [&](const QString &name) {
+        const meta::ResourceRecord record = meta::Resources(meta).find(lifecycle::itemKindOf(root), name);
+        return !record.movedFrom.isEmpty() || !record.movedMounts.isEmpty();
+    };
+    return terraform::estateAt(root.location).isEmpty() && std::ranges::none_of(names, isRenamed) &&
+           std::ranges::count(root.deferred, lifecycle::StepKind::Plan, &lifecycle::Step::kind) == 1;
+}
+
 QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::MetaState &meta)
 {
     QStringList storages = root.sanctions.isEmpty() ? QStringList() : meta.storageState.keys();
@@ -289,7 +326,7 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
             const QStringList needed = lifecycle::unappliedMounts(configuration, meta, root.name);
             QString message;
             // The root module would have to be applied both before and after the instances.
-            if (!needed.isEmpty())
+            if (!needed.isEmpty() && !canPostpone(root, meta, {storage}))
                 message = PlanChecks::tr(
                               "Storage '%1' is still mounted on %2, but the instances can change only after "
                               "builder "
@@ -303,6 +340,30 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
             if (!message.isEmpty())
                 blocks.append({u"attached"_s, message, {{aws::storagesKind, storage}}, {}});
         }
+    }
+    const auto isApplied = [&](const QString &name) {
+        return std::ranges::any_of(
+            roots, [&](const lifecycle::Root &root) { return root.name == name && root.mayApply; });
+    };
+    const auto requireHolder = [&](const model::Item &item, const QString &root, const QString &storage) {
+        for (const QString &name : lifecycle::instancesMounting(meta, storage)) {
+            const model::ItemRef holder{aws::instancesKind, name};
+            const QString other = lifecycle::recordedRoot(meta, holder);
+            if (isApplied(root) && !other.isEmpty() && !isApplied(other) &&
+                lifecycle::isDeployed(meta, holder))
+                blocks.append({u"attached"_s,
+                               PlanChecks::tr(
+                                   "Storage '%1' is still mounted on %2. Apply builder '%3' in the same run.")
+                                   .arg(storage, name, other),
+                               {item.ref()},
+                               {}});
+        }
+    };
+    for (const aws::VolumeMove &move : aws::volumeMoves(configuration, meta))
+        requireHolder(*configuration.instance(move.to), configuration.instance(move.to)->type, move.storage);
+    for (const model::Storage &storage : configuration.storages) {
+        if (aws::isRestoredInPlace(storage, meta))
+            requireHolder(storage, storage.type, storage.name);
     }
     return blocks;
 }

@@ -42,6 +42,8 @@ struct PlanChecks
     QStringList unencryptedInstances() const;
     /// What the reviewer should know about the backup policies, which the changes alone do not show.
     QStringList backupNotes() const;
+    /// Whether the plan does anything but delete, apart from what it does to these items.
+    bool changesOtherThan(const QStringList &names) const;
 
     Q_DECLARE_TR_FUNCTIONS(csis::operations::PlanChecks)
 };
@@ -53,5 +55,12 @@ QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::Me
 QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
                                          const config::Configuration &configuration,
                                          const meta::MetaState &meta);
+
+/// These items, and the instances that are to get a volume from one of them.
+QStringList withReceivers(const lifecycle::Root &root, const config::Configuration &configuration,
+                          const meta::MetaState &meta, QStringList names);
+
+/// Whether a pass over a root module can leave out these items.
+bool canPostpone(const lifecycle::Root &root, const meta::MetaState &meta, const QStringList &names);
 
 } // namespace csis::operations

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/storageviews.h"
+#include "core/aws/volumemoves.h"
 #include "core/lifecycle/intent.h"
 
 #include <QCoreApplication>
@@ -50,6 +51,11 @@ public:
             return deleteArchive();
         case CheckImage:
             return checkImage();
+        case Detach:
+            if (!storageChange(u"ebs"_s).address.isEmpty())
+                return detachForRestore();
+            detachMovedVolumes();
+            break;
         case CheckDetached:
             id = deletedId(storageChange(u"ebs"_s)) + deletedId(storageChange(u"efs"_s));
             add(CheckDetached, aws::storagesKind, id, tr("Check that no instance uses %1").arg(id));
@@ -62,7 +68,9 @@ public:
         case Unmount:
             id = instanceChange().priorId();
             add(Unmount, aws::instancesKind, id,
-                tr("Unmount %1 on instance %2 (%3), ending the processes that use it")
+                (instanceChange().before["instance_state"_L1] == "stopped"_L1
+                     ? tr("Take %1 from instance %2 (%3), which stays stopped")
+                     : tr("Unmount %1 on instance %2 (%3), ending the processes that use it"))
                     .arg(step.item.section(u':', 1), m_item, id));
             break;
         case SetTypes:
@@ -122,6 +130,48 @@ private:
         if (m_record.snapshot.volume == volume)
             text = tr("%1, replacing %2 from an unfinished run").arg(text, m_record.snapshot.id);
         add(Snapshot, aws::storagesKind, volume, text);
+        return {};
+    }
+
+    void detachMovedVolumes()
+    {
+        for (const aws::VolumeMove &move : aws::volumeMoves(m_configuration, m_meta)) {
+            m_item = move.from;
+            const gate::ResourceChange attachment =
+                m_changes.value(uR"(%1.aws_volume_attachment.this["%2"])"_s.arg(
+                    aws::moduleAddress({aws::instancesKind, move.from}), move.storage));
+            if (const QString volume = attachment.before["volume_id"_L1].toString(); attachment.destroys())
+                add(Detach, aws::instancesKind, volume,
+                    tr("Detach %1 (%2) from %3 before it is attached to %4")
+                        .arg(move.storage, volume, move.from, move.to));
+        }
+    }
+
+    Result<void> detachForRestore()
+    {
+        const gate::ResourceChange change = storageChange(u"ebs"_s);
+        const QString volume = deletedId(change);
+        if (volume.isEmpty())
+            return {};
+        const model::Storage *storage = m_configuration.storage(m_item);
+        if (!storage || storage->replacesVolume != volume ||
+            change.after["snapshot_id"_L1] != storage->snapshotId)
+            return unsafe(tr("The plan replaces %1, but not as storage '%2' requests. Run `state sync`, and "
+                             "then `snapshot restore` again.")
+                              .arg(volume, m_item));
+        const Result<QStringList> snapshots = m_lookups.snapshotsNamed({});
+        if (!snapshots)
+            return std::unexpected(snapshots.error());
+        if (!snapshots->contains(storage->snapshotId))
+            return unsafe(
+                tr("Storage '%1' is not replaced, because snapshot %2 does not exist. Choose one from "
+                   "`snapshot list %1`.")
+                    .arg(m_item, storage->snapshotId));
+        const QString holder = lifecycle::instancesMounting(m_meta, m_item).value(0);
+        add(Detach, aws::storagesKind, volume,
+            holder.isEmpty() ? tr("Check that no instance uses %1").arg(volume)
+                             : tr("Unmount and detach %1 (%2) on %3, ending the processes that use it")
+                                   .arg(m_item, volume, holder));
         return {};
     }
 

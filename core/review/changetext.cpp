@@ -106,7 +106,7 @@ QString ChangeText::advice(const PendingItem &item)
 QString ChangeText::waiting(const PendingItem &item)
 {
     if (item.power == PendingItem::Power::Stopped && item.action == PendingItem::Action::Update &&
-        !item.detached.isEmpty())
+        !item.detached.isEmpty() && !item.updatesAtBoot)
         return tr("%1 is stopped, and must run to unmount. To finish, run `start %1` and apply.")
             .arg(item.name);
     if (!item.waitsForStart())

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/storagetype.h"
+#include "core/aws/volumemoves.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/sharedrecords.h"
@@ -146,6 +147,12 @@ private:
                  .obstacle =
                      tr("A file system keeps its first name in AWS, unless you write `tags: {Name: %1}`.")
                          .arg(storage.name)});
+        if (aws::isRestoredInPlace(storage, m_meta)) {
+            item.action = Action::Replace;
+            item.keepsSnapshot = true;
+            comparison.add(
+                {u"snapshot_id"_s, valueOrUnset(state.facts.value(u"snapshot_id"_s)), storage.snapshotId});
+        }
         compareProtection(comparison, storage);
         keep(std::move(item), comparison.hasUnknown());
     }
@@ -172,6 +179,11 @@ private:
         item.keepsSnapshot = view.replaced && view.finalSnapshot;
         ItemComparison comparison(m_configuration, m_meta, item);
         compareLaunch(m_scope, call, comparison, item);
+        for (const aws::MountView &mount : view.mounts) {
+            if (aws::isRestoredInPlace(*m_configuration.storage(mount.storage), m_meta) &&
+                !item.attached.contains(mount.storage))
+                item.attached.append(mount.storage);
+        }
         bool isKnown = true;
         if (durable) {
             comparison.compareTable(aws::instanceSettings(), call);
@@ -201,6 +213,7 @@ private:
                 : m_updates.known(view.name, id, m_observed.launchScripts);
         if (!known)
             return !view.firstBoot && !view.isLive;
+        item.updatesAtBoot = !view.replaced && known->fetchesAccounts && view.fetchesAccounts();
         const lifecycle::PendingUpdate update = m_updates.compare(view, *known);
         if (update.isEmpty())
             return true;
@@ -215,7 +228,6 @@ private:
                            .arg(lifecycle::commandText(m_configuration, {u"replace"_s, view.name}));
         if (view.isLive && !view.replaced) {
             item.updates = update.changes;
-            item.updatesAtBoot = known->fetchesAccounts && view.fetchesAccounts();
             if (item.power == Unknown && update.isPostponed)
                 item.power = WasStopped;
         } else if (update.settings.isEmpty()) {

@@ -65,8 +65,8 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
         warnIfSet(findings, storage, storage.node, key, reason);
     };
     if (type != "ebs"_L1) {
-        for (const QStringView key :
-             {u"availability_zone", u"size", u"volume_type", u"iops", u"throughput", u"snapshot_id"})
+        for (const QStringView key : {u"availability_zone", u"size", u"volume_type", u"iops", u"throughput",
+                                      u"snapshot_id", u"replaces_volume"})
             warn(key, u"it applies to EBS only");
         warnIfSet(findings, storage, storage.node.find(u"backup"), u"every_hours", u"it applies to EBS only");
         warn(u"final_snapshot", u"it applies to EBS only; use `protect` or `on_remove: retain`");

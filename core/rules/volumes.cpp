@@ -3,6 +3,7 @@
 // The sizes and settings of root volumes and EBS storages.
 #include "core/aws/addresses.h"
 #include "core/aws/stockimage.h"
+#include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
 #include "core/base/plainmessage.h"
 #include "core/meta/resources.h"
@@ -126,6 +127,12 @@ void checkVolumes(const Subject &subject, Findings &findings)
                 findings.add(storage->ref(), u"snapshot_id"_s,
                              u"storage '%1': '%2' is not a snapshot ID; `snapshot list` shows them"_s.arg(
                                  storage->name, storage->snapshotId));
+            if (!storage->replacesVolume.isEmpty() &&
+                (storage->snapshotId.isEmpty() || !storage->replacesVolume.startsWith("vol-"_L1)))
+                findings.add(
+                    storage->ref(), u"replaces_volume"_s,
+                    u"storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; remove it, or let `snapshot restore ID --in-place` write both"_s
+                        .arg(storage->name));
             if (secrets::isMarker(volume.type))
                 continue;
             if (isTooNewForModules(subject, volume.type))
@@ -188,11 +195,11 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
     for (const auto &[name, record] : subject.meta.storageState.asKeyValueRange()) {
         const model::Storage *storage =
             record.state == "destroyed"_L1 ? nullptr : subject.configuration.storage(name);
-        if (storage && !storage->snapshotId.isEmpty() &&
+        if (storage && !storage->snapshotId.isEmpty() && !aws::isRestoredInPlace(*storage, subject.meta) &&
             storage->snapshotId != record.facts.value(u"snapshot_id"_s))
             findings.add(
                 storage->ref(), u"snapshot_id"_s,
-                u"storage '%1' exists already, so `snapshot_id` has no effect; `snapshot restore %2 --as NAME` restores it as another storage"_s
+                u"storage '%1' exists already, so `snapshot_id` has no effect; `snapshot restore %2 --as NAME` restores it as another storage, and --in-place as this one"_s
                     .arg(name, storage->snapshotId));
     }
 }

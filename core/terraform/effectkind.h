@@ -26,6 +26,7 @@ enum class EffectKind {
     SetTypes,
     ReleaseAddresses,
     AssignAddresses,
+    Detach,
     // A run carries these out itself.
     Retire,
     Alias,
@@ -38,10 +39,10 @@ enum class EffectKind {
 };
 
 /// The steps as runner scripts spell them, in the order of the enumerators.
-inline constexpr std::array<QStringView, 14> effectNames{
-    u"check-detached",  u"stop",      u"snapshot",          u"final-snapshot",  u"empty",
-    u"delete-snapshot", u"restore",   u"update-instances",  u"unmount",         u"check-image",
-    u"root-snapshot",   u"set-types", u"release-addresses", u"assign-addresses"};
+inline constexpr std::array<QStringView, 15> effectNames{
+    u"check-detached",  u"stop",      u"snapshot",          u"final-snapshot",   u"empty",
+    u"delete-snapshot", u"restore",   u"update-instances",  u"unmount",          u"check-image",
+    u"root-snapshot",   u"set-types", u"release-addresses", u"assign-addresses", u"detach"};
 
 inline QString effectName(EffectKind kind)
 {

@@ -93,7 +93,7 @@ CASES = {
     "side-effect list": [rejected(f"stop:web {STEP}")],
     **{
         f"side-effect {action}": [rejected(f"machines {STEP} --no-dry-run")]
-        for action in ("set-types", "release-addresses", "assign-addresses")
+        for action in ("set-types", "release-addresses", "assign-addresses", "detach")
     },
     **{
         f"side-effect {action}": [rejected(f"results {STEP} --no-dry-run")]

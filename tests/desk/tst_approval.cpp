@@ -77,7 +77,7 @@ class TestApproval : public QObject
 private Q_SLOTS:
     void aLaterPlanWithinTheSummaryIsCoveredOnce()
     {
-        desk::Approval approval(firstReview(), desk::Approval::Deletions::Confirmed);
+        desk::Approval approval(firstReview());
         QVERIFY(approval.cover(questionAbout(u"disks"_s), firstReview()));
         QVERIFY(approval.cover(questionAbout(u"machines"_s), secondReview()));
         QVERIFY(!approval.cover(questionAbout(u"machines"_s), secondReview()));
@@ -101,7 +101,7 @@ private Q_SLOTS:
             {"no gate", [](Review &now) { now.gates.clear(); }},
             {"a shared resource", [](Review &now) { now.items[0].item = {}; }}};
         for (const auto &[name, alter] : alterations.asKeyValueRange()) {
-            desk::Approval approval(firstReview(), desk::Approval::Deletions::Confirmed);
+            desk::Approval approval(firstReview());
             Review now = secondReview();
             alter(now);
             QVERIFY2(!approval.cover(questionAbout(u"machines"_s), now), name.constData());
@@ -110,14 +110,12 @@ private Q_SLOTS:
 
     void aShownPlanIsCoveredOnlyAsItWasShown()
     {
-        using enum desk::Approval::Deletions;
         Review shown = firstReview();
-        QVERIFY(!desk::Approval(shown, Confirmed).cover(questionAbout(u"disks"_s, u"other"_s), shown));
+        QVERIFY(!desk::Approval(shown).cover(questionAbout(u"disks"_s, u"other"_s), shown));
         shown.items[0].destroysData = true;
-        QVERIFY(desk::Approval(shown, Confirmed).cover(questionAbout(u"disks"_s), shown));
-        QVERIFY(!desk::Approval(shown, Unconfirmed).cover(questionAbout(u"disks"_s), shown));
+        QVERIFY(desk::Approval(shown).cover(questionAbout(u"disks"_s), shown));
         shown.expected.reset();
-        QVERIFY(!desk::Approval(shown, Confirmed).cover(questionAbout(u"machines"_s), secondReview()));
+        QVERIFY(!desk::Approval(shown).cover(questionAbout(u"machines"_s), secondReview()));
     }
 
     void theSummaryLeadsWithWhatCannotBeUndone()

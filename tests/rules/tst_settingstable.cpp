@@ -98,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(others.join(u' '),
                  u"instances.ephemeral instances.home instances.mount_root "
                  "instances.packages instances.runtime instances.type instances.updates instances.users "
-                 "storages.type"_s);
+                 "storages.replaces_volume storages.type"_s);
     }
 
     void outdatedModules_data()

@@ -343,16 +343,15 @@ instances:
         self.edit("cfg/_config.yml", "original_id: lab\n", "")
         self.assertIn("csis-lab2-us-east-2-backups. Run `bootstrap`", self.plan("storage", code=1).text)
 
-    def test_05_a_volume_moves_in_two_applies_and_an_instance_leaves_a_snapshot(self):
+    def test_05_a_volume_moves_in_one_apply_and_an_instance_leaves_a_snapshot(self):
         mounts = self.remove("instances", "web")["storages"]
         self.follow(self.blocked("missing"), "Delete it")
         self.set("instances", "night", storages=mounts)
-        self.assertIn("takes two applies", self.blocked("attached").text)
-        self.set("instances", "night", storages=[])
-        self.assertEqual([kind for kind, _ in self.apply("instance-image").effects()], ["stop", "snapshot"])
+        first_pass, second_pass = ["stop", "snapshot", "detach", "update"], ["stop", "snapshot", "update"]
+        self.assertEqual([kind for kind, _ in self.apply("instance-image").effects()], first_pass + second_pass)
+        self.assertEqual(self.volume("data")["Attachments"][0]["InstanceId"], *self.running())
         (snapshot,) = json.loads(self.cli("snapshot", "list", "web", "--json").stdout)["snapshots"]
         self.assertIn("is declared", self.copy().cli("snapshot", "restore", snapshot["id"], "--as", "rescue").stdout)
-        self.set("instances", "night", storages=mounts)
 
     def test_06_an_edit_by_hand_needs_the_name(self):
         self.remove("storages", "files")

@@ -89,16 +89,12 @@ class Names(Team):
         self.set("storages", "next", moved_from=["main"])
         self.assert_blocked(reason="name-reused", text="cannot be swapped")
 
-    def test_the_advice_for_exchanging_a_mounted_volume_works(self):
+    def test_the_exchange_of_a_mounted_volume_takes_one_apply(self):
         self.set("storages", "fresh", **self.remove("storages", "data"))
         self.mount("fresh")
         self.cli("replace", "web")
-        for lifecycles in ([], ["storage"]):
-            self.assert_blocked(*lifecycles, "--no-move", reason="attached", text="Keep the entry of 'data'")
-        self.set("storages", "data", groups=GROUPS)
-        self.apply()
-        self.remove("storages", "data")
-        self.apply("storage")
+        self.assert_blocked("storage", "--no-move", reason="attached", text="'data'")
+        self.apply("--no-move")
         self.assertEqual((self.volumes("data"), self.volume("fresh")["State"]), ([], "in-use"))
 
 

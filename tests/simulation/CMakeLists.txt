@@ -9,3 +9,4 @@ csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp ../cloud/s
 set_target_properties(csis_test_simulation PROPERTIES UNITY_BUILD ON)
 
 csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp)
+csis_test(simulated_passes SIMULATED SOURCES tst_passes.cpp LABELS slow)

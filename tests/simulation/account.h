@@ -54,12 +54,16 @@ public:
         put(type, id, attributes);
     }
 
-    /// Makes an API action, or the apply of a resource address, fail with this code. An empty code ends that.
+    /// Makes an API action, "commands to NAME", or the apply of a resource address, fail with this code. An
+    /// empty code ends that.
     void refuse(const QString &what, const QString &code)
     {
         set(QStringLiteral("refusal"), what, QStringLiteral("code"), code);
     }
-    QString refusalOf(const QString &what) const { return m_file[u"refusal"][what][u"code"].toString(); }
+    QString refusalOf(const QString &what) const
+    {
+        return what.isEmpty() ? QString() : m_file[u"refusal"][what][u"code"].toString();
+    }
 
 private:
     QJsonObject m_file;

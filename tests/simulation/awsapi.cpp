@@ -90,6 +90,13 @@ public:
                            u"volumeId><volumeSize>{size}</volumeSize>"
                            "<encrypted>{encrypted}</encrypted><startTime>{time}</startTime>"_s;
                 }));
+        for (const QJsonObject &one : m_account.all(u"aws_volume_attachment"_s)) {
+            if (action == "DetachVolume"_L1 && one[u"volume_id"] == parameter(u"VolumeId"_s) &&
+                one[u"instance_id"] == instance) {
+                m_account.put(u"aws_volume_attachment"_s, one[u"id"].toString(), {});
+                return QString();
+            }
+        }
         if (action == "CreateSnapshot"_L1)
             return u"<snapshotId>%1</snapshotId>"_s.arg(takeSnapshot());
         if (const QString ami = parameter(u"Owner.1"_s) == "amazon"_L1
@@ -198,8 +205,9 @@ Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
             200,
             R"({"Status": "Success", "ResponseCode": 0, "StandardOutputContent": "csis-sandbox: simulated\n)" +
                 QByteArray::fromHex(body[u"CommandId"].toString().mid(1).toLatin1()) + "\"}"};
-    if (SimulatedAccount().find(instanceType, body[u"InstanceIds"][0].toString()).value(u"instance_state") !=
-        "running"_L1)
+    const QJsonObject instance = SimulatedAccount().find(instanceType, body[u"InstanceIds"][0].toString());
+    if (instance[u"instance_state"] != "running"_L1 ||
+        !SimulatedAccount().refusalOf(u"commands to "_s + instance[u"tags"][u"Name"].toString()).isEmpty())
         return {400, R"({"__type": "InvalidInstanceId"})"};
     // The ID carries what an unmount prints.
     const QString printed = QRegularExpression(u"unmounted: [^']+"_s)

@@ -223,10 +223,12 @@ ModuleInterpreter::ModuleInterpreter(QString folder, QString prefix, QJsonObject
     }
 }
 
-QJsonObject ModuleInterpreter::run()
+QJsonObject ModuleInterpreter::run(const std::function<bool(const QString &)> &isTargeted)
 {
     QJsonObject outputs;
     for (const QByteArray &name : m_definitions.keys()) {
+        if (isTargeted && !isTargeted(QString::fromUtf8(name).replace("output."_L1, "module."_L1)))
+            continue;
         if (const Constant value = resolve(name); name.startsWith("output."))
             outputs.insert(QString::fromUtf8(name.split('.').last()), jsonOf(value));
     }

@@ -32,7 +32,7 @@ public:
     ModuleInterpreter(QString folder, QString prefix, QJsonObject variables, Provider provider);
 
     /// Passes every resource to the provider, each after those that it refers to, and returns the outputs.
-    QJsonObject run();
+    QJsonObject run(const std::function<bool(const QString &)> &isTargeted = {});
     /// The source text of the attributes of each block of a type, such as `moved`.
     QList<QMap<QString, QString>> literalBlocks(QByteArrayView type) const;
 

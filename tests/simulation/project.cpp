@@ -112,7 +112,7 @@ SimulatedRun SimulatedProject::run(events::RunMode mode) const
         if (const auto *ask = event.as<events::Ask>()) {
             if (const desk::Review now = builder.build();
                 !approves || !approval || !approval->cover(*ask, now))
-                approval.emplace(result.questions.emplaceBack(now), desk::Approval::Deletions::Confirmed);
+                approval.emplace(result.questions.emplaceBack(now));
             QCOMPARE(write(keyboard[1], approves ? "yes\n" : "no \n", 4), 4);
         }
         if (onEvent)

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/provider.h"
-
-#include <QRandomGenerator>
+#include "tests/simulation/account.h"
 
 using namespace Qt::StringLiterals;
 
@@ -37,7 +36,9 @@ QJsonObject computedAttributes(const ConfiguredResource &resource)
         "aws_efs_file_system": {"id": "fs-@"},
         "aws_efs_access_point": {"id": "fsap-@", "file_system_arn": "arn:aws:elasticfilesystem:simulated"},
         "aws_security_group": {"id": "sg-@"}})"_s;
-    const QString number = u"%1"_s.arg(QRandomGenerator::global()->generate64(), 17, 16, QChar(u'0'));
+    // A real plan does not know the ID, so planning twice must not give two.
+    const size_t hash = qHashMulti(0, resource.address, SimulatedAccount().all(u"apply"_s).size());
+    const QString number = u"%1"_s.arg(hash, 17, 16, QChar(u'0'));
     QJsonObject attributes =
         overlaid({{u"id"_s, resource.type == "aws_s3_bucket"_L1 ? resource.arguments[u"bucket"] : number},
                   {u"arn"_s, u"arn:aws:simulated:"_s + number}},

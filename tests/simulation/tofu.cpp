@@ -107,12 +107,13 @@ public:
         const QJsonObject state = objectIn(fileBytes(statePath()));
         refresh(root);
         const QByteArray refreshed = stateWith(state, m_prior);
-        const QJsonObject outputs = root.run();
+        const QJsonObject outputs = root.run(std::bind_front(&Planner::isTargeted, this));
         for (const auto &[address, before] : m_prior.asKeyValueRange()) {
             const bool isForgotten =
                 std::ranges::any_of(root.literalBlocks("removed"),
                                     [&](const auto &block) { return isWithin(address, block[u"from"_s]); });
-            m_changes.prepend(change(address, {isForgotten ? u"forget"_s : u"delete"_s}, before, {}));
+            if (isTargeted(address))
+                m_changes.prepend(change(address, {isForgotten ? u"forget"_s : u"delete"_s}, before, {}));
         }
         QJsonObject outputChanges;
         for (const QString &name : outputs.keys()) {
@@ -130,6 +131,7 @@ public:
             {u"aws"_s, QJsonObject{{u"name"_s, u"aws"_s}, {u"expressions"_s, region}}}};
         const QByteArray json =
             QJsonDocument(QJsonObject{{u"format_version"_s, u"1.2"_s},
+                                      {u"complete"_s, isTargeted({})},
                                       {u"resource_changes"_s, m_changes},
                                       {u"resource_drift"_s, m_drift},
                                       {u"output_changes"_s, outputChanges},
@@ -143,6 +145,14 @@ public:
     }
 
 private:
+    bool isTargeted(const QString &address) const
+    {
+        const QStringList targets = m_arguments.filter(u"-target="_s);
+        return targets.isEmpty() || std::ranges::any_of(targets, [&](const QString &option) {
+                   return isWithin(address, option.section(u'=', 1));
+               });
+    }
+
     void refresh(const ModuleInterpreter &root)
     {
         const SimulatedAccount account;
@@ -225,7 +235,12 @@ void applyPlan(const QByteArray &planFile)
         failWith(u"Saved plan is stale"_s);
     AttributesByAddress resources = resourcesOfState(*gate::planMember(planFile, "tfstate"));
     SimulatedAccount account;
+    account.set(u"apply"_s, QUuid::createUuid().toString(), u"state"_s, statePath());
     QString error;
+    QStringList failed;
+    QStringList attached; // nothing makes an attachment wait for the end of another
+    for (const QJsonObject &one : account.all(u"aws_volume_attachment"_s))
+        attached.append(one[u"volume_id"].toString());
     for (const QJsonValue entry : plan[u"resource_changes"].toArray()) {
         const QString address = entry[u"address"].toString();
         const QString type = entry[u"type"].toString();
@@ -234,13 +249,29 @@ void applyPlan(const QByteArray &planFile)
         const QJsonObject after = entry[u"change"][u"after"].toObject();
         if (before == after)
             continue;
-        if (error = account.refusalOf(address); !error.isEmpty())
-            break;
+        const QString module = entry[u"module_address"].toString();
+        if (failed.contains(module))
+            continue;
+        QString refusal = account.refusalOf(address);
+        if (before.isEmpty() && attached.contains(after[u"volume_id"].toString()) &&
+            type == "aws_volume_attachment"_L1)
+            refusal = u"VolumeInUse"_s;
+        const auto report = [&](const char *what) {
+            std::printf("%s: %s complete after 0s\n", qPrintable(address), what);
+        };
+        if (actions.contains("delete"_L1) && (refusal.isEmpty() || !after.isEmpty())) {
+            account.put(type, resources.take(address).value(u"id").toString(), {});
+            report("Destruction");
+        }
+        if (!refusal.isEmpty()) {
+            error += u"api error %1: simulated\n\n  with %2,\n"_s.arg(refusal, address);
+            failed.append(module);
+            continue;
+        }
         resources.remove(address);
-        if (actions.contains("delete"_L1))
-            account.put(type, before[u"id"].toString(), {});
         if (after.isEmpty())
             continue;
+        report(actions.contains("create"_L1) ? "Creation" : "Modifications");
         QJsonObject now =
             account.find(type, after[u"id"].toString()); // a side effect may have changed it since the plan
         for (const QString &key : after.keys()) {
@@ -250,8 +281,18 @@ void applyPlan(const QByteArray &planFile)
         account.put(type, after[u"id"].toString(), resources[address] = now);
     }
     QJsonObject outputs = plan[u"output_changes"].toObject();
-    for (QJsonValueRef output : outputs)
-        output = QJsonObject{{u"value"_s, output.toObject().value(error.isEmpty() ? u"after" : u"before")}};
+    for (const QString &name : outputs.keys())
+        outputs[name] = QJsonObject{
+            {u"value"_s, outputs.value(name)[failed.contains(u"module."_s + name) ? u"before" : u"after"]}};
+    for (const QString &name : outputs.keys()) {
+        if (outputs.value(name).toObject().isEmpty())
+            outputs.remove(name);
+    }
+    const QJsonObject kept = plan[u"complete"].toBool() ? QJsonObject() : state.value(u"outputs").toObject();
+    for (const QString &name : kept.keys()) {
+        if (!outputs.contains(name))
+            outputs.insert(name, kept[name]);
+    }
     state.insert(u"outputs", outputs);
     state.insert(u"serial", state.value(u"serial").toInt() + 1);
     if (state.value(u"lineage").toString().isEmpty())

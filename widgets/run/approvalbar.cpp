@@ -70,17 +70,19 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
         review.sandbox
             ? tr("Apply the changes in %1 to the sandbox?").arg(roots)
             : tr("Apply the changes in %1 to AWS (%2)?").arg(roots, desk::ReviewText::account(review)));
-    const bool destroys = std::ranges::any_of(review.items, [this](const desk::ItemChanges &item) {
-        return item.destroysData && m_shown.approvable.contains(item.root);
-    });
+    const bool destroys =
+        std::ranges::any_of(review.items,
+                            [this](const desk::ItemChanges &item) {
+                                return item.destroysData && m_shown.approvable.contains(item.root);
+                            }) ||
+        (review.expected && std::ranges::any_of(*review.expected, &events::PendingItem::isDeleted));
     if (review.nameQuestion)
         m_question->setText(review.sandbox ? tr("Delete everything that is listed above from the sandbox?")
                                            : tr("Delete everything that is listed above from AWS (%1)?")
                                                  .arg(desk::ReviewText::account(review)));
     else if (review.expected && !review.expected->isEmpty())
-        m_question->setText(
-            m_question->text() + u' ' +
-            tr("Studio asks again if a later plan goes beyond this summary, or deletes data."));
+        m_question->setText(m_question->text() + u' ' +
+                            tr("Studio asks again if a later plan goes beyond this summary."));
     m_apply->setText(review.nameQuestion ? tr("Delete everything") : tr("Apply"));
     m_warning->setText((destroys || review.nameQuestion ? tr("This destroys data. To confirm, type: %1")
                                                         : tr("This widens access. To confirm, type: %1"))

@@ -177,7 +177,7 @@ void RunsPage::connectCurrentRun()
             Q_EMIT answerGiven(*asked, true);
             return;
         }
-        m_approval.emplace(shown, desk::Approval::Deletions::Confirmed);
+        m_approval.emplace(shown);
         m_evaluated.clear();
         answerIfDecided();
     });

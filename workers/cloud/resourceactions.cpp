@@ -106,6 +106,27 @@ Result<void> requireDetached(const AwsClient &client, const QString &volume)
                        .arg(volume, status, item["attachmentSet"_L1]["item"_L1]["instanceId"_L1].text));
 }
 
+Result<void> detachVolume(const AwsClient &client, const QString &volume, const QString &instance,
+                          const Progress &progress)
+{
+    const Error timeout{u"volume.attached"_s,
+                        tr("Volume %1 was not detached within 10 minutes. Stop instance %2, and apply again.")
+                            .arg(volume, instance)};
+    bool requested = false;
+    return waitUntil(client, {10min, timeout, progress}, [&]() -> Result<bool> {
+        const Result<void> detached = requireDetached(client, volume);
+        if (detached || detached.error().id != timeout.id || instance.isEmpty())
+            return detached.transform([] { return true; });
+        if (requested)
+            return false;
+        return askEc2(client, u"DetachVolume"_s, {{u"VolumeId"_s, volume}, {u"InstanceId"_s, instance}})
+            .transform([&](const live::Element &) {
+                requested = true;
+                return false;
+            });
+    });
+}
+
 Result<void> requireRestored(const AwsClient &client, const QString &snapshot)
 {
     const Result<live::Element> answer =

@@ -12,6 +12,9 @@ namespace csis::cloud {
 
 /// Fails unless the volume is attached to no instance.
 Result<void> requireDetached(const AwsClient &client, const QString &volume);
+/// Detaches a volume from this instance, never by force, and waits until it is available.
+Result<void> detachVolume(const AwsClient &client, const QString &volume, const QString &instance,
+                          const Progress &progress);
 /// Fails unless a usable volume was created from the snapshot.
 Result<void> requireRestored(const AwsClient &client, const QString &snapshot);
 /// Starts a snapshot and returns its ID.

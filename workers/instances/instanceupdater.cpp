@@ -3,6 +3,7 @@
 #include "workers/instances/instanceupdater.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/volumemoves.h"
 #include "core/gate/datalesstypes.h"
 #include "core/operations/liveupdate.h"
 
@@ -123,14 +124,10 @@ Result<QList<events::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan
             running.insert(instance.name, change.id);
             continue;
         }
-        // It has the UUID of its original until it is first mounted.
         for (const QString &name : change.attaches) {
             if (const model::Storage *storage = m_configuration->storage(name);
-                storage && !storage->snapshotId.isEmpty())
-                return failure(u"side-effect.unsafe"_s, tr("Instance '%1' is stopped, and could mistake the "
-                                                           "restored storage '%2' for its original "
-                                                           "when it boots. Run `start %1`, and apply again.")
-                                                            .arg(instance.name, name));
+                storage && aws::couldMistakeAtBoot(*storage, m_tree.meta, instance.name))
+                return failure(u"side-effect.unsafe"_s, mistakenVolumeMessage(instance.name, name));
         }
     }
     const LaunchScripts scripts = readLaunchScripts(*m_configuration, m_tree.meta, running, m_environment);
@@ -191,8 +188,7 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
     }
     if (problems.isEmpty())
         return {};
-    return failure(u"live.failed"_s, problems.join(u'\n') + u'\n' +
-                                         tr("The plan was applied. Fix the cause, and apply again."));
+    return failure(u"live.failed"_s, problems.join(u'\n') + u'\n' + tr("Fix the cause, and apply again."));
 }
 
 Result<InstanceUpdater::Job> InstanceUpdater::prepare(const cloud::AwsClient &client, const QString &name,
@@ -252,6 +248,13 @@ Result<void> InstanceUpdater::finish(const Job &job)
         m_progress((report.simulated ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
                        .arg(job.name));
     return {};
+}
+
+QString mistakenVolumeMessage(const QString &instance, const QString &storage)
+{
+    return tr("Instance '%1' is stopped, and could mistake the restored storage '%2' for its original "
+              "when it boots. Run `start %1`, and apply again.")
+        .arg(instance, storage);
 }
 
 Result<void> recordContents(LoadedTree &tree, const QString &name, const meta::InstanceContents &contents)

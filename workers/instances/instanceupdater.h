@@ -39,6 +39,9 @@ private:
     cloud::Progress m_progress;
 };
 
+/// See aws::couldMistakeAtBoot().
+QString mistakenVolumeMessage(const QString &instance, const QString &storage);
+
 Result<void> recordContents(LoadedTree &tree, const QString &name, const meta::InstanceContents &contents);
 
 struct LaunchScripts

@@ -5,7 +5,9 @@
 #include "core/aws/addresses.h"
 #include "core/aws/projecttag.h"
 #include "core/aws/storageviews.h"
+#include "core/aws/volumemoves.h"
 #include "core/base/text.h"
+#include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/meta/applied.h"
 #include "core/operations/recordedentry.h"
@@ -90,7 +92,8 @@ QString reasonToKeepSnapshot(const LoadedTree &tree, const StorageSnapshot &one)
             .arg(id, one.storage);
     for (const model::Storage &storage : tree.configuration->storages) {
         if (storage.snapshotId == id &&
-            tree.meta.storageState.value(storage.name).facts.value(u"snapshot_id"_s) != id)
+            (aws::isRestoredInPlace(storage, tree.meta) ||
+             tree.meta.storageState.value(storage.name).facts.value(u"snapshot_id"_s) != id))
             return tr("Storage '%2' is to be restored from %1. Apply that first, or delete its "
                       "`snapshot_id`.")
                 .arg(id, storage.name);
@@ -264,8 +267,7 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
                            .arg(source->storage, snapshot));
     if (const QString state = tree->meta.storageState.value(safeName(name)).state;
         tree->configuration->storage(safeName(name)) || (!state.isEmpty() && state != "destroyed"_L1))
-        return refusal(tr("Storage '%1' exists already. A restore never overwrites one; choose another name.")
-                           .arg(name));
+        return refusal(tr("Storage '%1' exists already. Choose another name, or use --in-place.").arg(name));
     if (!source)
         return refusal(source.error().message);
     operations::EntryKeys keys = restoreKeys(*source, {});
@@ -292,6 +294,42 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
             : tr("Storage '%1' is declared. The next apply restores it from %2. A root volume has "
                  "partitions, so attach it in the EC2 console and mount it yourself.");
     return {0, {message.arg(name, snapshot)}, {}};
+}
+
+CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &snapshot)
+{
+    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const Result<StorageSnapshot> source = findSnapshot(*tree, {}, snapshot);
+    if (!source)
+        return refusal(source.error().message);
+    if (source->storage.isEmpty())
+        return refusal(tr("%1 is a snapshot of a root volume. Restore it with --as NAME.").arg(snapshot));
+    const model::Storage *storage = tree->configuration->storage(source->storage);
+    model::Storage requested = storage ? *storage : model::Storage();
+    requested.snapshotId = snapshot;
+    requested.replacesVolume = meta::Resources(tree->meta).find(aws::storagesKind, source->storage).id;
+    if (!storage || !aws::isRestoredInPlace(requested, tree->meta))
+        return refusal(tr("Storage '%1' has no active volume to replace. Use `undelete storage %1 --snapshot "
+                          "%2`, or --as NAME.")
+                           .arg(source->storage, snapshot));
+    if (const QString obstacle = lifecycle::obstacleToRestore(*tree->configuration, tree->meta, *storage);
+        !obstacle.isEmpty())
+        return refusal(obstacle);
+    if (const model::EbsBuilder *builder = volumeBuilderOf(*tree, storage->name)) // it keeps its size
+        requested.size = aws::volumeSettingsOf(*builder, *storage).size;
+    const operations::EntryKeys keys = restoreKeys(*source, requested)
+                                       << std::pair(u"replaces_volume"_s, requested.replacesVolume);
+    if (const Result<void> saved = setStorageKeys(*tree, *storage, keys); !saved)
+        return refusal(saved.error().message);
+    return {0,
+            {tr("The next apply takes a snapshot of storage '%1' (%2), and then replaces its data with %3, "
+                "taken at %4.")
+                 .arg(storage->name, requested.replacesVolume, snapshot,
+                      source->snapshot.settings.value(u"started"_s)),
+             tr("Until then, removing `snapshot_id` and `replaces_volume` from its entry takes this back.")},
+            {}};
 }
 
 CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids,

@@ -41,6 +41,8 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
 /// `snapshot restore`: declares a new storage that the next apply restores from the snapshot.
 CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapshot, const QString &name);
 
+/// `snapshot restore --in-place`: lets the next apply replace the volume of the snapshot's own storage.
+CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &snapshot);
 /// `snapshot delete`: deletes none unless all are the project's, no entry needs them, and `confirm` agrees.
 CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids,
                               const std::function<bool(const QString &question)> &confirm);

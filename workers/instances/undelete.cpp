@@ -161,10 +161,11 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
 {
     if (lifecycle::isRecorded(tree.meta, {aws::storagesKind, name})) {
         if (const Result<bool> isLost = isVolumeLost(tree, name); !isLost.value_or(false))
-            return refusal(isLost ? tr("Storage '%1' exists. To get earlier data back beside it, use "
-                                       "`snapshot list` and `snapshot restore`.")
-                                        .arg(name)
-                                  : isLost.error().message);
+            return refusal(
+                isLost ? tr("Storage '%1' exists. To get earlier data back, use "
+                            "`snapshot list` and `snapshot restore ID`, with --in-place or --as NAME.")
+                             .arg(name)
+                       : isLost.error().message);
     }
     Result<StorageSnapshot> source =
         snapshot.isEmpty() ? snapshotToRestore(tree, name) : findSnapshot(tree, name, snapshot);

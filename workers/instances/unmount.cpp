@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/unmount.h"
 
+#include "core/aws/volumemoves.h"
 #include "core/gate/receipts.h"
 #include "core/operations/unmount.h"
 #include "core/secrets/markers.h"
@@ -115,7 +116,8 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     const Result<live::Machine> machine = access->machine(tree->meta);
     if (!machine)
         return failed(machine.error().message);
-    if (machine->state != "running"_L1)
+    const bool isDroppedAtBoot = machine->state == "stopped"_L1 && aws::updatesMountsAtBoot(*tree->configuration, tree->meta, request.instance);
+    if (machine->state != "running"_L1 && !isDroppedAtBoot)
         return failed(tr("the instance is %1").arg(machine->state));
     meta::LaunchMount opened = mount ? *mount : meta::LaunchMount();
     opened.mountPoint = *mountPoint;
@@ -126,6 +128,11 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
         contents.report.disks.remove(request.storage);
         if (const Result<void> recorded = recordContents(*tree, request.instance, contents); !recorded)
             return refusal(u"unmount: "_s + recorded.error().message);
+    }
+    if (isDroppedAtBoot) {
+        receipt.ok = true;
+        receipt.method = u"stopped"_s;
+        return keepReceipt(path, receipt, tr("%1 is stopped, and updates its mounts when it starts").arg(request.instance));
     }
     const Result<live::Invocation> answer =
         cloud::runOnMachine(access->client, machine->id, operations::unmountScript(opened, id, cloud::commandDeadline(request.timeout)), request.timeout,

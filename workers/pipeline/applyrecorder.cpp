@@ -152,6 +152,38 @@ std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) co
     return std::nullopt;
 }
 
+lifecycle::AppliedRun ApplyRecorder::describe(Outcome outcome) const
+{
+    lifecycle::AppliedRun applied;
+    applied.occasion = {m_context.summary.runId, recordTime()};
+    applied.launchParams = m_context.emission.launchParams;
+    applied.state = readState(outcome);
+    applied.complete = outcome == Outcome::Applied || outcome == Outcome::Unchanged;
+    applied.partial = outcome == Outcome::Partial;
+    applied.finished = m_finished;
+    applied.isShutdown = m_context.request.isShutdown && !m_context.removals.isEmpty();
+    applied.emptyVolumes = QString::fromUtf8(contentsOf(m_folder + applyMarker)).split(u'\n').mid(1);
+    applied.account = m_context.accounts.value(m_root.runtime);
+    if (applied.state) {
+        QMap<QString, QString> instances;
+        for (const model::Instance &instance : m_context.emitted->instances)
+            instances.insert(instance.name,
+                             applied.state->modules.value(aws::moduleAddress(instance.ref())).id);
+        // The end of the run reports those that cannot be read.
+        applied.launchScripts = readLaunchScripts(*m_context.emitted, m_context.tree.meta, instances,
+                                                  m_context.target.environment)
+                                    .byId;
+    }
+    return applied;
+}
+
+Result<void> ApplyRecorder::recordPass()
+{
+    return m_backend.refresh()
+        .and_then([this] { return recordLocally(describe(Outcome::Partial)); })
+        .and_then([this] { return begin({}); });
+}
+
 Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> &beforeSharing)
 {
     if (QFile::exists(m_folder + unsavedState))
@@ -167,25 +199,7 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
         QFile::remove(m_folder + applyMarker);
         return failure(u"run.stale"_s, tr("another checkout applied it in the meantime. Run `state sync`."));
     }
-    lifecycle::AppliedRun applied;
-    applied.occasion = {m_context.summary.runId, recordTime()};
-    applied.launchParams = m_context.emission.launchParams;
-    applied.state = readState(outcome);
-    applied.complete = outcome == Outcome::Applied || outcome == Outcome::Unchanged;
-    applied.partial = outcome == Outcome::Partial;
-    applied.isShutdown = m_context.request.isShutdown && !m_context.removals.isEmpty();
-    applied.emptyVolumes = QString::fromUtf8(contentsOf(m_folder + applyMarker)).split(u'\n').mid(1);
-    applied.account = m_context.accounts.value(m_root.runtime);
-    if (applied.state) {
-        QMap<QString, QString> instances;
-        for (const model::Instance &instance : m_context.emitted->instances)
-            instances.insert(instance.name,
-                             applied.state->modules.value(aws::moduleAddress(instance.ref())).id);
-        // The end of the run reports those that cannot be read.
-        applied.launchScripts = readLaunchScripts(*m_context.emitted, m_context.tree.meta, instances,
-                                                  m_context.target.environment)
-                                    .byId;
-    }
+    const lifecycle::AppliedRun applied = describe(outcome);
     if (Result<void> recorded = recordLocally(applied); !recorded)
         return recorded;
     beforeSharing();

@@ -31,6 +31,10 @@ public:
     /// `beforeSharing` runs when this checkout has the result, and may add to it.
     Result<void> record(Outcome outcome, const std::function<void()> &beforeSharing = [] {});
 
+    /// Records a pass that another will follow, in this checkout only.
+    Result<void> recordPass();
+    /// The items that a partial apply has finished.
+    void setFinished(const QSet<model::ItemRef> &items) { m_finished = items; }
     /// Records the result of an apply that an earlier run did not finish, after saving a state that it could
     /// not write.
     Result<void> recover();
@@ -42,6 +46,7 @@ private:
     Result<void> lock();
     Result<QByteArray> stateCommand(const QStringList &arguments) const;
     std::optional<lifecycle::RootState> readState(Outcome outcome) const;
+    lifecycle::AppliedRun describe(Outcome outcome) const;
     Result<void> recordLocally(const lifecycle::AppliedRun &applied);
     Result<void> share(const std::optional<lifecycle::RootState> &state);
     Result<void> recordPosition();
@@ -53,6 +58,7 @@ private:
     QString m_folder; ///< the working copy
     std::optional<process::FileLock> m_lock;
     BackendGuard m_backend;
+    QSet<model::ItemRef> m_finished;
     QString m_commit; ///< of the configuration that was applied
 };
 

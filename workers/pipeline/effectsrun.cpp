@@ -3,6 +3,7 @@
 #include "workers/pipeline/effectsrun.h"
 
 #include "core/events/codec.h"
+#include "workers/pipeline/reviewfile.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
@@ -99,7 +100,7 @@ QList<gate::Block> EffectsRun::reviewPlan()
 {
     if (!hasChanges())
         return {};
-    const QString key = targetName(m_context.request.target) + u'.' + m_steps.parent.id;
+    const QString key = reviewKey(m_context, m_steps.parent.id);
     const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
     m_context.plannedTerms.roots.insert(key, terms);
     const std::optional<gate::ReviewedPlans> &approved = m_context.request.approved;

@@ -11,21 +11,26 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-Result<void> awaitFirstReports(RunContext &context, const lifecycle::Root &root,
-                               const gate::DetailedPlan &plan, const QString &step)
+Result<void> awaitReports(RunContext &context, const lifecycle::Root &root, const meta::MetaState &before,
+                          const gate::DetailedPlan &plan, const QList<events::SideEffect> &unsent,
+                          const QString &step)
 {
     QSet<QString> created;
     for (const gate::ResourceChange &change : plan.resources) {
-        if (change.type == "aws_instance"_L1 && change.creates())
+        if (change.type == "aws_instance"_L1 && change.creates() && context.request.waitsForReports)
             created.insert(change.module);
     }
-    if (created.isEmpty() || !context.request.waitsForReports)
-        return {};
     QMap<QString, QString> launched;
+    for (const events::SideEffect &effect : unsent) {
+        if (effect.kind == events::EffectKind::UpdateInstances)
+            launched.insert(effect.item.name, effect.id);
+    }
     lifecycle::InstanceUpdates updates(*context.emitted, context.tree.meta);
     for (const model::Instance &instance : context.emitted->instances) {
         const QString id = meta::instanceId(context.tree.meta, instance.name);
+        // After a failed launch, meta-state still has the instance that was to be replaced.
         if (created.contains(aws::moduleAddress(instance.ref())) && !id.isEmpty() &&
+            id != meta::instanceId(before, instance.name) &&
             updates.viewOf(instance).value_or(aws::InstanceView()).isLive)
             launched.insert(instance.name, id);
     }

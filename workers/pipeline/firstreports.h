@@ -7,8 +7,10 @@
 namespace csis::runs {
 
 /// Waits for the reports of the instances with live updates that a root module has just launched, and records
-/// them. Progress is the output of `step`.
-Result<void> awaitFirstReports(RunContext &context, const lifecycle::Root &root,
-                               const gate::DetailedPlan &plan, const QString &step);
+/// them. It also sends the updates among `unsent`, whose step a failure has kept from running. Progress is
+/// the output of `step`.
+Result<void> awaitReports(RunContext &context, const lifecycle::Root &root, const meta::MetaState &before,
+                          const gate::DetailedPlan &plan, const QList<events::SideEffect> &unsent,
+                          const QString &step);
 
 } // namespace csis::runs

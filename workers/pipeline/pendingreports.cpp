@@ -6,6 +6,7 @@
 #include "core/review/forecaster.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/instances/instanceupdater.h"
+#include "workers/pipeline/reviewfile.h"
 
 namespace csis::runs {
 namespace {
@@ -19,10 +20,13 @@ review::PendingChanges pendingIn(const RunContext &context, const LaunchScripts 
 
 } // namespace
 
-void sendForecast(const RunContext &context)
+void sendForecast(RunContext &context)
 {
-    context.events.send(review::forecastOf(pendingIn(context), *context.emitted, context.tree.meta,
-                                           context.plannedRoots, cloud::cachedPrices()));
+    context.forecast = review::forecastOf(pendingIn(context), *context.emitted, context.tree.meta,
+                                          context.plannedRoots, cloud::cachedPrices());
+    for (const QString &root : std::as_const(context.plannedRoots))
+        context.forecastDigests.insert(root, forecastDigest(context, root));
+    context.events.send(context.forecast);
 }
 
 void reportRemaining(const RunContext &context)

@@ -7,7 +7,7 @@
 // A run reports the pending changes before its plans, and again at its end.
 namespace csis::runs {
 
-void sendForecast(const RunContext &context);
+void sendForecast(RunContext &context);
 /// Every run notes what is pending inside instances. An apply also says whether everything is in effect.
 void reportRemaining(const RunContext &context);
 

@@ -3,12 +3,15 @@
 #include "workers/pipeline/preflight.h"
 
 #include "core/aws/instanceroot.h"
+#include "core/aws/volumemoves.h"
 #include "core/config/runtimes.h"
+#include "core/gate/receipts.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/readinesscheck.h"
+#include "workers/instances/instanceupdater.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
 
@@ -56,7 +59,53 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
     });
 }
 
+// Empty if the instance can stay stopped.
+QString reasonToStart(const RunContext &context, const lifecycle::Root &root, const model::Instance &instance)
+{
+    const meta::MetaState &meta = context.tree.meta;
+    if (root.sanctions.contains(aws::moduleAddress(instance.ref()) + u".aws_instance.this"_s))
+        return {};
+    for (const model::StorageMapping &mapping : instance.storages) {
+        const model::Storage *storage = context.emitted->storage(mapping.storage);
+        if (storage && aws::couldMistakeAtBoot(*storage, meta, instance.name))
+            return mistakenVolumeMessage(instance.name, storage->name);
+    }
+    for (const lifecycle::Step &step : root.deferred) {
+        if (step.item != instance.name ||
+            !lifecycle::instancesMounting(meta, step.storage).contains(step.item))
+            continue;
+        // `unmount storage --confirm` leaves one, which the step then checks.
+        const QString receipt = gate::receiptPath(step.item + u':' + step.storage).value_or(QString());
+        if (!aws::updatesMountsAtBoot(*context.emitted, meta, step.item) &&
+            !QFile::exists(context.path(root.folder + u'/' + receipt)))
+            return tr("Instance '%1' is stopped, and would still try to mount '%2' when it boots. Run `start "
+                      "%1`, and apply again.")
+                .arg(step.item, step.storage);
+    }
+    return {};
+}
+
 } // namespace
+
+StageResult checkStoppedInstances(RunContext &context)
+{
+    StageResult result = StageResult::Done;
+    const QList<lifecycle::Root> &roots = context.emission.roots;
+    for (const model::Instance &instance : context.emitted->instances) {
+        const auto root = std::ranges::find(roots, instance.type, &lifecycle::Root::name);
+        const QString reason = root != roots.end() && context.isStopped.value(instance.name)
+                                   ? reasonToStart(context, *root, instance)
+                                   : QString();
+        if (!reason.isEmpty() && !context.request.applies())
+            context.note(tr("warning: %1").arg(reason));
+        else if (!reason.isEmpty())
+            result = context.block(
+                {u"stopped"_s,
+                 reason,
+                 {gate::Remedy::command(tr("Start %1").arg(instance.name), {u"start"_s, instance.name})}});
+    }
+    return result;
+}
 
 StageResult checkReadiness(RunContext &context)
 {

@@ -14,4 +14,7 @@ StageResult checkReadiness(RunContext &context);
 /// the plan's check blocks the change instead. It also fills `context.isStopped`.
 QMap<QString, QString> typesOfStoppedInstances(RunContext &context);
 
+/// Blocks the changes of mounts that an instance has to be running for.
+StageResult checkStoppedInstances(RunContext &context);
+
 } // namespace csis::runs

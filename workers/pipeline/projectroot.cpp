@@ -11,6 +11,7 @@
 #include "core/terraform/effectkind.h"
 #include "workers/pipeline/firstreports.h"
 #include "workers/pipeline/initstamp.h"
+#include "workers/pipeline/reviewfile.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
@@ -50,9 +51,12 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
                    ? tr("already initialized")
                    : QString();
     const auto isUnneeded = [&](terraform::EffectKind effect) {
-        return step.kind == StepKind::Transition && step.process.arguments.contains(effectName(effect)) &&
-               !std::ranges::contains(m_gate.sideEffects, effect, &events::SideEffect::kind);
+        return RootPass::carriesOut(step, effect) && !hasEffect(effect);
     };
+    if (QString reason = m_pass.reasonToSkip(step); !reason.isEmpty())
+        return reason;
+    if (isUnneeded(terraform::EffectKind::Detach))
+        return tr("no volume is still attached");
     if (isUnneeded(terraform::EffectKind::UpdateInstances))
         return tr("no running instance needs an update");
     if (isUnneeded(terraform::EffectKind::AssignAddresses))
@@ -67,6 +71,7 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
         if (Result<void> isolated = isolateStep(step, m_root, m_context.request.root); !isolated)
             return isolated;
     }
+    m_pass.adapt(step);
     if (step.kind == StepKind::ListEffects) {
         step.process.arguments += {u"--plan-json"_s, planJsonPath()};
         for (const QString &item : std::as_const(m_context.request.undeclare))
@@ -130,7 +135,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     if (hasChanges())
         terms.insert(approvalTerms().value_or(gate::PlanTerms()));
 
-    m_context.plannedTerms.roots.insert(approvalKey(), terms);
+    m_context.plannedTerms.roots.insert(reviewKey(m_context, m_steps.parent.id), terms);
     if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
         m_context.note(
             tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
@@ -150,11 +155,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         block.message = m_context.conceal(block.message);
         block.address = m_context.conceal(block.address);
     }
-    if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {
-
-        if (const auto block = approved->check(approvalKey(), terms))
-            blocks.append(*block);
-    }
+    if ((hasChanges() || !terms.isEmpty()) && !isWithinApproval())
+        blocks += unreviewedBlocks(m_context, m_root, terms, m_gate, runFile(u".plan.json"_s));
     if (const QString problem =
             m_gate.sideEffects.isEmpty() ? QString() : m_recorder.backend().leaseProblem();
         !problem.isEmpty())
@@ -179,7 +181,83 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
     if (step.kind == StepKind::Apply)
         m_registrations.retire(outcome.ok());
     m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
+    m_hasSentUpdates |= RootPass::carriesOut(step, events::EffectKind::UpdateInstances);
+    goOnAfter(step, outcome.ok());
     return {};
+}
+
+void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
+{
+    const bool movesVolumes = m_root.lifecycle != "storage"_L1 && hasEffect(events::EffectKind::Detach);
+    if (succeeded) {
+        m_pass.noteDone(step);
+        if (!RootPass::carriesOut(step, events::EffectKind::Detach))
+            return;
+        for (const events::SideEffect &effect : std::as_const(m_gate.sideEffects)) {
+            if (effect.kind == events::EffectKind::Detach)
+                m_context.changedOutsidePlans.insert(effect.id);
+        }
+        // The saved plan would detach and attach them at the same time.
+        if (movesVolumes)
+            startNextPass();
+        return;
+    }
+    m_hasFailedAtItem = step.kind == StepKind::Apply || !step.item.isEmpty();
+    const QString item = m_pass.itemOf(step);
+    // After another side effect, the generated files may no longer describe what is left to do.
+    if (item.isEmpty() || m_outcome || m_context.stopped() || m_pass.hasDone(StepKind::Transition))
+        return;
+    const QStringList names = operations::withReceivers(m_root, *m_context.emitted, m_context.tree.meta,
+                                                        m_pass.postponed + QStringList{item});
+    const bool hasOtherWork =
+        checks().changesOtherThan(names) ||
+        std::ranges::any_of(m_gate.sideEffects, [&](const events::SideEffect &one) {
+            return one.kind == events::EffectKind::UpdateInstances && !names.contains(one.item.name);
+        });
+    if (!hasOtherWork || !operations::canPostpone(m_root, m_context.tree.meta, names))
+        return;
+    m_context.console.say(tr("%1: going on without %2").arg(name(), names.join(u", "_s)));
+    m_pass.postponed = names;
+    startNextPass();
+}
+
+bool ProjectRoot::changesOutputOf(const QString &storage) const
+{
+    return terraform::estateAt(m_root.location).isEmpty()
+               ? m_terms && m_terms->contains(u"output.storage_"_s + hclLabel(storage))
+               : hasChanges();
+}
+
+void ProjectRoot::applyAllBut(const QStringList &names)
+{
+    if (!m_root.mayApply || !checks().changesOtherThan(names) ||
+        !operations::canPostpone(m_root, m_context.tree.meta, names) || !requireApproval())
+        return;
+    m_pass.postponed = names;
+    startNextPass();
+    runRest();
+    if (status() != Status::Ok || m_hasFailedAtItem)
+        return;
+    noteFinishedItems();
+    if (m_context.require(m_recorder.recordPass()) != StageResult::Done)
+        return setStatus(Status::Failed);
+    m_outcome.reset();
+    m_pass.postponed.clear();
+    startNextPass();
+}
+
+void ProjectRoot::noteFinishedItems()
+{
+    const bool hasFailed = m_outcome == ApplyRecorder::Outcome::Partial;
+    QSet<model::ItemRef> items = m_pass.finishedItems(
+        m_appliedPlan, hasFailed
+                           ? std::optional(QString::fromUtf8(contentsOf(m_context.folder->log(m_applyStep))))
+                           : std::nullopt);
+    for (const events::SideEffect &effect : std::as_const(m_gate.sideEffects)) {
+        if (effect.kind == events::EffectKind::AssignAddresses && !m_pass.hasDone(effect.kind))
+            items.remove(effect.item);
+    }
+    m_recorder.setFinished(items);
 }
 
 void ProjectRoot::explainFailedPlan(int exitCode) const
@@ -207,6 +285,13 @@ void ProjectRoot::readGateResult(const process::Outcome &outcome)
         if (QStringList &advice = m_context.progress.refusals[moduleCallOf(change.address)];
             !change.explanation.isEmpty() && !advice.contains(change.explanation))
             advice.append(change.explanation);
+    }
+    for (const gate::ResourceChange &one : std::as_const(m_gatedPlan.drift)) {
+        if (m_gate.drift &&
+            m_context.changedOutsidePlans.contains(one.before["volume_id"_L1].toString(one.priorId()))) {
+            m_gate.drift->vanished.removeAll(one.address);
+            m_gate.drift->changed.removeAll(one.address);
+        }
     }
     // Without a state, every output is new in every plan.
     if (m_terms && !terraform::estateAt(m_root.location).isEmpty()) {
@@ -245,26 +330,31 @@ Result<void> ProjectRoot::checkStillCurrent()
     });
 }
 
-QString ProjectRoot::approvalKey() const
-{
-    return targetName(m_context.request.target) + u'.' + m_steps.parent.id;
-}
-
 Result<void> ProjectRoot::record()
 {
     using enum ApplyRecorder::Outcome;
     const auto discard = qScopeGuard([this] { m_recorder.close(); });
     if (!m_outcome && hasSkippedApply())
         m_outcome = Unchanged;
+    if (m_hasFailedAtItem || (status() == Status::Ok && !m_pass.postponed.isEmpty()))
+        setStatus(Status::Failed);
+    if (m_outcome == Partial || (m_outcome && !m_pass.postponed.isEmpty()))
+        noteFinishedItems();
+    const bool wasApplied = m_outcome == Applied;
+    if (m_outcome ? !m_pass.postponed.isEmpty() : m_pass.hasDone(StepKind::Apply))
+        m_outcome = Partial;
     if (!m_outcome)
         return {};
+    const meta::MetaState before = m_context.tree.meta;
     Result<void> confirmed;
     const Result<void> recorded =
         m_recorder.record(m_outcome == Applied && status() != Status::Ok ? Incomplete : *m_outcome, [&] {
-            if (m_outcome == Applied && !m_context.stopped())
-                confirmed = awaitFirstReports(m_context, m_root, m_appliedPlan, m_applyStep);
+            if (m_outcome != Unchanged && !m_context.stopped())
+                confirmed = awaitReports(m_context, m_root, before, m_appliedPlan,
+                                         m_hasSentUpdates ? QList<events::SideEffect>() : m_gate.sideEffects,
+                                         m_applyStep);
         });
-    if (m_outcome != Partial)
+    if (wasApplied || m_outcome != Partial)
         dropReceipts();
     if (!recorded && m_outcome == Unchanged && recorded.error().id == "run.stale"_L1)
         return recorded;
@@ -276,7 +366,7 @@ Result<void> ProjectRoot::record()
     if (m_outcome != Partial)
         m_termination.lift();
     m_termination.enforce();
-    if (m_outcome == Applied)
+    if (wasApplied)
         m_registrations.addAltNames();
     return confirmed && status() == Status::Ok ? checkEphemerals() : confirmed;
 }

@@ -6,6 +6,7 @@
 #include "workers/instances/oktaregistrations.h"
 #include "workers/instances/terminationprotection.h"
 #include "workers/pipeline/applyrecorder.h"
+#include "workers/pipeline/rootpass.h"
 
 namespace csis::runs {
 
@@ -17,6 +18,19 @@ public:
     ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling);
 
     const lifecycle::Root &root() const { return m_root; }
+    bool hasEffect(events::EffectKind kind) const
+    {
+        return std::ranges::contains(m_gate.sideEffects, kind, &events::SideEffect::kind);
+    }
+    /// Whether applying the plan changes what instances read about a storage.
+    bool changesOutputOf(const QString &storage) const;
+    /// Whether it failed in carrying out an approved change, which need not hold up the other items.
+    bool hasFailedAtItem() const { return m_hasFailedAtItem; }
+
+    /// Leaves items out of the run. Call it before the plan.
+    void leaveOut(const QStringList &names) { m_pass.postponed = names; }
+    /// Gets the approval of the whole plan, and applies all but these items. runRest() then does those.
+    void applyAllBut(const QStringList &names);
 
 private:
     Result<QString> workingCopy(const PlannedStep &step) override;
@@ -33,19 +47,23 @@ private:
     Result<void> guardStep(const PlannedStep &step);
     void explainFailedPlan(int exitCode) const;
     void readSideEffects(const PlannedStep &step, const process::Outcome &outcome);
-    QString approvalKey() const;
+    void goOnAfter(const PlannedStep &step, bool succeeded);
+    void noteFinishedItems();
     void dropReceipts() const;
     Result<void> checkEphemerals() const;
 
     RunContext &m_context;
     const lifecycle::Root &m_root;
     QString m_sibling;
+    RootPass m_pass{m_context, m_root};
     ApplyRecorder m_recorder;
     gate::DetailedPlan m_appliedPlan;
     QString m_applyStep;
     std::optional<ApplyRecorder::Outcome> m_outcome;
     TerminationProtection m_termination;
     OktaRegistrations m_registrations;
+    bool m_hasFailedAtItem = false;
+    bool m_hasSentUpdates = false;
     bool m_isChecked = false;     ///< the current plan, under the lease
     bool m_isPlanApplied = false; ///< so that the state is no longer the planned one
 };

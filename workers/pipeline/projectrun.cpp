@@ -161,6 +161,7 @@ QList<Stage> ProjectRun::stages()
         {"programs",   plans || !r.noTool,           files(&Generation::checkTools)},
         {"syntax",     !plans && !(r.noTool && r.isDryRun()), files(&Generation::validateFiles)},
         {"intent",     true,                         of(checkIntent)},
+        {"power",      plans,                        of(checkStoppedInstances)},
         {"roots",      true,                         own(&ProjectRun::runRoots)},
         {"builds",     true,                         of(runBuildLifecycles)},
         {"sightings",  true,                         removals(&RemovalReview::saveSightings), "evidence"},

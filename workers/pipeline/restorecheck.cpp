@@ -3,6 +3,7 @@
 #include "workers/pipeline/restorecheck.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/volumemoves.h"
 #include "core/meta/resources.h"
 #include "workers/instances/snapshots.h"
 #include "workers/process/aside.h"
@@ -40,6 +41,9 @@ StageResult prepareRestores(RunContext &run)
         if (record.lost == record.id && !storage.snapshotId.isEmpty())
             run.request.allowedChanges.append(
                 {module, u"recreate"_s, u"undelete restores it from a snapshot"_s});
+        else if (aws::isRestoredInPlace(storage,
+                                        run.tree.meta)) // a failed attempt may have deleted the volume
+            run.request.allowedChanges.append({module, u"recreate"_s, u"it is restored from a snapshot"_s});
         if (run.tree.meta.storageState.value(storage.name).state != "destroyed"_L1 || record.retained ||
             gate::isAllowed(run.request.allowedChanges, module, u"recreate"_s))
             continue;

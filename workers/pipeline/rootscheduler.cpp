@@ -4,6 +4,7 @@
 
 #include "core/lifecycle/intent.h"
 #include "core/terraform/backendstateless.h"
+#include "workers/pipeline/reviewfile.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>
@@ -24,49 +25,138 @@ bool RootScheduler::has(RootRun::Status status, const QString &lifecycle) const
     });
 }
 
-bool RootScheduler::hasFailed() const
+bool RootScheduler::reached(const QString &lifecycle) const
 {
-    return m_context.stopped() || has(RootRun::Status::Failed) || has(RootRun::Status::Refused);
+    return std::ranges::any_of(m_runs, [&](const ProjectRoot &run) {
+        return run.root().lifecycle == lifecycle && run.status() != RootRun::Status::Skipped;
+    });
 }
 
-// Identity comes first. Storage comes before the instances that mount it, but a mounted storage is destroyed
-// only after they have released it.
-QList<QList<const PlannedRoot *>> RootScheduler::batches() const
+bool RootScheduler::mustStop() const
 {
-    QList<QList<const PlannedRoot *>> batches(4);
+    return m_context.stopped() || has(RootRun::Status::Refused) ||
+           has(RootRun::Status::Failed, u"identity"_s) ||
+           std::ranges::any_of(m_runs, [](const ProjectRoot &run) {
+               return run.status() == RootRun::Status::Failed && !run.hasFailedAtItem();
+           });
+}
+
+RootScheduler::Batch RootScheduler::rootsOf(QLatin1StringView lifecycle) const
+{
+    Batch batch;
     for (const PlannedRoot &planned : m_roots) {
-        // Planning a stateless root module also finds its outputs, which would otherwise be discovered twice.
-        const bool readsStateless = std::ranges::any_of(m_roots, [&planned](const PlannedRoot &other) {
-            return planned.root->dependsOn.contains(other.root->name) &&
-                   !terraform::estateAt(other.root->location).isEmpty();
-        });
-        if (planned.root->lifecycle == "identity"_L1)
-            batches[0].append(&planned);
-        else if (m_context.request.stopsAtGate())
-            batches[readsStateless ? 2 : 1].append(&planned);
-        else if (planned.root->lifecycle != "storage"_L1)
-            batches[2].append(&planned);
-        else
-            batches[operations::mountedStoragesToDestroy(*planned.root, m_context.tree.meta).isEmpty() ? 1
-                                                                                                       : 3]
-                .append(&planned);
+        if (planned.root->lifecycle == lifecycle)
+            batch.append(&planned);
     }
-    return batches;
+    return batch;
 }
 
 void RootScheduler::run()
 {
-    for (const QList<const PlannedRoot *> &batch : batches()) {
-        if (m_context.request.stopsAtGate() ? !m_context.stopped() : !hasFailed())
-            runBatch(batch);
+    finish(plan(rootsOf("identity"_L1)), true);
+    m_context.request.applies() ? applyAll() : planAll();
+}
+
+void RootScheduler::planAll()
+{
+    // Planning a stateless root module also finds its outputs, which would otherwise be discovered twice.
+    Batch first = rootsOf("storage"_L1);
+    Batch second;
+    for (const PlannedRoot *planned : rootsOf("instance-image"_L1)) {
+        const bool readsStateless = std::ranges::any_of(m_roots, [planned](const PlannedRoot &other) {
+            return planned->root->dependsOn.contains(other.root->name) &&
+                   !terraform::estateAt(other.root->location).isEmpty();
+        });
+        (readsStateless ? second : first).append(planned);
     }
+    finish(plan(first), false);
+    finish(plan(second), false);
+}
+
+void RootScheduler::applyAll()
+{
+    const Runs storages = plan(rootsOf("storage"_L1));
+    Batch ready;
+    Batch waiting;
+    for (const PlannedRoot *planned : rootsOf("instance-image"_L1))
+        (needsStorages(*planned, storages) ? waiting : ready).append(planned);
+    const Runs instances = plan(ready);
+    const Runs deletions = applyStorages(storages);
+    applyInstances(instances + plan(waiting));
+    finish(deletions, !m_context.stepFailed && !m_context.declined);
+}
+
+bool RootScheduler::needsStorages(const PlannedRoot &planned, const Runs &storages) const
+{
+    const auto changes = [&](const model::StorageMapping &mount) {
+        return std::ranges::any_of(
+            storages, [&](const ProjectRoot *run) { return run->changesOutputOf(mount.storage); });
+    };
+    return !lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, *planned.root).isEmpty() ||
+           std::ranges::any_of(m_context.emitted->instances, [&](const model::Instance &instance) {
+               return instance.type == planned.root->name && std::ranges::any_of(instance.storages, changes);
+           });
+}
+
+// Returns those that still have to delete a mounted storage.
+RootScheduler::Runs RootScheduler::applyStorages(const Runs &storages)
+{
+    Runs deletions;
+    for (ProjectRoot *run : storages) {
+        const QStringList mounted = operations::mountedStoragesToDestroy(run->root(), m_context.tree.meta);
+        if (!mounted.isEmpty() && !mustStop())
+            run->applyAllBut(mounted);
+        if (mounted.isEmpty() || run->hasFailedAtItem())
+            finish({run}, true);
+        else
+            deletions.append(run);
+    }
+    return deletions;
+}
+
+// A volume can move to another root module, so all are detached before any is attached.
+void RootScheduler::applyInstances(const Runs &instances)
+{
+    bool mayApply = !m_context.declined;
+    for (ProjectRoot *run : instances) {
+        if (!mayApply || mustStop() || !run->hasEffect(events::EffectKind::Detach))
+            continue;
+        run->runPass();
+        mayApply = run->status() == RootRun::Status::Ok;
+    }
+    finish(instances, mayApply);
+}
+
+// The instances that mount a storage which this run has failed to provide.
+QStringList RootScheduler::lackingStorages(const lifecycle::Root &root) const
+{
+    QStringList missing;
+    for (const ProjectRoot &run : m_runs) {
+        if (run.hasFailedAtItem())
+            missing +=
+                lifecycle::unappliedMounts(*m_context.emitted, m_context.tree.meta, run.name(), root.name);
+    }
+    QStringList names;
+    for (const model::Instance &instance : m_context.emitted->instances) {
+        if (std::ranges::any_of(instance.storages, [&](const model::StorageMapping &one) {
+                return missing.contains(one.storage);
+            }))
+            names.append(instance.name);
+    }
+    return operations::withReceivers(root, *m_context.emitted, m_context.tree.meta, names);
 }
 
 bool RootScheduler::mustWait(const PlannedRoot &planned)
 {
     const lifecycle::Root &root = *planned.root;
     QStringList producers;
-    if (m_context.request.stopsAtGate())
+    const QStringList lacking = lackingStorages(root);
+    const bool hasOthers =
+        std::ranges::any_of(m_context.forecast.items, [&](const events::PendingItem &item) {
+            return item.root == root.name && !item.isDeleted() && !lacking.contains(item.name);
+        });
+    if (m_context.request.stopsAtGate() ||
+        (!lacking.isEmpty() && !(hasOthers && operations::canPostpone(root, m_context.tree.meta, lacking))))
         producers = lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
     for (const ProjectRoot &run : m_runs) {
         // Its state has other GIDs than Okta until it is applied.
@@ -80,6 +170,8 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
     if (producers.isEmpty())
         return false;
     m_context.summary.waiting.append(root.name);
+    m_context.plannedTerms.forecasts.insert(reviewKey(m_context, planned.deferred.parent.id),
+                                            m_context.forecastDigests.value(root.name));
     events::Waiting waiting{root.name, producers};
     for (const auto &[address, reason] : root.sanctions.asKeyValueRange())
         waiting.destroys.append({address, m_context.conceal(reason)});
@@ -95,26 +187,31 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
     return true;
 }
 
-void RootScheduler::runBatch(const QList<const PlannedRoot *> &batch)
+RootScheduler::Runs RootScheduler::plan(const Batch &batch)
 {
-    const bool applies = !m_context.request.stopsAtGate();
-    QList<RootRun *> runs;
+    Runs runs;
     // One init at a time: they share the provider cache.
     for (const PlannedRoot *planned : batch) {
-        if ((applies && hasFailed()) || mustWait(*planned))
+        if ((m_context.request.applies() ? mustStop() : m_context.stopped()) || mustWait(*planned))
             continue;
-        m_reached.insert(planned->root->lifecycle);
         const QString sibling = !m_runs.empty() && m_runs.back().root().tool == planned->root->tool
                                     ? m_runs.back().folder()
                                     : QString();
         runs.append(&m_runs.emplace_back(m_context, *planned, sibling));
+        runs.last()->leaveOut(lackingStorages(*planned->root));
         runs.last()->prepare();
     }
     for (const lifecycle::StepKind kind :
          {lifecycle::StepKind::Plan, lifecycle::StepKind::Gate, lifecycle::StepKind::ListEffects})
         runTogether(runs, kind);
-    for (RootRun *run : std::as_const(runs)) {
-        if (applies && hasFailed())
+    return runs;
+}
+
+void RootScheduler::finish(const Runs &runs, bool mayApply)
+{
+    const bool applies = m_context.request.applies();
+    for (RootRun *run : runs) {
+        if (applies && (!mayApply || mustStop()))
             run->skipApply();
         else if (applies)
             run->runRest();
@@ -122,7 +219,7 @@ void RootScheduler::runBatch(const QList<const PlannedRoot *> &batch)
     }
 }
 
-void RootScheduler::runTogether(const QList<RootRun *> &runs, lifecycle::StepKind kind)
+void RootScheduler::runTogether(const Runs &runs, lifecycle::StepKind kind)
 {
     QList<RootRun *> active;
     QList<PlannedStep> steps;

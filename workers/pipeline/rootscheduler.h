@@ -8,8 +8,9 @@
 
 namespace csis::runs {
 
-/// Runs root modules in batches. All of a batch are planned and gated, in parallel, before the first of them
-/// is applied.
+/// Puts the work of the root modules in order: identities, then storages, then instances, and last the
+/// deletion of storages that were mounted. Whatever can be planned is planned and gated before the first
+/// question.
 class RootScheduler
 {
 public:
@@ -20,19 +21,28 @@ public:
     /// Whether a root module of a lifecycle ended with this status. An empty name matches every lifecycle.
     bool has(RootRun::Status status, const QString &lifecycle = {}) const;
     /// Whether the run got as far as a lifecycle.
-    bool reached(const QString &lifecycle) const { return m_reached.contains(lifecycle); }
+    bool reached(const QString &lifecycle) const;
 
 private:
-    QList<QList<const PlannedRoot *>> batches() const;
+    using Batch = QList<const PlannedRoot *>;
+    using Runs = QList<ProjectRoot *>;
+
+    Batch rootsOf(QLatin1StringView lifecycle) const;
+    void planAll();
+    void applyAll();
+    Runs applyStorages(const Runs &storages);
+    void applyInstances(const Runs &instances);
+    bool needsStorages(const PlannedRoot &planned, const Runs &storages) const;
+    QStringList lackingStorages(const lifecycle::Root &root) const;
     bool mustWait(const PlannedRoot &planned);
-    void runBatch(const QList<const PlannedRoot *> &batch);
-    void runTogether(const QList<RootRun *> &runs, lifecycle::StepKind kind);
-    bool hasFailed() const;
+    Runs plan(const Batch &batch);
+    void runTogether(const Runs &runs, lifecycle::StepKind kind);
+    void finish(const Runs &runs, bool mayApply);
+    bool mustStop() const;
 
     RunContext &m_context;
     const QList<PlannedRoot> &m_roots;
     std::list<ProjectRoot> m_runs;
-    QSet<QString> m_reached;
 };
 
 } // namespace csis::runs

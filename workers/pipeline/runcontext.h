@@ -45,6 +45,9 @@ struct RunContext : RunSession
     QList<lifecycle::RemovalDecision> removals;
     QHash<QString, bool> isStopped; ///< by instance, as AWS reported it before the plans
     QStringList plannedRoots;       ///< empty until the run begins to plan
+    events::Forecast forecast;
+    QMap<QString, QString> forecastDigests; ///< by root module
+    QSet<QString> changedOutsidePlans;      ///< IDs; what the run itself did to them is no drift
     review::ApplyProgress progress;
     bool needsBootstrap = false; ///< that is why the run was blocked
     bool isBehind = false;       ///< likewise; then no tracked file is changed, so that the user can pull

@@ -120,7 +120,7 @@ private:
             if (!aws::isForeign(m_tree.configuration->settings, snapshot.tags))
                 ids.append(snapshot.id);
         }
-        if (ids.size() > 1)
+        if (ids.size() > 1 && !name.isEmpty())
             m_progress(
                 tr("Several snapshots are named %1 (%2). A restore uses the newest, and none is deleted.")
                     .arg(name, ids.join(u", "_s)));
@@ -197,6 +197,12 @@ private:
         switch (kind) {
         case CheckDetached:
             return checkDetached(client, id);
+        case Detach: {
+            const QString holder = m_request.lifecycle == "storage"_L1
+                                       ? lifecycle::instancesMounting(m_tree.meta, m_item).value(0)
+                                       : m_item;
+            return cloud::detachVolume(client, id, meta::instanceId(m_tree.meta, holder), m_progress);
+        }
         case Stop:
             return cloud::stopInstance(client, id, m_progress).transform([](bool) {});
         case Empty:

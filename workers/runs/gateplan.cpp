@@ -165,8 +165,8 @@ private:
 
     GateAnswer verdict(gate::Plan plan)
     {
-        if (m_targeted && plan.facts && plan.facts->notEvaluated.isEmpty())
-            plan.facts->notEvaluated.append(u"the plan is not complete: it was limited with -target or -exclude; plan the whole root module"_s);
+        if (m_targeted && plan.facts)
+            plan.facts->isPartial = true;
         m_record.fingerprint = plan.fingerprint;
         m_record.toolVersion = plan.toolVersion;
         m_record.creates = plan.creates;
@@ -196,6 +196,7 @@ private:
             return false;
         }
         m_guards = *guards;
+        m_guards->allowsPartial = m_request.isPartial;
         m_record.guards = m_request.guards;
         m_record.guardsSha256 = sha256Hex(*bytes);
         return true;

@@ -17,6 +17,7 @@ struct GateRequest {
     QString guards;               ///< guards.json; empty: judge destroys alone
     QString savePlanJson;         ///< where to keep the plan's JSON, for its owner alone; empty: nowhere
     bool wantsReport = false;
+    bool isPartial = false;
 };
 
 struct GateAnswer {

@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/events/codec.h"
+#include "core/gate/reviewedplans.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
@@ -88,6 +89,35 @@ void RootRun::runRest()
         runStep(*kind);
 }
 
+void RootRun::runPass()
+{
+    const int pass = m_pass;
+    for (auto kind = nextKind(); kind && m_pass == pass; kind = nextKind())
+        runStep(*kind);
+}
+
+void RootRun::startNextPass()
+{
+    ++m_pass;
+    m_next = std::ranges::find(m_steps.steps, StepKind::Plan, &PlannedStep::kind) - m_steps.steps.begin();
+    m_status = Status::Ok;
+    m_isApproved = m_hasSkippedApply = false;
+}
+
+bool RootRun::requireApproval()
+{
+    if (!m_isApproved && m_status == Status::Ok) {
+        setStatus(approve());
+        m_isApproved = m_status == Status::Ok;
+    }
+    return m_isApproved;
+}
+
+bool RootRun::isWithinApproval() const
+{
+    return m_pass > 1 && m_approvedTerms && m_terms && gate::isWithin(*approvalTerms(), *m_approvedTerms);
+}
+
 void RootRun::skipApply()
 {
     if (m_status == Status::Ok)
@@ -120,12 +150,8 @@ std::optional<PlannedStep> RootRun::beginStep(StepKind kind)
         setStatus(Status::Failed);
         return std::nullopt;
     };
-    if (needsApproval(kind) && !m_isApproved && !m_session.stopped()) {
-        setStatus(approve());
-        m_isApproved = m_status == Status::Ok;
-        if (!m_isApproved)
-            return std::nullopt;
-    }
+    if (needsApproval(kind) && !m_session.stopped() && !requireApproval())
+        return std::nullopt;
     if (m_session.stopped())
         return abort(tr("stopped"));
     const Result<QString> folder = workingCopy(step);
@@ -212,7 +238,7 @@ QString RootRun::planDigest() const
 
 QString RootRun::runFile(const QString &suffix) const
 {
-    return m_session.folder->file(m_steps.parent.id + suffix);
+    return m_session.folder->file(m_steps.parent.id + (m_pass > 1 ? u".pass%1"_s.arg(m_pass) : QString()) + suffix);
 }
 
 // Decrypted values stay in the working copy. The run folder gets a copy without them.
@@ -264,7 +290,8 @@ void RootRun::announceGate() const
 {
     if (m_gate.counts)
         m_session.events.send(events::Plan{name(), *m_gate.counts, m_digest,
-                                           m_gate.report.isEmpty() ? QString() : runFile(u".plan.json"_s)});
+                                           m_gate.report.isEmpty() ? QString() : runFile(u".plan.json"_s),
+                                           m_pass > 1 ? std::optional(m_pass) : std::nullopt});
     m_session.events.send(m_gate);
 }
 
@@ -272,8 +299,11 @@ RootRun::Status RootRun::approve()
 {
     if (const Status checked = checkPlan(); checked != Status::Ok || !hasChanges())
         return checked;
-    if (m_session.settings.asks() && !confirm())
-        return Status::Declined;
+    if (!isWithinApproval()) {
+        if (m_session.settings.asks() && !confirm())
+            return Status::Declined;
+        m_approvedTerms = approvalTerms();
+    }
     const Result<void> current = checkStillCurrent();
     if (!current)
         m_session.report(current.error().message);

@@ -48,6 +48,8 @@ public:
     void finishStep(const process::Outcome &outcome);
     /// Runs the remaining steps, and asks for approval before the first that changes anything.
     void runRest();
+    /// The same, but stops where another pass begins.
+    void runPass();
     /// Leaves a gated plan unapplied.
     void skipApply();
     /// Records the result and reports the end of the root module.
@@ -76,8 +78,18 @@ protected:
     /// Called last, whatever the status.
     virtual Result<void> record() { return {}; }
 
+    /// Asks for the approval of the gated plan, unless it has one. Returns whether it has.
+    bool requireApproval();
+    /// Goes back to the plan, even after a failed step. The new plan needs no approval of its own if it only
+    /// does what the approved one would have done.
+    void startNextPass();
+    bool isWithinApproval() const;
+    void setStatus(Status status);
+
     /// Fails the root module. A file of the review that cannot be read must never look like an empty one.
     void rejectUnreadable(const QString &file);
+    /// A file of this pass in the run's folder.
+    QString runFile(const QString &suffix) const;
     /// The plan's JSON in plaintext, which `gate-plan` writes.
     QString planJsonPath() const;
     /// What an approval covers: the plan and its side effects.
@@ -93,9 +105,7 @@ protected:
 private:
     std::optional<events::StepKind> nextKind() const;
     void runStep(events::StepKind kind);
-    void setStatus(Status status);
     QString planDigest() const;
-    QString runFile(const QString &suffix) const;
     void finishReview();
     void announceGate() const;
     Status approve();
@@ -105,6 +115,8 @@ private:
     QString m_folder;
     QString m_digest; ///< of the plan file that the gate evaluated
     qsizetype m_next = 0;
+    int m_pass = 1;
+    std::optional<gate::PlanTerms> m_approvedTerms;
     bool m_isApproved = false; ///< the plan with m_digest
     bool m_hasSkippedApply = false;
     Status m_status = Status::Ok;

@@ -28,7 +28,7 @@ RunningStep::RunningStep(PlannedStep step, Events &events, Console console,
 void RunningStep::start(const QString &logPath, int quietMs, providers::ProviderReuse &reuse)
 {
     m_log.setFileName(logPath);
-    if (m_log.open(QIODevice::WriteOnly | QIODevice::Truncate)) {
+    if (m_log.open(QIODevice::WriteOnly | QIODevice::Append)) { // each pass repeats the step
         m_log.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
         m_log.write("$ " + m_step.process.line().toUtf8() + "\n");
     }

@@ -34,6 +34,7 @@ public:
         options.list("--allow-destroy-from", m_request.allowDestroyFrom, "Read the allowed addresses from this file, one per line");
         options.list("--require-unmounted", m_request.requireUnmounted, "INSTANCE:STORAGE: require a receipt for this unmount");
         options.text("--guards", m_request.guards, "The root module's guards.json; also checks for data loss, exposure and lost state");
+        options.flag("--partial", m_request.isPartial, "Accept a plan that was limited with -target, as one pass of an apply is");
         options.flag("--explain", m_explain, "Explain how to resolve each blocked change");
         options.text("--report", m_report, "Write the gate result to this file as JSON");
         options.text("--plan-json", m_request.savePlanJson, "Save the plan's JSON to this file, readable only by you");

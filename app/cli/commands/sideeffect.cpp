@@ -25,6 +25,7 @@ public:
                 CommandGroup::Scripts,
                 {step("list", "Record the side effects of the plan with their resource IDs"),
                  step("check-detached", "Check that no instance uses a storage"),
+                 step("detach", "Detach the volumes that move to another instance, or one that is replaced"),
                  step("stop", "Stop an instance"),
                  step("snapshot", "Take the snapshot that archives a volume"),
                  step("final-snapshot", "Take the final snapshot of a volume"),

@@ -21,21 +21,21 @@ public:
     CommandInfo info() const override
     {
         constexpr Globals globals{Globals::Project | Globals::Json};
-        return {"snapshot",
-                "Take, list, restore and delete snapshots of EBS volumes",
-                CommandGroup::Resources,
-                {{"create", "Take a snapshot of a storage",
-                  DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
-                 {"delete", "Delete snapshots",
-                  DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
-                 {"list", "List the snapshots of a storage or an instance, or of all", DryRun::readOnly(),
-                  globals},
-                 {"restore", "Declare a new storage that is restored from a snapshot",
-                  DryRun::rejected(
-                      tr("Omit it to only declare the storage, and then run `plan` to see the effect.")),
-                  globals}},
-                "snapshot create results\nsnapshot list\nsnapshot restore snap-0123456789abcdef0 --as "
-                "results-monday"};
+        return {
+            "snapshot",
+            "Take, list, restore and delete snapshots of EBS volumes",
+            CommandGroup::Resources,
+            {{"create", "Take a snapshot of a storage",
+              DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
+             {"delete", "Delete snapshots",
+              DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
+             {"list", "List the snapshots of a storage or an instance, or of all", DryRun::readOnly(),
+              globals},
+             {"restore", "Restore a snapshot as a new storage, or in place",
+              DryRun::rejected(tr("Omit it to only edit the YAML, and then run `plan` to see the effect.")),
+              globals}},
+            "snapshot create results\nsnapshot list\nsnapshot restore snap-0123456789abcdef0 --as "
+            "results-monday"};
     }
 
     void declare(OptionSet &options) override
@@ -44,6 +44,10 @@ public:
                      "The storage, or several for create; for restore and delete, the snapshot's ID");
         options.flag("--yes", m_yes, "Delete without prompting").onlyFor({"delete"});
         options.text("--as", m_newName, "The name of the new storage").onlyFor({"restore"});
+        options
+            .flag("--in-place", m_isInPlace,
+                  "Replace the volume of its storage, after a snapshot of that volume")
+            .onlyFor({"restore"});
     }
 
     QString validate(const GlobalOptions &) const override
@@ -54,8 +58,8 @@ public:
             return tr("%1 takes one name.").arg(fullName());
         if (action() == "create"_L1 && m_names.value(0).isEmpty())
             return tr("snapshot create needs the name of a storage.");
-        if (action() == "restore"_L1 && (m_names.value(0).isEmpty() || m_newName.isEmpty()))
-            return tr("snapshot restore needs a snapshot ID and --as NAME.");
+        if (action() == "restore"_L1 && (m_names.value(0).isEmpty() || m_newName.isEmpty() != m_isInPlace))
+            return tr("snapshot restore needs a snapshot ID, and either --as NAME or --in-place.");
         return {};
     }
 
@@ -63,6 +67,8 @@ public:
     {
         if (action() == "create"_L1)
             return tell(global, create(global));
+        if (action() == "restore"_L1 && m_isInPlace)
+            return tell(global, runs::restoreSnapshotInPlace(treeOptions(global), m_names.value(0)));
         if (action() == "restore"_L1)
             return tell(global, runs::restoreSnapshot(treeOptions(global), m_names.value(0), m_newName));
         if (action() == "delete"_L1) {
@@ -131,6 +137,7 @@ private:
 
     QStringList m_names;
     QString m_newName;
+    bool m_isInPlace = false;
     bool m_yes = false;
 };
 
