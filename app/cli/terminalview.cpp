@@ -201,6 +201,8 @@ void TerminalView::showChange(const events::Change &change)
 
 void TerminalView::take(const events::Ask &ask)
 {
+    if (ask.id == events::Ask::revocation)
+        complainRaw(tr("Type yes to continue:") + u' ');
     if (!ask.prompt.isEmpty())
         return;
     line({});

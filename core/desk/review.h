@@ -150,6 +150,8 @@ struct Review
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
     std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
 
+    bool asksToRevoke() const { return nameQuestion && nameQuestion->id == events::Ask::revocation; }
+
     /// Whether the run had nothing more to do, although something is not in effect.
     bool leavesChanges() const
     {
@@ -162,7 +164,7 @@ struct Review
     QStringList namesToConfirm() const
     {
         if (nameQuestion)
-            return {nameQuestion->name};
+            return asksToRevoke() ? QStringList() : QStringList{nameQuestion->name};
         QStringList names;
         for (const ItemChanges &changes : items) {
             if ((changes.destroysData || changes.widensAccess) && approvable.contains(changes.root))

@@ -417,7 +417,9 @@ Review ReviewBuilder::build() const
         addEstate(review);
     if (m_forecast)
         addForecast(review);
-    if (!m_finished)
+    if (m_finished)
+        review.warnings += m_results;
+    else
         review.nameQuestion = m_nameQuestion;
     review.warnings.removeDuplicates();
     std::ranges::stable_sort(review.items, {}, [](const ItemChanges &item) {

@@ -36,7 +36,7 @@ public:
     void take(const Diagnostic &diagnostic);
     void take(const events::TargetChecked &target);
     void take(const events::Blocked &blocked);
-    void take(const events::Note &note) { m_warnings.append(note.text); }
+    void take(const events::Note &note) { (note.isResult ? m_results : m_warnings).append(note.text); }
     void take(const events::StepsPlanned &planned);
     void take(const events::StepFinished &finished);
     void take(const events::ResourceProgress &progress);
@@ -75,6 +75,7 @@ private:
     QHash<QString, QString> m_errorOutput; ///< the end of each step's standard error
     QList<Diagnostic> m_validationErrors;
     QStringList m_warnings;
+    QStringList m_results;
     QList<RunBlock> m_blocks;
     QList<RunBlock> m_failures;
 };

@@ -55,6 +55,7 @@ struct Blocked
 struct Note
 {
     QString text;
+    bool isResult = false; ///< it tells what has happened, not what will
 };
 
 /// One step of a run. The steps of a root module share a parent, which has no command.
@@ -169,6 +170,9 @@ struct Gate : GateReport
 
 struct Ask
 {
+    /// The ID of the question whether to revoke access although the run cannot go on.
+    static constexpr QLatin1StringView revocation{"revoke"};
+
     QString id;
     QString root;
     QString digest;

@@ -40,6 +40,7 @@ struct RunOptions {
     bool noMove = false;      ///< --no-move
     int allowRemovals = 0;    ///< --allow-removals
     bool redeploy = false;    ///< --redeploy
+    QStringList restoredUsers; ///< --restore-access
     /// What proveRemovals() found. A run always sets it. A preview reads no history, and assumes that there is proof.
     std::optional<QMap<model::ItemRef, QString>> proofs;
 };

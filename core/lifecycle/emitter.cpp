@@ -28,9 +28,9 @@ namespace {
 class Generation
 {
 public:
-    Generation(ItemCache &memory, const aws::Scope &scope, const RunOptions &options, QSet<model::ItemRef> blocked)
+    Generation(ItemCache &memory, const aws::Scope &scope, const RunOptions &options, const IntentReview &intent)
         : m_memory(memory), m_configuration(scope.configuration), m_meta(scope.meta), m_options(options), m_scope(scope),
-          m_blocked(std::move(blocked)), m_generated(aws::generationFolder(m_configuration)), m_owners(aws::storageOwners(m_configuration))
+          m_intent(intent), m_blocked(intent.blockedItems()), m_generated(aws::generationFolder(m_configuration)), m_owners(aws::storageOwners(m_configuration))
     {
     }
 
@@ -194,7 +194,7 @@ private:
             m_heads.append(result.head);
             m_heads.last().why = result.sources;
             if (m_configuration.settings.config.gateGuards)
-                add(guardsFile(result, m_meta, m_standing.value(result.root.name), m_options));
+                add(guardsFile(result, m_meta, m_standing.value(result.root.name), m_options, m_intent));
             if (const auto declaration = sharedRecordsFile(result, m_meta))
                 add(*declaration);
             m_emission.roots.append(result.root);
@@ -256,6 +256,7 @@ private:
     const meta::MetaState &m_meta;
     const RunOptions &m_options;
     const aws::Scope &m_scope;
+    const IntentReview &m_intent;
     QSet<model::ItemRef> m_blocked; ///< items for which no destroy is allowed
     QString m_generated;
     QList<aws::StorageOwner> m_owners;
@@ -282,7 +283,7 @@ Emission Emitter::emit(const config::Configuration &configuration, const meta::M
     }
     const aws::Scope scope{tree, meta, options.runId, options.dryRun, options.onlyRuntime, options.applyRuntime, options.overlays,
                            options.migrateState, options.aliases, options.givenUp, recreated, options.stoppedTypes};
-    Emission made = Generation(*m_memory, scope, options, reviewIntent(configuration, meta, options).blockedItems()).take();
+    Emission made = Generation(*m_memory, scope, options, reviewIntent(configuration, meta, options)).take();
     sealValues(made.files, configuration.encryptedValues);
     return made;
 }

@@ -24,7 +24,8 @@ void Standing::add(const aws::InstanceView &instance, const meta::MetaState &met
         addresses.append(instance.module() + u".aws_instance.this"_s);
 }
 
-EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaState &meta, const Standing &standing, const RunOptions &options)
+EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaState &meta, const Standing &standing, const RunOptions &options,
+                       const IntentReview &intent)
 {
     const Root &root = result.root;
     gate::Guards guards;
@@ -37,6 +38,11 @@ EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaStat
     }
     guards.revision = applied.revision;
     guards.unseen = applied.unseen;
+    // A runner script has no other check.
+    for (const Block &block : intent.blocks) {
+        for (const model::ItemRef &item : block.reason == "revoked"_L1 ? block.items : QList<model::ItemRef>())
+            guards.unseen.insert(aws::moduleAddress(item), u"access was revoked which it gives back (`plan` names it)"_s);
+    }
     guards.addresses = applied.addresses;
     guards.standing = standing.addresses;
     guards.standing.sort();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/emit.h"
+#include "core/lifecycle/intent.h"
 #include "core/lifecycle/readmodels.h"
 
 namespace csis::lifecycle {
@@ -18,6 +19,7 @@ struct Standing {
 using StandingByRoot = QMap<QString, Standing>; ///< by builder
 
 /// guards.json of a root: the state as it was applied last, what stands, and the sanctions with their reasons.
-EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaState &meta, const Standing &standing, const RunOptions &options);
+EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaState &meta, const Standing &standing, const RunOptions &options,
+                       const IntentReview &intent);
 
 } // namespace csis::lifecycle

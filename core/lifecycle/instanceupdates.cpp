@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/declaration.h"
+#include "core/aws/grants.h"
 #include "core/aws/reconciler.h"
 #include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
@@ -50,12 +51,12 @@ QMap<QString, meta::AccountRecord> accountRecords(const config::Configuration &c
         record.settings = shortDigest(QStringList{login.uid, login.group, login.shell}.join(u' '));
         record.sudo = login.sudo;
         for (const QString &key : login.keys) {
-            const QString material = key.section(u' ', 1, 1); // its comment grants nothing
+            const QString material = key.section(u' ', 1, 1);
             const bool isSecret = configuration.opened &&
                                   std::ranges::any_of(configuration.opened->texts, [&](const QString &plain) {
                                       return plain.contains(material);
                                   });
-            record.keys.append(shortDigest(material));
+            record.keys.append(aws::keyDigest(key));
             record.keyEnds.append(isSecret ? hiddenValue : u"..."_s + material.right(keyEnd));
         }
         record.keys = sortedSet(record.keys);

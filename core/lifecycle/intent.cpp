@@ -9,6 +9,7 @@
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
+#include "core/lifecycle/revocations.h"
 #include "core/lifecycle/sandboxed.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/lifecycle/unseen.h"
@@ -62,6 +63,7 @@ public:
             checkRenames();
         checkRemovalCount();
         checkMovedVolumes();
+        m_review.blocks += restorationBlocks(m_configuration, m_meta, m_options);
         return m_review;
     }
 

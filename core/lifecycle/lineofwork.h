@@ -20,6 +20,9 @@ using Declarations = QMap<model::ItemRef, Declaration>;
 /// The entries in a project's files, as written, without those that have `state: destroyed`. Files by path.
 Declarations declarationsIn(const QMap<QString, QByteArray> &files);
 
+/// In place of a file's name: the whole configuration.
+inline constexpr QLatin1StringView allFiles{"."};
+
 /// The last time that a run in this checkout found an entry together with its resource.
 struct Sighting
 {
@@ -44,7 +47,8 @@ public:
     virtual bool isTracked() = 0;
     virtual QStringList parentsOf(const QString &version) = 0;
     virtual Declarations declarationsOf(const QString &version) = 0;
-    /// The aws::resourceId() in the meta-state of a commit; empty if the item was not deployed.
+    /// The aws::resourceId() in the meta-state of a commit; empty if the item was not deployed. For a
+    /// revocation, its run.
     virtual QString recordedId(const QString &commit, const model::ItemRef &item) = 0;
     /// In seconds since the epoch.
     virtual qint64 timeOf(const QString &commit) = 0;

@@ -10,6 +10,7 @@
 #include "core/lifecycle/emit.h"
 #include "core/gate/projectedstate.h"
 #include "core/lifecycle/resourcerecording.h"
+#include "core/lifecycle/revocations.h"
 #include "core/lifecycle/usagerecording.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
@@ -325,6 +326,10 @@ void recordState(const config::Configuration &whole, const meta::MetaState &meta
     now.addresses = run.state->addresses;
     if (!run.partial)
         now.unseen.clear(); // the configuration agrees with the state
+    for (const meta::Revocation &undone : run.partial || whole.instances.isEmpty() ? QList<meta::Revocation>() : undoneRevocations(whole, meta)) {
+        if (now.revoked.removeAll(undone) > 0)
+            now.restored.insert(undone.user, run.occasion.at);
+    }
     if (!run.partial || before.lineage.isEmpty()) {
         now.project = configuration.settings.id;
         now.region = runtime ? runtime->region : QString();

@@ -6,6 +6,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
+#include "core/lifecycle/revocations.h"
 #include "core/meta/applied.h"
 #include "core/model/singlefile.h"
 
@@ -19,16 +20,155 @@ using namespace Qt::StringLiterals;
 namespace csis::lifecycle {
 namespace {
 
+/// Searches a line of work for the edit that removed an entry.
+class EditSearch
+{
+public:
+    EditSearch(const model::ItemRef &item, QString id, const RemovalEvidence &evidence)
+        : m_item(item), m_work(evidence.work), m_id(std::move(id)), m_sighting(evidence.sightings.value(item))
+    {
+    }
+    virtual ~EditSearch() = default;
+    Q_DISABLE_COPY_MOVE(EditSearch)
+
+protected:
+    virtual bool declares(const QString &version) const = 0;
+    /// Whether the entry that `parent` has and `version` lacks is the one of `m_id`, and was removed on
+    /// purpose.
+    virtual bool isRemoval(const QString &version, const QString &parent) const = 0;
+
+    std::optional<QString> findRemoval() const
+    {
+        const auto lacks = [this](const QString &version) { return !declares(version); };
+        for (const QString &version : walk({QString()}, lacks)) {
+            // What a merge drops by itself may be the result of a badly resolved conflict.
+            const QStringList parents = m_work.parentsOf(version);
+            if (parents.size() == 1 && declares(parents.first()) && isRemoval(version, parents.first()))
+                return version;
+        }
+        return std::nullopt;
+    }
+
+    bool wasSeen() const { return m_sighting.id == m_id; }
+
+    // `versions`, and the ancestors that can be reached through versions that `follows` accepts.
+    QStringList walk(QStringList versions, const std::function<bool(const QString &)> &follows) const
+    {
+        QSet<QString> visited(versions.begin(), versions.end());
+        for (qsizetype i = 0; i < versions.size(); ++i) {
+            for (const QString &parent : m_work.parentsOf(versions[i])) {
+                if (!visited.contains(parent) && follows(parent))
+                    versions.append(parent);
+                visited.insert(parent);
+            }
+        }
+        return versions;
+    }
+
+    // The commits that have had the entry without a break, up to `commits`.
+    QStringList lifetime(const QStringList &commits) const
+    {
+        return walk(commits, [this](const QString &version) { return declares(version); });
+    }
+
+    QStringList appliedWithEntry() const
+    {
+        QStringList commits = m_appliedCommits;
+        commits.removeIf([this](const QString &one) { return !declares(one); });
+        return commits;
+    }
+
+    // Whether a run has used the entry in a later version.
+    bool wasTakenBack(const QString &commit) const
+    {
+        QStringList later = appliedWithEntry();
+        if (wasSeen() && !m_sighting.head.isEmpty())
+            later.append(m_sighting.head);
+        return walk(later, [](const QString &) { return true; }).contains(commit);
+    }
+
+    // Whether an applied commit has the entry from these commits, and from no other that added the same name.
+    bool wasApplied(const QStringList &commits) const
+    {
+        const QSet<QString> ours(commits.begin(), commits.end());
+        const auto isOtherOrigin = [&](const QString &one) {
+            return !ours.contains(one) &&
+                   std::ranges::none_of(m_work.parentsOf(one),
+                                        [this](const QString &parent) { return declares(parent); });
+        };
+        return std::ranges::any_of(appliedWithEntry(), [&](const QString &applied) {
+            return std::ranges::none_of(lifetime({applied}), isOtherOrigin);
+        });
+    }
+
+    model::ItemRef m_item;
+    LineOfWork &m_work;
+    QString m_id;
+    Sighting m_sighting;
+    QStringList m_appliedCommits; ///< while the name had this resource
+};
+
+/// The entry of a revocation is the absence of the access, and its ID is the run that made it.
+class RestorationProver : EditSearch
+{
+public:
+    RestorationProver(const meta::Revocation &revocation, const Withholds &withholds,
+                      const RemovalEvidence &evidence)
+        : EditSearch(itemOfRevocation(revocation), revocation.run, evidence), m_revocation(revocation),
+          m_withholds(withholds)
+    {
+        if (!revocation.commit.isEmpty())
+            m_appliedCommits.append(revocation.commit);
+    }
+
+    /// The version that gave the access back.
+    std::optional<QString> prove() const
+    {
+        return wasSeen() && m_work.stampOf(allFiles) == m_sighting.stamp ? QString() : findRemoval();
+    }
+
+private:
+    bool declares(const QString &version) const override { return m_withholds(version, m_revocation); }
+
+    bool isRemoval(const QString &version, const QString &parent) const override
+    {
+        const bool isCommitted = !version.isEmpty();
+        if (isCommitted ? wasTakenBack(version) : m_work.isLeftByReset(allFiles))
+            return false;
+        if (wasSeen() && (!isCommitted || m_work.commitsSince(m_sighting.logMark).contains(version)))
+            return true;
+        // An edit that may be older than the revocation was meant for an earlier one, or for the first
+        // joining.
+        if (!isCommitted || isOlder(version, m_revocation.at))
+            return false;
+        const QStringList commits = lifetime({parent});
+        if (!m_revocation.lastRestored.isEmpty() && std::ranges::any_of(commits, [this](const QString &one) {
+                return isOlder(one, m_revocation.lastRestored);
+            }))
+            return false;
+        return std::ranges::any_of(commits, [this](const QString &one) {
+            return one == m_revocation.commit || m_work.recordedId(one, m_item) == m_id;
+        });
+    }
+
+    bool isOlder(const QString &commit, const QString &time) const
+    {
+        return m_work.timeOf(commit) < QDateTime::fromString(time, Qt::ISODate).toSecsSinceEpoch();
+    }
+
+    const meta::Revocation &m_revocation;
+    const Withholds &m_withholds;
+};
+
 /// Looks for the edit that removed one item's entry, and for a link between that entry and the resource.
-class RemovalProver
+class RemovalProver : EditSearch
 {
     Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::RemovalProver)
 
 public:
     RemovalProver(const meta::MetaState &meta, const model::ItemRef &item, const RemovalEvidence &evidence)
-        : m_meta(meta), m_item(item), m_work(evidence.work), m_id(aws::resourceId(meta, item)),
-          m_record(meta::Resources(meta).find(item.kind, item.name)),
-          m_sighting(evidence.sightings.value(item))
+        : EditSearch(item, aws::resourceId(meta, item), evidence), m_meta(meta),
+          m_record(meta::Resources(meta).find(item.kind, item.name))
     {
         const QString root = recordedRoot(meta, item);
         const meta::AppliedRoot applied = meta::appliedRoots(meta).value(root);
@@ -54,36 +194,18 @@ public:
         if (wasSeen() ? m_work.stampOf(m_sighting.file) == m_sighting.stamp
                       : m_isFromOlderVersion && !m_work.isTracked())
             return tr("Its entry was removed in this directory after a run had used it.");
-        const auto lacks = [this](const QString &version) { return !declares(version); };
-        for (const QString &version : walk({QString()}, lacks)) {
-            // What a merge drops by itself may be the result of a badly resolved conflict.
-            const QStringList parents = m_work.parentsOf(version);
-            if (parents.size() != 1 || lacks(parents.first()) || !isRemoval(version, parents.first()))
-                continue;
-            return version.isEmpty() ? tr("An uncommitted edit removed its entry.")
-                                     : tr("Commit %1 removed its entry.").arg(version.left(shownDigits));
-        }
-        return {};
+        const std::optional<QString> version = findRemoval();
+        if (!version)
+            return {};
+        return version->isEmpty() ? tr("An uncommitted edit removed its entry.")
+                                  : tr("Commit %1 removed its entry.").arg(version->left(shownDigits));
     }
 
 private:
-    bool wasSeen() const { return m_sighting.id == m_id; }
-
-    // `versions`, and the ancestors that can be reached through versions that `follows` accepts.
-    QStringList walk(QStringList versions, const std::function<bool(const QString &)> &follows) const
+    bool declares(const QString &version) const override
     {
-        QSet<QString> visited(versions.begin(), versions.end());
-        for (qsizetype i = 0; i < versions.size(); ++i) {
-            for (const QString &parent : m_work.parentsOf(versions[i])) {
-                if (!visited.contains(parent) && follows(parent))
-                    versions.append(parent);
-                visited.insert(parent);
-            }
-        }
-        return versions;
+        return m_work.declarationsOf(version).contains(m_item);
     }
-
-    bool declares(const QString &version) const { return m_work.declarationsOf(version).contains(m_item); }
 
     // The entries that list the item's name as an earlier one.
     QSet<QString> successorsIn(const QString &version) const
@@ -97,22 +219,9 @@ private:
         return names;
     }
 
-    // The commits that have had the entry without a break, up to `commits`.
-    QStringList lifetime(const QStringList &commits) const
-    {
-        return walk(commits, [this](const QString &version) { return declares(version); });
-    }
-
-    QStringList appliedWithEntry() const
-    {
-        QStringList commits = m_appliedCommits;
-        commits.removeIf([this](const QString &one) { return !declares(one); });
-        return commits;
-    }
-
     QString fileIn(const QString &commit) const { return m_work.declarationsOf(commit).value(m_item).file; }
 
-    bool isRemoval(const QString &version, const QString &parent) const
+    bool isRemoval(const QString &version, const QString &parent) const override
     {
         const bool isCommitted = !version.isEmpty();
         if (!successorsIn(parent).contains(successorsIn(version)))
@@ -155,29 +264,6 @@ private:
         return !ids.isEmpty() && !ids.contains(m_id);
     }
 
-    // Whether a run has used the entry in a later version.
-    bool wasTakenBack(const QString &commit) const
-    {
-        QStringList later = appliedWithEntry();
-        if (wasSeen() && !m_sighting.head.isEmpty())
-            later.append(m_sighting.head);
-        return walk(later, [](const QString &) { return true; }).contains(commit);
-    }
-
-    // Whether an applied commit has the entry from these commits, and from no other that added the same name.
-    bool wasApplied(const QStringList &commits) const
-    {
-        const QSet<QString> ours(commits.begin(), commits.end());
-        const auto isOtherOrigin = [&](const QString &one) {
-            return !ours.contains(one) &&
-                   std::ranges::none_of(m_work.parentsOf(one),
-                                        [this](const QString &parent) { return declares(parent); });
-        };
-        return std::ranges::any_of(appliedWithEntry(), [&](const QString &applied) {
-            return std::ranges::none_of(lifetime({applied}), isOtherOrigin);
-        });
-    }
-
     bool isNameReused() const
     {
         if (m_item.kind == aws::storagesKind)
@@ -189,12 +275,7 @@ private:
     }
 
     const meta::MetaState &m_meta;
-    model::ItemRef m_item;
-    LineOfWork &m_work;
-    QString m_id;
     meta::ResourceRecord m_record;
-    Sighting m_sighting;
-    QStringList m_appliedCommits; ///< while the name had this resource
     QString m_reusedAt;
     bool m_isFromOlderVersion = false; ///< its last apply recorded neither commits nor sightings
 };
@@ -211,6 +292,17 @@ QMap<model::ItemRef, QString> proveRemovals(const config::Configuration &configu
                 RemovalProver(meta, item, evidence).prove(!configuration.overlays.isEmpty());
             !proof.isEmpty())
             proofs.insert(item, proof);
+    }
+    return proofs;
+}
+
+QMap<model::ItemRef, QString> proveRestorations(const QList<meta::Revocation> &revocations,
+                                                const Withholds &withholds, const RemovalEvidence &evidence)
+{
+    QMap<model::ItemRef, QString> proofs;
+    for (const meta::Revocation &revocation : revocations) {
+        if (const std::optional<QString> version = RestorationProver(revocation, withholds, evidence).prove())
+            proofs.insert(itemOfRevocation(revocation), *version);
     }
     return proofs;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/meta/records.h"
+#include "core/meta/revocation.h"
 
 namespace csis::meta {
 
@@ -27,6 +28,8 @@ struct AppliedRoot {
     bool isShutDown = false; ///< by `destroy`
     QMap<QString, QStringList> uids; ///< the names under which each uid was ever applied
     QMap<QString, QString> volumes;  ///< for each volume that was ever attached, the instance ID, or "" after several
+    QList<Revocation> revoked;
+    QMap<QString, QString> restored; ///< when each user last got revoked access back
 
     friend bool operator==(const AppliedRoot &, const AppliedRoot &) = default;
 };

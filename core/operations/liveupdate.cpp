@@ -65,15 +65,21 @@ QString LiveUpdate::script(const QDateTime &now, const QDateTime &deadline) cons
     return aws::reconcilerCommand(request, deadline);
 }
 
-LiveUpdate::Outcome LiveUpdate::outcome(const QString &output, const QDateTime &now) const
+QJsonObject reportIn(const QString &output)
 {
-    if (isSimulated(output))
-        return simulated(now);
     QJsonObject json;
     for (const QString &line : output.split(u'\n')) {
         if (line.startsWith(reportPrefix))
             json = QJsonDocument::fromJson(line.sliced(reportPrefix.size()).toUtf8()).object();
     }
+    return json;
+}
+
+LiveUpdate::Outcome LiveUpdate::outcome(const QString &output, const QDateTime &now) const
+{
+    if (isSimulated(output))
+        return simulated(now);
+    const QJsonObject json = reportIn(output);
     Outcome outcome{m_known, json.contains("time"_L1), {}, {}};
     if (json.contains("starting"_L1))
         outcome.awaited.append(tr("its launch script has not started"));

@@ -62,5 +62,7 @@ private:
 };
 
 inline constexpr QLatin1StringView reportPrefix{"csis-report: "};
+/// The report that a request printed; empty if there is none.
+QJsonObject reportIn(const QString &output);
 
 } // namespace csis::operations

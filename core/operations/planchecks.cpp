@@ -8,6 +8,8 @@
 #include "core/aws/usagehistory.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/text.h"
+#include "core/gate/datalesstypes.h"
+#include "core/lifecycle/revocations.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
 #include "core/terraform/backendstateless.h"
@@ -265,6 +267,58 @@ QStringList PlanChecks::backupNotes() const
                     .arg(storage));
     }
     return notes;
+}
+
+QList<gate::Block> PlanChecks::restorationBlocks(const QStringList &restoredUsers) const
+{
+    const auto publishedBefore = [](const QList<gate::ResourceChange> &changes) {
+        QMap<QString, QMap<int, QString>> parts; // by module
+        for (const gate::ResourceChange &change : changes) {
+            if (gate::isAccountList(change.address))
+                parts[moduleCallOf(change.address)].insert(change.address.section(u'"', 1, 1).toInt(),
+                                                           change.before["value"_L1].toString());
+        }
+        return parts;
+    };
+    const auto inState = publishedBefore(plan.drift);
+    if (inState.isEmpty())
+        return {};
+    const auto inAws = publishedBefore(plan.resources);
+    const lifecycle::DeclaredAccess declared(configuration, meta);
+    const QList<meta::Revocation> recorded = lifecycle::recordedRevocations(meta);
+    QMap<QString, aws::Grants> restored;
+    for (const model::Instance &instance : configuration.instances) {
+        QMap<int, QString> parts = inAws.value(aws::moduleAddress(instance.ref()));
+        const std::optional<QString> now = aws::joinedParts(parts.values());
+        parts.insert(inState.value(aws::moduleAddress(instance.ref())));
+        const std::optional<QString> earlier = aws::joinedParts(parts.values());
+        if (!now || !earlier)
+            continue;
+        const auto accounts = meta::Resources(meta).find(instance.kind, instance.name).contents.accounts;
+        const auto remaining = aws::AccountList::fromLaunchScript(*now);
+        for (meta::Grant grant : aws::grantsOf(aws::AccountList::fromLaunchScript(*earlier))) {
+            grant.instance = instance.name;
+            const bool isDecided =
+                restoredUsers.contains(grant.user) ||
+                std::ranges::any_of(recorded, [&](const meta::Grant &one) {
+                    return one.user == grant.user && one.what == grant.what && declared.gives(one);
+                });
+            // A failed update leaves its planned value in the state, but no confirmed account.
+            const bool hadAccess = !accounts.contains(grant.user) || !accounts[grant.user].settings.isEmpty();
+            if (!isDecided && !aws::hasGrant(remaining, grant) && declared.gives(grant) && hadAccess)
+                restored[grant.user].append(grant);
+        }
+    }
+    QList<gate::Block> blocks;
+    for (const auto &[user, grants] : restored.asKeyValueRange())
+        blocks.append({u"revoked"_s,
+                       tr("The plan gives back %1, which was revoked after the last apply.")
+                               .arg(lifecycle::describeGrants(grants)) +
+                           u' ' + lifecycle::restorationAdvice(user),
+                       {},
+                       {},
+                       {lifecycle::restorationRemedy(user)}});
+    return blocks;
 }
 
 bool PlanChecks::changesOtherThan(const QStringList &names) const

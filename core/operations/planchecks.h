@@ -42,6 +42,9 @@ struct PlanChecks
     QStringList unencryptedInstances() const;
     /// What the reviewer should know about the backup policies, which the changes alone do not show.
     QStringList backupNotes() const;
+    /// Blocks giving back access that is gone from a published declaration without a record, as when the run
+    /// that revoked it was killed or could not write to the backend.
+    QList<gate::Block> restorationBlocks(const QStringList &restoredUsers) const;
     /// Whether the plan does anything but delete, apart from what it does to these items.
     bool changesOtherThan(const QStringList &names) const;
 

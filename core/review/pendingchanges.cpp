@@ -295,6 +295,8 @@ private:
     {
         for (const lifecycle::Block &block :
              lifecycle::reviewIntent(m_configuration, m_meta, options).blocks) {
+            if (block.reason == "revoked"_L1) // it concerns a person
+                continue;
             const bool isUnconfirmed =
                 block.reason == "missing"_L1 || block.reason == "rename"_L1 || block.reason == "removals"_L1;
             for (const model::ItemRef &ref : block.items) {

@@ -3,6 +3,7 @@
 """The reconciler locks nobody out, and leaves no access behind."""
 
 import base64
+import hashlib
 import os
 import struct
 import time
@@ -39,6 +40,21 @@ class Access(Throwaway):
         self.assertIn("may have been revoked", self.verify())
         self.unmount("homes")
         self.assertEqual(self.output("bob", "id -un", "b"), "bob")
+
+    def test_a_revocation_outlasts_a_boot_with_the_old_declaration(self):
+        self.users = {"bob": {"uid": 6002, "keys": ["a", "b"]}, "eve": {"uid": 6003, "keys": ["a"]}}
+        self.launch()
+        self.update()
+        key = hashlib.sha256(self.key("a").split()[1].encode()).hexdigest()[:16]
+        report = self.request(action="revoke", mounts="", grants=[["eve", "login"], ["bob", key]])
+        self.assertEqual(report["problems"], [])
+        for _ in range(2):
+            self.assert_locked_out("eve")
+            self.assert_locked_out("bob", "a")
+            self.output("bob", "true", "b")
+            self.reboot()
+        self.update()
+        self.output("eve", "true")
 
     def test_a_renamed_user_keeps_their_files(self):
         self.mounts = {"homes": "/home"}

@@ -74,7 +74,7 @@ class Apply(Emulated, Throwaway):
         (device,) = self.disks.values()
         self.sh(f"umount /data && blkdiscard -f {device}")
         self.cli("replace", "analysis")
-        commands = self.commands
+        commands = self.commands + 1  # the old instance still has the revoked key
         self.assertIn("confirm its first boot", self.apply("instance-image", "--no-wait"))
         self.assertEqual((self.commands, self.status()["report"]["time"]), (commands, ""))
         self.update_disks()

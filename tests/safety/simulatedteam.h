@@ -95,6 +95,7 @@ protected:
     /// Runs `apply` in m_checkout.
     virtual void run(const Attempt &attempt) = 0;
     virtual void requestReplacement(TeamCheckout &) {}
+    virtual bool hasRenames() const { return true; }
     virtual QString idIn(const TeamFiles &files, const QString &name) = 0;
     /// The volumes that the project manages: IDs by name.
     virtual QMap<QString, QString> deployed() const = 0;
@@ -361,7 +362,7 @@ private:
                 m_meant.insert(id);
             }
             remove(clone, name);
-        } else if (kind == 3 && !volumes.contains(other)) {
+        } else if (kind == 3 && hasRenames() && !volumes.contains(other)) {
             const TeamEntry entry = volumes.take(name);
             volumes.insert(other, entry)->movedFrom.append(name);
         } else if (kind == 4) {

@@ -85,14 +85,14 @@ class Accounts(OnS3, Team, Everyday):
         run = self.apply()
         self.assertEqual(run.effects(), [("update", self.instance()["InstanceId"])])
         self.assertIn("remove the access of carol and end their sessions; add the account of dave", self.effect_texts(run))
-        self.assertEqual(len(self.ssm.list_commands()["Commands"]), 2)
+        self.assertEqual(len(self.ssm.list_commands()["Commands"]), 3)  # the revocation, and then the rest
         self.assertIn(f"key dave {KEY} ${{x}} $(id) it's", self.published_accounts())
         self.assert_up_to_date()
 
     def test_02_a_clone_that_is_behind_does_not_bring_the_user_back(self):
         self.assertRegex(self.colleague.apply("--yes", code=1).text, "(?i)behind|has not seen")
         self.assertNotIn("carol", self.published_accounts())
-        self.assertEqual(len(self.ssm.list_commands()["Commands"]), 2)
+        self.assertEqual(len(self.ssm.list_commands()["Commands"]), 3)
 
     def test_03_a_stopped_instance_stays_pending_and_stopped(self):
         self.cli("stop", "web", "--yes")
@@ -169,7 +169,7 @@ class Volumes(Everyday):
         self.cli("snapshot", "create", "data")
         (snapshot,) = json.loads(self.cli("snapshot", "list", "--json").stdout)["snapshots"]
         self.assertEqual([snapshot["id"]], self.snapshots(self.volume("data")["VolumeId"]))
-        self.assertIn("never overwrites", self.cli("snapshot", "restore", snapshot["id"], "--as", "fast", code=1).stderr)
+        self.assertIn("exists already", self.cli("snapshot", "restore", snapshot["id"], "--as", "fast", code=1).stderr)
         self.cli("snapshot", "restore", snapshot["id"], "--as", "copy")
         with self.entries("instances") as instances:
             instances["web"]["storages"].append({"name": "copy", "mount_point": "/mnt/copy"})

@@ -55,9 +55,10 @@ class Delivery(Everyday):
         self.people(["bob"])
         run = self.apply()
         self.assertFalse(both.broken, "the instances were updated one after the other")
-        self.assertIn("Waiting for its SSM agent", json.dumps(run.events))
+        self.assertIn("Waiting for its SSM agent", run.text)
+        self.assertNotIn("Not yet revoked", run.text)
         self.assertEqual([one["pending"] for one in json.loads(self.cli("status", "--json").stdout)["instances"]], [[], []])
 
         self.change("groups/people.yaml", "bob", "robert")
         self.assertIn("user 'robert' has the uid that was applied for 'bob'", self.apply(code=1).text)
-        self.assertEqual(len(self.ssm.list_commands()["Commands"]), 4)
+        self.assertEqual(len(self.ssm.list_commands()["Commands"]), 6)

@@ -3,6 +3,7 @@
 // The sequences of tst_teamproperty.cpp, against the decision alone. Meta-state is always up to date, and no
 // other safeguard stops a run, which makes each sequence both faster and harder. Applies are simulated.
 #include "core/lifecycle/intent.h"
+#include "core/lifecycle/revocations.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "tests/lifecycle/treesupport.h"
@@ -128,6 +129,98 @@ private:
     lifecycle::SharedRecords m_records;
 };
 
+/// The same sequences, in which an entry stands for a person without access. Removing it gives access back.
+class RestorationModel : public test::SimulatedTeam
+{
+public:
+    RestorationModel(quint32 seed, bool needsEvidence, QMap<QString, int> &counts)
+        : SimulatedTeam(seed, counts), m_needsEvidence(needsEvidence)
+    {
+    }
+
+private:
+    QString idIn(const test::TeamFiles &files, const QString &name) override
+    {
+        return QString::fromLatin1(files.meta.value(name));
+    }
+    QString recordedId(const QString &commit, const model::ItemRef &item) override
+    {
+        return idIn(m_commits[commit.toInt()].files, item.name.section(u' ', 0, 0));
+    }
+    QMap<QString, QString> deployed() const override
+    {
+        QMap<QString, QString> ids;
+        for (const meta::Revocation &one : m_revoked)
+            ids.insert(one.user, one.run);
+        return ids;
+    }
+    bool hasRenames() const override { return false; }
+
+    void sync()
+    {
+        m_checkout->files.meta.clear();
+        for (const meta::Revocation &one : std::as_const(m_revoked)) {
+            m_checkout->files.meta.insert(one.user, one.run.toLatin1());
+            if (m_checkout->files.volumes.contains(one.user))
+                m_checkout->sightings.insert(lifecycle::itemOfRevocation(one),
+                                             {one.run, lifecycle::allFiles, stampOf({}),
+                                              parentsOf({}).value(0),
+                                              QString::number(m_checkout->ownCommits.size())});
+        }
+    }
+
+    void run(const Attempt &attempt) override
+    {
+        if (m_checkout->project != "quickstart"_L1)
+            return stop(u"project"_s);
+        sync();
+        const auto withholds = [this](const QString &version, const meta::Grant &grant) {
+            return declarationsOf(version).contains({u"storages"_s, grant.user});
+        };
+        QList<meta::Revocation> undone = m_revoked.values();
+        undone.removeIf([&](const meta::Grant &one) { return withholds({}, one); });
+        lifecycle::RunOptions options;
+        if (m_needsEvidence)
+            options.proofs =
+                lifecycle::proveRestorations(undone, withholds, {*this, m_checkout->sightings, {}});
+        bool isBlocked = false;
+        for (const meta::Revocation &one : std::as_const(undone)) {
+            options.restoredUsers.append(m_checkout->files.requests.value(one.run));
+            if (!lifecycle::mayRestore(one, options)) {
+                noteUndecided(one.user);
+                isBlocked = true;
+            }
+        }
+        if (isBlocked || attempt.declines)
+            return stop(isBlocked ? u"revoked"_s : u"declined"_s);
+        for (const meta::Revocation &one : std::as_const(undone)) {
+            const bool isCommitted =
+                options.proofs && !options.proofs->value(lifecycle::itemOfRevocation(one)).isEmpty();
+            ++m_counts[options.restoredUsers.contains(one.user) ? u"by name"_s
+                       : isCommitted                            ? u"by a commit"_s
+                                                                : u"by an edit"_s];
+            m_restored.insert(one.user, now());
+            noteDeleted(one.user, m_revoked.take(one.user).run);
+        }
+        for (const QString &name : m_checkout->files.volumes.keys()) {
+            if (!m_revoked.contains(name))
+                m_revoked.insert(name, {{name, aws::loginGrant},
+                                        u"run-%1"_s.arg(++m_counter),
+                                        now(),
+                                        {},
+                                        appliedCommit(),
+                                        m_restored.value(name)});
+            noteApplied(name, m_revoked[name].run);
+        }
+        sync();
+        ++m_counts[u"completed"_s];
+    }
+
+    bool m_needsEvidence;
+    QMap<QString, meta::Revocation> m_revoked;
+    QMap<QString, QString> m_restored; ///< the times
+};
+
 } // namespace
 
 class RemovalProperty : public QObject
@@ -154,6 +247,21 @@ private Q_SLOTS:
         for (const char *outcome :
              {"missing", "project", "deleted: on request", "deleted: An", "deleted: Commit", "deleted: Its"})
             QVERIFY2(counts.value(QString::fromLatin1(outcome)) > 0, outcome);
+    }
+
+    void onlyAccessThatSomebodyMeantComesBack()
+    {
+        QMap<QString, int> counts;
+        const QString violation =
+            test::firstViolation(qMax(1000, qEnvironmentVariableIntValue("CSIS_SEEDS")),
+                                 [&](quint32 seed) { return RestorationModel(seed, true, counts).play(); });
+        qInfo().noquote() << counts << violation;
+        QVERIFY(violation.isEmpty());
+        for (const char *outcome : {"revoked", "by name", "by a commit", "by an edit"})
+            QVERIFY2(counts.value(QString::fromLatin1(outcome)) > 0, outcome);
+        QVERIFY(!test::firstViolation(100, [&](quint32 seed) {
+                     return RestorationModel(seed, false, counts).play();
+                 }).isEmpty());
     }
 
     void takingAMissingEntryForARequestLosesData()

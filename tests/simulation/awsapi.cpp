@@ -197,6 +197,17 @@ private:
 
 Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
 {
+    if (body[u"Name"].toString().startsWith("/csis/"_L1)) {
+        for (const QJsonObject &one : SimulatedAccount().all(u"aws_ssm_parameter"_s)) {
+            if (one[u"name"] != body[u"Name"])
+                continue;
+            if (action == "PutParameter"_L1)
+                SimulatedAccount().set(u"aws_ssm_parameter"_s, one[u"id"].toString(), u"value"_s,
+                                       body[u"Value"]);
+            return {200, R"({"Parameter": {"Value": ")" + one[u"value"].toString().toUtf8() + "\"}}"};
+        }
+        return {400, R"({"__type": "ParameterNotFound"})"};
+    }
     if (action == "GetParameter"_L1)
         return {200,
                 R"({"Parameter": {"Value": ")" + simulatedAmi(body[u"Name"].toString()).toUtf8() + "\"}}"};

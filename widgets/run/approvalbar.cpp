@@ -76,14 +76,18 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
                                 return item.destroysData && m_shown.approvable.contains(item.root);
                             }) ||
         (review.expected && std::ranges::any_of(*review.expected, &events::PendingItem::isDeleted));
-    if (review.nameQuestion)
+    if (review.asksToRevoke())
+        m_question->setText(review.nameQuestion->prompt);
+    else if (review.nameQuestion)
         m_question->setText(review.sandbox ? tr("Delete everything that is listed above from the sandbox?")
                                            : tr("Delete everything that is listed above from AWS (%1)?")
                                                  .arg(desk::ReviewText::account(review)));
     else if (review.expected && !review.expected->isEmpty())
         m_question->setText(m_question->text() + u' ' +
                             tr("Studio asks again if a later plan goes beyond this summary."));
-    m_apply->setText(review.nameQuestion ? tr("Delete everything") : tr("Apply"));
+    m_apply->setText(review.asksToRevoke() ? tr("Revoke access")
+                     : review.nameQuestion ? tr("Delete everything")
+                                           : tr("Apply"));
     m_warning->setText((destroys || review.nameQuestion ? tr("This destroys data. To confirm, type: %1")
                                                         : tr("This widens access. To confirm, type: %1"))
                            .arg(m_names.join(u' ')));

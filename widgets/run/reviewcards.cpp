@@ -189,8 +189,10 @@ void ReviewCards::rebuild()
     if (!m_review.summary.isEmpty())
         layout->addWidget(new SummaryCard(m_review, m_limit));
     if (!m_review.warnings.isEmpty()) {
-        auto *notes = new look::Card(
-            u"warning"_s, m_review.nameQuestion ? tr("What is deleted") : tr("Notes"), look::Role::Warning);
+        auto *notes = new look::Card(u"warning"_s,
+                                     m_review.nameQuestion && !m_review.asksToRevoke() ? tr("What is deleted")
+                                                                                       : tr("Notes"),
+                                     look::Role::Warning);
         notes->body()->addWidget(new look::TextBlock(sentencesHtml(m_review.warnings.mid(0, m_limit))));
         layout->addWidget(notes);
     }

@@ -74,9 +74,8 @@ struct InstanceUpdater::Job
     void run(const cloud::AwsClient &client, const cloud::Progress &progress)
     {
         constexpr int commandSeconds = 300;
-        bool isSet = false;
-        const int seconds = qEnvironmentVariableIntValue("CSIS_REPORT_WAIT", &isSet);
-        const QDeadlineTimer deadline(std::chrono::seconds(isSet ? seconds : isFirstBoot() ? 600 : 90));
+        const QDeadlineTimer deadline(
+            reportWaitLimit().value_or(std::chrono::seconds(isFirstBoot() ? 600 : 90)));
         progress((isFirstBoot() ? tr("Waiting for the report of instance %1 (%2)")
                                 : tr("Updating instance %1 (%2)"))
                      .arg(name, id));
@@ -90,7 +89,7 @@ struct InstanceUpdater::Job
             // EC2 reports an instance as running before its agent has registered.
             const bool isStarting =
                 isUnreachable() && (isFirstBoot() || cloud::hasJustStarted(client, id).value_or(false));
-            const bool isBounded = isStarting && !isFirstBoot() && !isSet; // by hasJustStarted()
+            const bool isBounded = isStarting && !isFirstBoot() && !reportWaitLimit(); // by hasJustStarted()
             if ((!isStarting && outcome.awaited.isEmpty()) || (deadline.hasExpired() && !isBounded))
                 return true;
             const QString text =
@@ -248,6 +247,13 @@ Result<void> InstanceUpdater::finish(const Job &job)
         m_progress((report.simulated ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
                        .arg(job.name));
     return {};
+}
+
+std::optional<std::chrono::seconds> reportWaitLimit()
+{
+    bool isSet = false;
+    const std::chrono::seconds limit(qEnvironmentVariableIntValue("CSIS_REPORT_WAIT", &isSet));
+    return isSet ? std::optional(limit) : std::nullopt;
 }
 
 QString mistakenVolumeMessage(const QString &instance, const QString &storage)

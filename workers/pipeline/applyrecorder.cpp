@@ -222,6 +222,30 @@ Result<void> ApplyRecorder::share(const std::optional<lifecycle::RootState> &sta
     return records ? lock().and_then([&] { return m_backend.publish(*records); }) : Result<void>();
 }
 
+// The run and the commit stay those of the last apply, because they vouch for a whole configuration.
+Result<void> ApplyRecorder::shareRevocations()
+{
+    const auto unlock = qScopeGuard([this] { close(); });
+    if (Result<void> read = m_backend.refresh(); !read || !m_backend.view() || !m_backend.view()->records)
+        return read;
+    lifecycle::SharedRecords records = *m_backend.view()->records;
+    const QString key = u"revoked"_s;
+    yaml::Record entry = records.files[meta::file::applied][u"roots"_s][m_root.name];
+    const yaml::Record revoked = meta::appliedRoots(m_context.tree.meta).value(m_root.name).raw[key];
+    if (entry[key] == revoked)
+        return {};
+    if (lifecycle::positionOf(m_context.tree.meta, m_root, *m_backend.view()) != lifecycle::Position::Current)
+        return failure(u"run.stale"_s, tr("meta-state is not up to date"));
+    entry.set(key, revoked);
+    records.files.set(meta::file::applied,
+                      yaml::Record::Map{{u"roots"_s, yaml::Record::Map{{m_root.name, entry}}}});
+    ++records.revision;
+    QDir().mkpath(m_folder);
+    return lock().and_then([&] { return m_backend.publish(records); }).and_then([this] {
+        return recordPosition();
+    });
+}
+
 // Writing the shared records gives the state a new serial.
 Result<void> ApplyRecorder::recordPosition()
 {

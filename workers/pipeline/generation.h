@@ -16,6 +16,8 @@ public:
     /// Generates the files in memory and announces the steps. Meta-state stays locked until write().
     StageResult prepare();
     StageResult write();
+    /// For a run that ended between those two.
+    void unlock() { m_records.reset(); }
     StageResult checkTools();
     StageResult validateFiles();
     StageResult regenerate();

@@ -4,6 +4,7 @@
 
 #include "core/base/tofustate.h"
 #include "core/events/codec.h"
+#include "core/gate/datalesstypes.h"
 #include "core/gate/receipts.h"
 #include "core/meta/applied.h"
 #include "core/operations/verification.h"
@@ -150,6 +151,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         blocks = checks().policyTagBlocks();
     blocks += checks().otherResourceBlocks(m_context.removals) + checks().startBlocks() +
               checks().formatBlocks() + checks().homeBlocks() +
+              checks().restorationBlocks(m_context.request.restoredUsers) +
               missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
     for (gate::Block &block : blocks) {
         block.message = m_context.conceal(block.message);
@@ -293,6 +295,11 @@ void ProjectRoot::readGateResult(const process::Outcome &outcome)
             m_gate.drift->changed.removeAll(one.address);
         }
     }
+    if (const meta::AppliedRoot applied = meta::appliedRoots(m_context.tree.meta).value(name());
+        m_gate.drift && std::ranges::any_of(applied.revoked, [&](const meta::Revocation &one) {
+            return one.run >= applied.run;
+        }))
+        m_gate.drift->changed.removeIf([](const QString &address) { return gate::isAccountList(address); });
     // Without a state, every output is new in every plan.
     if (m_terms && !terraform::estateAt(m_root.location).isEmpty()) {
         m_terms->removeIf([](const auto &term) { return term.key().startsWith("output."_L1); });
@@ -325,9 +332,12 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
 // The apply check compares the generated files and the modules.
 Result<void> ProjectRoot::checkStillCurrent()
 {
-    return checkUnedited(m_context.tree, m_context.request.overlays, name()).and_then([this] {
-        return m_context.checkAccount(m_root.runtime, {name()});
-    });
+    return checkUnedited(m_context.tree, m_context.request.overlays, name())
+        .and_then([this] { return m_context.checkAccount(m_root.runtime, {name()}); })
+        .transform([this] {
+            if (m_context.afterApproval)
+                m_context.afterApproval(m_root);
+        });
 }
 
 Result<void> ProjectRoot::record()

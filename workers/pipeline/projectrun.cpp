@@ -129,6 +129,7 @@ QList<Stage> ProjectRun::stages()
     const auto own = [this](auto function) { return std::bind_front(function, this); };
     const auto files = [this](auto function) { return std::bind_front(function, &m_generation); };
     const auto removals = [this](auto function) { return std::bind_front(function, &m_removals); };
+    const auto access = [this](auto function) { return std::bind_front(function, &m_access); };
     const RunRequest &r = m_request;
     // A project that does not load goes straight to validation, which says why.
     const bool loads = m_run.tree.loads;
@@ -162,8 +163,12 @@ QList<Stage> ProjectRun::stages()
         {"syntax",     !plans && !(r.noTool && r.isDryRun()), files(&Generation::validateFiles)},
         {"intent",     true,                         of(checkIntent)},
         {"power",      plans,                        of(checkStoppedInstances)},
+        {"access",     plans && launches,            access(&AccessRevoker::announce)},
         {"roots",      true,                         own(&ProjectRun::runRoots)},
         {"builds",     true,                         of(runBuildLifecycles)},
+        {"unlock",     true,                         files(&Generation::unlock), "accounts"},
+        {"revocation", r.applies() && launches,      access(&AccessRevoker::finish), "accounts"},
+        {"revoked",    plans && !r.isSpeculative(),  removals(&RemovalReview::saveRevocations), "accounts"},
         {"sightings",  true,                         removals(&RemovalReview::saveSightings), "evidence"},
         {"remaining",  true,                         of(reportRemaining), "evidence"},
         {"review",     !r.reviewFile.isEmpty(),      own(&ProjectRun::saveReview)},

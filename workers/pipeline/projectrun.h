@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "workers/pipeline/accessrevoker.h"
 #include "workers/pipeline/generation.h"
 #include "workers/pipeline/removalreview.h"
 #include "workers/pipeline/stages.h"
@@ -39,6 +40,7 @@ private:
     const RunRequest &m_request = m_run.request;
     Generation m_generation{m_run};
     RemovalReview m_removals{m_run};
+    AccessRevoker m_access{m_run};
     QObject m_timerContext;
 };
 

@@ -3,6 +3,7 @@
 #include "workers/pipeline/removalreview.h"
 
 #include "core/aws/addresses.h"
+#include "core/lifecycle/revocations.h"
 #include "core/meta/resources.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/process/aside.h"
@@ -33,6 +34,8 @@ void RemovalReview::findProofs()
     if (!items.isEmpty())
         m_run.proofs =
             process::aside([&] { return m_evidence.prove(m_run.tree, items, m_run.sharedRecords); });
+    if (const auto undone = lifecycle::undoneRevocations(*m_run.emitted, m_run.tree.meta); !undone.isEmpty())
+        m_run.proofs.insert(process::aside([&] { return m_evidence.prove(m_run.tree, undone); }));
     if (const QString &problem = m_evidence.history().problem(); !problem.isEmpty())
         m_run.note(problem);
     saveSightings();
@@ -46,12 +49,32 @@ void RemovalReview::saveSightings() const
         m_run.console.say(tr("warning: %1").arg(saved.error().message));
 }
 
+void RemovalReview::saveRevocations() const
+{
+    if (const Result<void> saved = m_evidence.saveRevocations(m_run.tree); !saved)
+        m_run.console.say(tr("warning: %1").arg(saved.error().message));
+}
+
 void RemovalReview::askForNames()
 {
     const lifecycle::IntentReview review =
         lifecycle::reviewIntent(*m_run.emitted, m_run.tree.meta, m_run.options());
-    if (std::ranges::count(review.blocks, u"missing"_s, &lifecycle::Block::reason) != review.blocks.size())
+    if (std::ranges::any_of(review.blocks, [](const lifecycle::Block &block) {
+            return block.reason != "missing"_L1 && block.reason != "revoked"_L1;
+        }))
         return;
+    for (const auto &revoked :
+         lifecycle::unconfirmedRestorations(*m_run.emitted, m_run.tree.meta, m_run.options())) {
+        const QString &user = revoked.first().user;
+        const QString prompt =
+            lifecycle::describeRevocations(revoked) + u'\n' +
+            tr("Type the user's name to grant it again, or press Enter for other choices:");
+        if (!m_run.covers({aws::instancesKind, {}}))
+            break;
+        if (!m_run.askForName(u"restore."_s + user, prompt, user))
+            return;
+        m_run.request.restoredUsers.append(user);
+    }
     QList<model::RemovalRequest> requests;
     for (const lifecycle::RemovalDecision &removal : review.removals) {
         const model::ItemRef &item = removal.item;

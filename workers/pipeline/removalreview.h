@@ -15,11 +15,13 @@ public:
     explicit RemovalReview(RunContext &run);
 
     void findProofs();
-    /// Lets the user confirm each deletion without evidence by its name, if nothing else blocks the run.
+    /// Lets the user confirm each deletion and each restored access without evidence by its name, if nothing
+    /// else blocks the run.
     void askForNames();
     /// For `destroy`: requests the removal of everything.
     StageResult requestAll();
     void saveSightings() const;
+    void saveRevocations() const;
 
 private:
     Result<QList<model::RemovalRequest>> requestsForAll() const;

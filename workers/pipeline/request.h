@@ -33,6 +33,7 @@ struct RunRequest : events::RunSettings {
     bool waitsForReports = true; ///< of new instances
     bool skipsReadiness = false;
     bool redeploy = false;
+    QStringList restoredUsers; ///< who may get revoked access back
     bool asksForNames = false; ///< a deletion can be confirmed by typing a name
     bool isShutdown = false;   ///< the run of `destroy`
     bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes

@@ -58,7 +58,7 @@ QList<gate::Block> unreviewedBlocks(const RunContext &context, const lifecycle::
     const QString key = reviewKey(context, root.lifecycle + u'.' + root.name);
     std::optional<gate::Block> block = approved ? approved->check(key, terms) : std::nullopt;
     // The run has done some of the reviewed work already, or has had to leave some out.
-    const bool isRest = !context.changedOutsidePlans.isEmpty() || context.stepFailed;
+    const bool isRest = context.hasRevoked || !context.changedOutsidePlans.isEmpty() || context.stepFailed;
     if (!block || (isRest && gate::isWithin(terms, approved->roots.value(key))))
         return {};
     if (!approved->forecasts.contains(key))

@@ -38,6 +38,7 @@ lifecycle::RunOptions RunContext::options() const
     options.noMove = request.renames == Renames::Denied;
     options.allowRemovals = request.allowRemovals;
     options.redeploy = request.redeploy;
+    options.restoredUsers = request.restoredUsers;
     options.proofs = proofs;
     return options;
 }

@@ -49,6 +49,8 @@ struct RunContext : RunSession
     QMap<QString, QString> forecastDigests; ///< by root module
     QSet<QString> changedOutsidePlans;      ///< IDs; what the run itself did to them is no drift
     review::ApplyProgress progress;
+    std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
+    bool hasRevoked = false;
     bool needsBootstrap = false; ///< that is why the run was blocked
     bool isBehind = false;       ///< likewise; then no tracked file is changed, so that the user can pull
 

@@ -30,6 +30,10 @@ Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef
             (tree.configuration->item(item) || lifecycle::isRecorded(tree.meta, item)))
             found.append(tree.configuration->item(item) ? tree.configuration->item(item)->ref() : item);
     }
+    // A name alone means a person only if no resource has it.
+    const model::User *user = tree.configuration->user(wanted.name);
+    if (user && found.isEmpty() && (wanted.kind.isEmpty() || wanted.kind == user->kind))
+        return user->ref();
     if (found.size() == 1)
         return found.first();
     return failure(
@@ -67,6 +71,35 @@ Result<QList<model::RemovalRequest>> requestsWithHome(const LoadedTree &tree, co
                      : QList<model::RemovalRequest>())
             .transform([&](const QList<model::RemovalRequest> &more) { return own + more; });
     });
+}
+
+// Returns the files that it has changed.
+Result<QStringList> deleteEntry(const LoadedTree &tree, const model::ItemRef &item,
+                                const QList<model::RemovalRequest> &requests)
+{
+    const config::Loaded loaded = tree.loaded();
+    return config::deleteItem(
+               loaded, item, [&](const QString &file) { return tree.texts.value(file); },
+               config::mentionsOf(loaded, item), config::Referrers::Remove, requests)
+        .transform(std::bind_front(editedFiles, std::cref(tree)))
+        .and_then([&](const auto &files) {
+            return saveIfValid(tree, files).transform([&] { return files.keys(); });
+        });
+}
+
+CommandAnswer removeUser(const LoadedTree &tree, const model::ItemRef &user, const Removal &removal)
+{
+    if (removal.keep || !removal.id.isEmpty())
+        return {
+            2, {}, {tr("--keep and --id are for storages and instances. A user's files are always kept.")}};
+    const Result<QStringList> files = deleteEntry(tree, user, {});
+    if (!files)
+        return refusal(files.error().message);
+    return {0,
+            {tr("Removed user '%1' in %2.").arg(user.name, files->join(u", "_s)),
+             tr("They keep their access until you run `%1`. Their files are kept.")
+                 .arg(lifecycle::commandText(*configurationForTarget(tree), {u"apply"_s}))},
+            {}};
 }
 
 } // namespace
@@ -118,6 +151,8 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
     const Result<model::ItemRef> item = itemToRemove(*tree, removal.item);
     if (!item)
         return {2, {}, {item.error().message}};
+    if (item->kind == "users"_L1)
+        return removeUser(*tree, *item, removal);
     Result<QList<model::RemovalRequest>> requests = requestsWithHome(*tree, *item, removal);
     if (!requests)
         return refusal(requests.error().message);
@@ -142,16 +177,11 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
     }
     if (const Result<void> kept = keepRemovedEntry(*tree, *item); !kept)
         return refusal(kept.error().message);
-    const config::Loaded loaded = tree->loaded();
-    const auto edited = config::deleteItem(
-                            loaded, *item, [&](const QString &file) { return tree->texts.value(file); },
-                            config::mentionsOf(loaded, *item), config::Referrers::Remove, *requests)
-                            .transform(std::bind_front(editedFiles, std::cref(*tree)));
-    if (const auto saved = edited.and_then([&](const auto &files) { return saveIfValid(*tree, files); });
-        !saved)
-        return refusal(saved.error().message);
+    const Result<QStringList> edited = deleteEntry(*tree, *item, *requests);
+    if (!edited)
+        return refusal(edited.error().message);
     CommandAnswer answer{
-        0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(*item), edited->keys().join(u", "_s))}, {}};
+        0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(*item), edited->join(u", "_s))}, {}};
     for (const model::RemovalRequest &request : *requests)
         answer.out.append(
             (request.keep ? tr("The next apply stops managing %1, which stays in AWS.")

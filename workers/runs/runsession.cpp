@@ -96,6 +96,12 @@ void RunSession::note(const QString &text) const
     events.send(events::Note{conceal(text)});
 }
 
+void RunSession::noteResult(const QString &text) const
+{
+    console.say(conceal(text));
+    events.send(events::Note{conceal(text), true});
+}
+
 Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, const QString &root)
 {
     const QString project = tree.configuration->root;

@@ -66,6 +66,8 @@ struct RunSession : Channels
     bool askForName(const QString &question, const QString &prompt, const QString &name) const;
     /// Prints a line that the review also shows, without decrypted values.
     void note(const QString &text) const;
+    /// The same for something that has happened, which is no reason to ask for another approval.
+    void noteResult(const QString &text) const;
     QString conceal(const QString &text) const { return opened ? opened->conceal(text) : text; }
 };
 

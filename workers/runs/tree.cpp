@@ -47,6 +47,12 @@ Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
         const QString folder = QDir(source->root).filePath(targetPath(Target::Sandbox, {}));
         config::useSandboxRecords(*source, config::readTree(disk, folder).value_or(config::SourceTree()));
     }
+    return loadFiles(*source, options, started);
+}
+
+LoadedTree loadFiles(const config::SourceTree &source, const TreeOptions &options, Clock::Instant started)
+{
+    const files::DiskFiles disk;
     const files::SystemEnvironment environment;
     config::LoadOptions load;
     load.overlays = options.overlays;
@@ -56,18 +62,18 @@ Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
     secrets::Opener opener(environment, disk);
     load.opener = &opener;
     config::Loader loader;
-    config::Loaded loaded = loader.load(*source, load);
-    meta::Read records = meta::read(source->files, textsOf(loaded.configuration));
+    config::Loaded loaded = loader.load(source, load);
+    meta::Read records = meta::read(source.files, textsOf(loaded.configuration));
 
     LoadedTree tree;
     tree.configuration = loaded.configuration;
     tree.target = options.target;
     tree.meta = loaded.configuration ? lifecycle::withDeclaredMoves(*loaded.configuration, records.state) : records.state;
-    tree.stateReport = source->files.value(config::stateReportFile);
+    tree.stateReport = source.files.value(config::stateReportFile);
     tree.diagnostics = loaded.diagnostics + records.diagnostics;
     tree.documents = loaded.documents;
     tree.rendered = loaded.rendered;
-    tree.texts = source->files;
+    tree.texts = source.files;
     tree.loads = loaded.loads && loaded.configuration && !hasErrors(records.diagnostics);
     return tree;
 }

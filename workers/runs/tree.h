@@ -39,6 +39,8 @@ struct TreeOptions {
 
 /// Reads and loads a tree. Errors: those of config::readTree.
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started);
+/// The same for files that have been read already.
+LoadedTree loadFiles(const config::SourceTree &source, const TreeOptions &options, Clock::Instant started);
 
 struct Validated {
     QList<Diagnostic> found;    ///< sorted by file and place

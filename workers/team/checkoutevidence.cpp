@@ -4,6 +4,7 @@
 
 #include "workers/files/atomic.h"
 #include "workers/runs/planinputs.h"
+#include "workers/team/accesshistory.h"
 #include "workers/team/gitlineofwork.h"
 
 #include <QJsonArray>
@@ -29,13 +30,14 @@ CheckoutEvidence::CheckoutEvidence(const LoadedTree &tree, GitHistory history)
       m_file(u"%1/.csis/sightings-%2.json"_s.arg(m_history.git().folder, targetName(tree.target)))
 {
     GitLineOfWork work(m_history.git(), tree.texts);
-    const auto add = [&](const model::Item &item) {
+    m_whole = work.sightingIn(lifecycle::allFiles);
+    const auto note = [&](const model::Item &item) {
         m_entries.insert(item.ref(), work.sightingIn(item.transient ? QString() : item.file));
     };
-    std::ranges::for_each(tree.configuration->instances, add);
+    std::ranges::for_each(tree.configuration->instances, note);
     for (const model::Storage &storage : tree.configuration->storages) {
         if (storage.state != "destroyed"_L1)
-            add(storage);
+            note(storage);
     }
 }
 
@@ -53,9 +55,30 @@ lifecycle::Sightings CheckoutEvidence::read() const
 
 Result<void> CheckoutEvidence::save(const meta::MetaState &meta) const
 {
+    lifecycle::Sightings sightings;
+    lifecycle::addSightings(sightings, m_entries, meta);
+    return add(sightings);
+}
+
+Result<void> CheckoutEvidence::saveRevocations(const LoadedTree &tree) const
+{
+    // Leaving out an overlay is no edit.
+    if (!tree.configuration->overlays.isEmpty())
+        return {};
+    const QList<meta::Revocation> undone = lifecycle::undoneRevocations(*tree.configuration, tree.meta);
+    lifecycle::Sightings sightings;
+    for (const meta::Revocation &one : lifecycle::recordedRevocations(tree.meta)) {
+        if (!undone.contains(one))
+            sightings.insert(lifecycle::itemOfRevocation(one), m_whole)->id = one.run;
+    }
+    return add(sightings);
+}
+
+Result<void> CheckoutEvidence::add(const lifecycle::Sightings &more) const
+{
     const lifecycle::Sightings before = read();
     lifecycle::Sightings sightings = before;
-    lifecycle::addSightings(sightings, m_entries, meta);
+    sightings.insert(more);
     if (sightings == before)
         return {};
     QJsonArray entries;
@@ -85,6 +108,27 @@ QMap<model::ItemRef, QString> CheckoutEvidence::prove(const LoadedTree &tree,
         GitLineOfWork work(m_history.git(), tree.texts, commits);
         proofs = lifecycle::proveRemovals(*tree.configuration, tree.meta, items, {work, sightings, backends});
         return proofs.size() == items.size();
+    });
+    return proofs;
+}
+
+QMap<model::ItemRef, QString> CheckoutEvidence::prove(const LoadedTree &tree,
+                                                      const QList<meta::Revocation> &undone)
+{
+    const lifecycle::Sightings sightings = read();
+    QStringList commits;
+    for (const meta::Revocation &one : undone)
+        commits << one.commit << sightings.value(lifecycle::itemOfRevocation(one)).head;
+    commits.removeIf(std::not_fn(isCommitId));
+    QMap<model::ItemRef, QString> proofs;
+    m_history.deepenUntil([&] {
+        GitLineOfWork work(m_history.git(), tree.texts, commits);
+        AccessHistory access(tree, work);
+        const auto withholds = [&](const QString &commit, const meta::Grant &grant) {
+            return access.gives(commit, grant) == false;
+        };
+        proofs = lifecycle::proveRestorations(undone, withholds, {work, sightings, {}});
+        return proofs.size() == undone.size();
     });
     return proofs;
 }

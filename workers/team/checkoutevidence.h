@@ -17,16 +17,21 @@ public:
 
     QMap<model::ItemRef, QString> prove(const LoadedTree &tree, const QList<model::ItemRef> &items,
                                         const QMap<QString, lifecycle::SharedRecords> &backends);
+    QMap<model::ItemRef, QString> prove(const LoadedTree &tree, const QList<meta::Revocation> &undone);
+    /// Saves a sighting of each recorded revocation that the configuration agrees with.
+    Result<void> saveRevocations(const LoadedTree &tree) const;
     /// Saves a sighting of each of those entries that has a resource.
     Result<void> save(const meta::MetaState &meta) const;
     const GitHistory &history() const { return m_history; }
 
 private:
     lifecycle::Sightings read() const;
+    Result<void> add(const lifecycle::Sightings &more) const;
 
     GitHistory m_history;
     QString m_file;
     lifecycle::Sightings m_entries;
+    lifecycle::Sighting m_whole;
 };
 
 } // namespace csis::runs

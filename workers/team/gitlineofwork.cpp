@@ -7,6 +7,8 @@
 #include "core/base/text.h"
 #include "core/config/sourcetree.h"
 #include "core/lifecycle/removals.h"
+#include "core/lifecycle/revocations.h"
+#include "core/meta/applied.h"
 #include "core/model/singlefile.h"
 #include "core/yaml/edits.h"
 
@@ -20,7 +22,14 @@ namespace {
 
 QStringList entryPaths()
 {
-    return {model::singleFile, aws::storagesKind, aws::instancesKind};
+    return QStringList{model::singleFile} + config::partFolders();
+}
+
+QStringList configurationFiles(const QMap<QString, QByteArray> &files)
+{
+    QStringList names = files.keys();
+    names.removeIf([](const QString &name) { return !entryPaths().contains(name.section(u'/', 0, 0)); });
+    return names;
 }
 
 bool isInRepository(const QString &folder)
@@ -65,8 +74,7 @@ QStringList GitLineOfWork::lines(const QStringList &arguments, const QString &in
 // The index notes a file's times and inode whenever git writes it. They are printed indented, after the name.
 void GitLineOfWork::readIndex()
 {
-    const Result<QByteArray> index =
-        m_git.callOn({u"ls-files"_s, u"--debug"_s, u"-z"_s}, entryPaths() << u"cfg"_s);
+    const Result<QByteArray> index = m_git.callOn({u"ls-files"_s, u"--debug"_s, u"-z"_s}, entryPaths());
     m_isReadable = index.has_value();
     m_isTracked = !index || !index->isEmpty();
     QString file;
@@ -82,6 +90,12 @@ QString GitLineOfWork::stampOf(const QString &file)
 {
     if (!m_isTracked || file.isEmpty())
         return {};
+    if (file == lifecycle::allFiles) {
+        QString all;
+        for (const QString &one : configurationFiles(m_files))
+            all += one + stampOf(one);
+        return sha256Hex(all.toUtf8());
+    }
     if (!m_isReadable || !m_files.contains(file))
         return QUuid::createUuid().toString();
     // `git stash --include-untracked` shows only in the reflog.
@@ -108,6 +122,9 @@ QStringList GitLineOfWork::commitsSince(const QString &logMark)
 
 bool GitLineOfWork::isLeftByReset(const QString &file)
 {
+    if (file == lifecycle::allFiles)
+        return std::ranges::all_of(configurationFiles(m_files),
+                                   std::bind_front(&GitLineOfWork::isLeftByReset, this));
     const QFileInfo info(QDir(m_git.folder), file);
     const qint64 edited = (info.exists() ? info : QFileInfo(info.path())).lastModified().toSecsSinceEpoch();
     for (qsizetype i = 0; i + 1 < m_reflog.size(); ++i) {
@@ -214,11 +231,15 @@ QString GitLineOfWork::recordedId(const QString &commit, const model::ItemRef &i
     const QString tree = commits().value(commit).metaState;
     if (!tree.isEmpty() && !m_metaStates.contains(tree)) {
         QMap<QString, QString> blobs;
-        for (const QString name : {resources, storageState, launchParams, instanceState})
+        for (const QString name : {resources, storageState, launchParams, instanceState, applied})
             blobs.insert(u"meta-state/"_s + name, tree + u':' + name);
         m_metaStates.insert(tree, meta::read(readBlobs(blobs)).state);
     }
     const meta::MetaState state = m_metaStates.value(tree);
+    for (const meta::Revocation &revocation : lifecycle::recordedRevocations(state)) {
+        if (lifecycle::itemOfRevocation(revocation) == item)
+            return revocation.run;
+    }
     return lifecycle::isDeployed(state, item) ? aws::resourceId(state, item) : QString();
 }
 

@@ -28,13 +28,19 @@ public:
     lifecycle::Sighting sightingIn(const QString &file);
     /// An item's entry in the newest commit that has one, with its comments; empty if none has.
     QString lastEntryOf(const model::ItemRef &item);
+    /// The same for all commits that have the same configuration; empty if the commit cannot be read.
+    QString configurationId(const QString &commit)
+    {
+        return commits().value(commit).objects.join(u' ').trimmed();
+    }
+    QMap<QString, QByteArray> filesOf(const QString &commit) { return filesOf(commits().value(commit)); }
 
 private:
     struct Commit
     {
         QStringList parents;
         qint64 time = 0;
-        QStringList objects; ///< of the paths that can have entries
+        QStringList objects; ///< of the paths of the configuration
         QString metaState;
     };
     struct LogEntry

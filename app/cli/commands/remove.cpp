@@ -16,16 +16,16 @@ public:
     CommandInfo info() const override
     {
         return {"remove",
-                "Remove a storage or an instance, and request its deletion",
+                "Remove a storage, an instance or a user",
                 CommandGroup::Resources,
                 DryRun::rejected(tr("Omit it to only edit the YAML, and then run `plan` to see the effect.")),
                 {Globals::RootDir | Globals::Target | Globals::Json, Globals::Overlay | Globals::Undeclare},
-                "remove results\nremove instance web --keep"};
+                "remove results\nremove instance web --keep\nremove user member"};
     }
 
     void declare(OptionSet &options) override
     {
-        options.list("name", m_words, "The name, after `storage` or `instance` if both have it");
+        options.list("name", m_words, "The name, after `storage`, `instance` or `user` if several have it");
         options.flag("--keep", m_removal.keep, "Leave the resource in AWS, and stop managing it");
         options.text("--id", m_removal.id, "Also delete this resource, if a blocked plan has named it")
             .excludes("--keep");
@@ -34,10 +34,11 @@ public:
     QString validate(const GlobalOptions &) const override
     {
         const bool hasKind =
-            m_words.size() == 2 && (m_words.first() == "storage"_L1 || m_words.first() == "instance"_L1);
+            m_words.size() == 2 && (m_words.first() == "storage"_L1 || m_words.first() == "instance"_L1 ||
+                                    m_words.first() == "user"_L1);
         return hasKind || m_words.size() == 1 ? QString()
                                               : tr("remove takes one name: `remove NAME`, `remove storage "
-                                                   "NAME` or `remove instance NAME`.");
+                                                   "NAME`, `remove instance NAME` or `remove user NAME`.");
     }
 
     int execute(const GlobalOptions &global) override

@@ -36,6 +36,7 @@ struct RunArguments {
     QStringList forceBake;
     QStringList migrateState;
     QStringList allowChange;
+    QStringList restoreAccess;
     QString onlyRuntime;
     QString applyRuntime;
     QString events;
@@ -214,6 +215,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
     request.waitsForReports = !arguments.noWait;
     request.skipsReadiness = arguments.noReadinessCheck;
     request.sync = arguments.sync;
+    request.restoredUsers = arguments.restoreAccess;
     request.redeploy = arguments.redeploy;
     request.asksForNames = arguments.ask && arguments.events != u"-";
     if (const Result<void> prepared = prepareReviewFiles(arguments, request); !prepared)
@@ -355,6 +357,7 @@ public:
         options.flag("--move", a.move, "Treat an entry that replaced another as a rename");
         options.flag("--no-move", a.noMove, "Treat it as a removal and an addition").excludes("--move");
         options.number("--allow-removals", a.allowRemovals, "Confirm the removal of exactly this many entries", 0, 1000000);
+        options.list("--restore-access", a.restoreAccess, "Confirm that this user gets revoked access back");
         options.flag("--upgrade-providers", a.upgradeProviders, "Use the newest allowed providers and update the lock files");
         if (!isPlanOrApply()) {
             options.flag("--all", a.all, "Select every lifecycle");

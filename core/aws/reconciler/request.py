@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Carries out a request that Systems Manager delivers: `update`, `report` or `unmount`.
+"""Carries out a request that Systems Manager delivers: `update`, `revoke`, `report` or `unmount`.
 
 A request brings its own copy of the code, so it also works on an instance of an earlier version.
 """
@@ -20,6 +20,7 @@ from .mounttable import mounted_at
 from .reconcile import install_units, reconcile
 from .rehome import move_homes
 from .report import make_report
+from .revocation import revoke_grants
 from .state import State
 from .system import PROGRAM, STATE, Problem, lock, prepare_process, read, try_run, write
 from .unmount import unmount
@@ -79,6 +80,8 @@ def answer(request: dict[str, Any]) -> None:
     # The agent can answer before cloud-init has started the launch script.
     report: dict[str, Any] = {"starting": True}
     if State().launch or not request.get("awaits_launch"):
+        if request["action"] == "revoke":
+            revoke_grants(request["grants"])
         problems = update_instance(request) if request["action"] == "update" else []
         with lock("state"):
             state = State()

@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/lifecycle/revocations.h"
+
+#include "core/aws/stockimage.h"
+#include "core/aws/usagehistory.h"
+#include "core/meta/applied.h"
+#include "core/meta/resources.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::lifecycle {
+namespace {
+
+/// The translation context of this file.
+struct RevocationText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::RevocationText)
+};
+
+} // namespace
+
+DeclaredAccess::DeclaredAccess(const config::Configuration &configuration, const meta::MetaState &meta)
+{
+    const aws::UsageHistory history(meta);
+    QHash<const model::Image *, aws::AccountList> byImage;
+    for (const model::Image &image : configuration.images) {
+        if (const model::OsBuilder *os = aws::osBuilderOf(configuration, image)) {
+            aws::AccountList &list = byImage[&image] = aws::AccountList::declared(configuration, image, *os);
+            list.addFormerNames(history);
+            m_byGroup.insert(image.group, list);
+        }
+    }
+    const meta::Resources resources(meta);
+    for (const model::Instance &instance : configuration.instances) {
+        aws::AccountList list = byImage.value(configuration.image(instance.image));
+        list.limitTo(instance.users, instance.ref());
+        m_byInstance.insert(instance.name, list);
+        const meta::ResourceRecord record = resources.find(instance.kind, instance.name);
+        for (const QString &name : record.formerNames + record.movedFrom) {
+            if (!configuration.instance(name))
+                m_byInstance.insert(name, list);
+        }
+    }
+}
+
+bool DeclaredAccess::gives(const meta::Grant &grant) const
+{
+    return std::ranges::any_of(grant.instance.isEmpty() ? m_byGroup.values(grant.group)
+                                                        : QList{m_byInstance.value(grant.instance)},
+                               [&](const aws::AccountList &list) { return aws::hasGrant(list, grant); });
+}
+
+QList<AccessLoss> accessLosses(const config::Configuration &configuration, const meta::MetaState &meta)
+{
+    const DeclaredAccess declared(configuration, meta);
+    const meta::Resources resources(meta);
+    QList<AccessLoss> losses;
+    for (const auto &[name, launch] : meta.launchParams.asKeyValueRange()) {
+        const meta::ResourceRecord record = resources.find(aws::instancesKind, name);
+        if (!launch.launched || record.retained || !record.contents.managesAccounts ||
+            record.contents.instance != record.id || !declared.knows(launch.group))
+            continue;
+        // An entry with the image of another group describes a future instance, not this one.
+        const model::Instance *entry = configuration.instance(name);
+        const model::Image *image = entry ? configuration.image(entry->image) : nullptr;
+        const bool isDescribed =
+            image && image->group == launch.group && aws::osBuilderOf(configuration, *image);
+        AccessLoss loss{name, record.root, record.contents, {}};
+        for (const meta::Grant &had : aws::grantsOf(record.contents.accounts)) {
+            const meta::Grant anywhere{had.user, had.what, launch.group};
+            const meta::Grant here{had.user, had.what, launch.group, name};
+            if (!declared.gives(anywhere))
+                loss.grants.append(anywhere);
+            else if (isDescribed && !declared.gives(here) &&
+                     (image->name == launch.image || configuration.user(had.user)))
+                loss.grants.append(here);
+        }
+        if (!loss.grants.isEmpty())
+            losses.append(loss);
+    }
+    return losses;
+}
+
+QList<meta::Revocation> recordedRevocations(const meta::MetaState &meta)
+{
+    QList<meta::Revocation> all;
+    for (const meta::AppliedRoot &root : meta::appliedRoots(meta))
+        all += root.revoked;
+    return all;
+}
+
+QList<meta::Revocation> undoneRevocations(const config::Configuration &configuration,
+                                          const meta::MetaState &meta)
+{
+    QList<meta::Revocation> undone = recordedRevocations(meta);
+    if (!undone.isEmpty())
+        undone.removeIf([declared = DeclaredAccess(configuration, meta)](const meta::Grant &one) {
+            return !declared.gives(one);
+        });
+    return undone;
+}
+
+model::ItemRef itemOfRevocation(const meta::Revocation &revocation)
+{
+    return {u"revocations"_s, QStringList{revocation.user, revocation.what, revocation.group,
+                                          revocation.instance, revocation.run}
+                                  .join(u' ')};
+}
+
+bool mayRestore(const meta::Revocation &revocation, const RunOptions &options)
+{
+    return !options.proofs || options.proofs->contains(itemOfRevocation(revocation)) ||
+           options.restoredUsers.contains(revocation.user);
+}
+
+QMap<QString, QList<meta::Revocation>> unconfirmedRestorations(const config::Configuration &configuration,
+                                                               const meta::MetaState &meta,
+                                                               const RunOptions &options)
+{
+    QMap<QString, QList<meta::Revocation>> byUser;
+    if (!options.proofs || configuration.instances.isEmpty())
+        return byUser;
+    for (const meta::Revocation &one : undoneRevocations(configuration, meta)) {
+        if (!mayRestore(one, options))
+            byUser[one.user].append(one);
+    }
+    return byUser;
+}
+
+QList<Block> restorationBlocks(const config::Configuration &configuration, const meta::MetaState &meta,
+                               const RunOptions &options)
+{
+    QList<Block> blocks;
+    for (const QList<meta::Revocation> &revoked : unconfirmedRestorations(configuration, meta, options)) {
+        const QString &user = revoked.first().user;
+        Block block{u"revoked"_s,
+                    describeRevocations(revoked) + u' ' + restorationAdvice(user),
+                    {},
+                    {restorationRemedy(user)}};
+        for (const model::Instance &instance : configuration.instances)
+            block.items.append(instance.ref());
+        blocks.append(block);
+    }
+    return blocks;
+}
+
+QString describeGrants(const aws::Grants &grants)
+{
+    QStringList phrases;
+    for (const meta::Grant &grant : grants) {
+        const bool losesLogin = std::ranges::any_of(grants, [&](const meta::Grant &other) {
+            return other.user == grant.user && other.what == aws::loginGrant &&
+                   (other.instance.isEmpty() || other.instance == grant.instance);
+        });
+        phrases.append((losesLogin                     ? RevocationText::tr("the login of %1")
+                        : grant.what == aws::sudoGrant ? RevocationText::tr("sudo for %1")
+                                                       : RevocationText::tr("a key of %1"))
+                           .arg(grant.user));
+    }
+    phrases.removeDuplicates();
+    return phrases.join(u", "_s);
+}
+
+QString describeRevocations(const QList<meta::Revocation> &revocations)
+{
+    const meta::Revocation last = std::ranges::max(revocations, {}, &meta::Revocation::at);
+    return RevocationText::tr("This configuration gives back %1, which %2 revoked on %3.")
+        .arg(describeGrants(aws::Grants(revocations.begin(), revocations.end())), last.who,
+             last.at.section(u'T', 0, 0));
+}
+
+QString restorationAdvice(const QString &user)
+{
+    return RevocationText::tr("Pull the configuration that was applied, or remove that access here too. To "
+                              "grant it again, run again with --restore-access %1.")
+        .arg(user);
+}
+
+gate::Remedy restorationRemedy(const QString &user)
+{
+    return gate::Remedy::runAgain(RevocationText::tr("Give %1 access again").arg(user),
+                                  {u"--restore-access"_s, user});
+}
+
+} // namespace csis::lifecycle

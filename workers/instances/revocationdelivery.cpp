@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/revocationdelivery.h"
+
+#include "core/aws/reconciler.h"
+#include "core/operations/liveupdate.h"
+#include "core/operations/verification.h"
+#include "workers/cloud/machinesession.h"
+#include "workers/cloud/resourceactions.h"
+#include "workers/instances/instanceupdater.h"
+#include "workers/runs/say.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+Result<QJsonDocument> askSsm(const cloud::AwsClient &client, const QString &action,
+                             const QJsonObject &request)
+{
+    return client.call(u"ssm"_s, u"AmazonSSM."_s + action, QJsonDocument(request).toJson())
+        .transform([](const QByteArray &body) { return QJsonDocument::fromJson(body); });
+}
+
+Result<void> publishWithout(const cloud::AwsClient &client, const QString &prefix, const aws::Grants &grants)
+{
+    const auto nameOf = [&](qsizetype index) -> QString { return prefix + QString::number(index); };
+    QStringList parts;
+    while (parts.isEmpty() || parts.size() < parts.first().section(u' ', 0, 0).toInt()) {
+        const auto part = askSsm(client, u"GetParameter"_s, {{u"Name"_s, nameOf(parts.size())}});
+        if (!part)
+            return std::unexpected(part.error());
+        parts.append((*part)["Parameter"_L1]["Value"_L1].toString());
+    }
+    const std::optional<QString> published = aws::joinedParts(parts);
+    if (!published)
+        return failure(u"live.failed"_s, tr("its published declaration is incomplete"));
+    const QStringList reduced = aws::publishedParts(aws::withoutGrants(*published, grants));
+    for (qsizetype i = 0; i < reduced.size() && reduced != parts; ++i) {
+        // A stop must not leave parts that do not belong together.
+        const auto written = askSsm(client.stoppedBy({}), u"PutParameter"_s,
+                                    {{u"Name"_s, nameOf(i)},
+                                     {u"Value"_s, reduced[i]},
+                                     {u"Type"_s, u"String"_s},
+                                     {u"Overwrite"_s, true}});
+        if (!written)
+            return std::unexpected(written.error());
+    }
+    return {};
+}
+
+RevocationResult readRevocationReport(const live::Invocation &answer, const aws::Grants &grants)
+{
+    using enum RevocationResult::State;
+    if (operations::isSimulated(answer.out))
+        return {Simulated};
+    const QJsonObject report = operations::reportIn(answer.out);
+    if (!report["installed"_L1].toBool() || report["accounts"_L1].toString().isEmpty())
+        return {Failed, tr("it gave no report (%1)")
+                            .arg(QString(answer.status + u' ' + answer.err.right(500)).simplified())};
+    const auto isConcerned = [&](const QJsonValue &user) {
+        return std::ranges::contains(grants, user.toString(), &meta::Grant::user);
+    };
+    for (const QJsonValue problem : report["problems"_L1].toArray()) {
+        if (problem["kind"_L1] == "declaration"_L1 ||
+            (problem["kind"_L1] == "user"_L1 && isConcerned(problem["name"_L1])))
+            return {Failed, problem["message"_L1].toString().simplified()};
+    }
+    // A report describes only its first problems.
+    for (const QJsonValue user : report["failed_users"_L1].toArray()) {
+        if (isConcerned(user))
+            return {Failed, tr("the account of %1 could not be changed").arg(user.toString())};
+    }
+    return {Confirmed};
+}
+
+RevocationResult revokeInside(const cloud::AwsClient &client, const lifecycle::AccessLoss &loss)
+{
+    constexpr int commandSeconds = 120;
+    QJsonArray grants;
+    for (const meta::Grant &grant : loss.grants)
+        grants.append(QJsonArray{grant.user, grant.what});
+    const QJsonObject request{{u"action"_s, u"revoke"_s},
+                              {u"grants"_s, grants},
+                              {u"mounts"_s, QString()},
+                              {u"awaits_launch"_s, loss.contents.report.time.isEmpty()}};
+    const auto answer =
+        cloud::runOnMachine(client, loss.contents.instance,
+                            aws::reconcilerCommand(request, cloud::commandDeadline(commandSeconds)),
+                            commandSeconds, u"revoke on "_s + loss.instance);
+    if (!answer && answer.error().id == "machine.unreachable"_L1 &&
+        cloud::hasJustStarted(client, loss.contents.instance).value_or(false))
+        return {RevocationResult::State::Starting, answer.error().message};
+    return answer ? readRevocationReport(*answer, loss.grants)
+                  : RevocationResult{.problem = answer.error().message};
+}
+
+RevocationResult revokeOnceStarted(const cloud::AwsClient &client, const lifecycle::AccessLoss &loss)
+{
+    using enum RevocationResult::State;
+    RevocationResult result{Starting, tr("stopped")};
+    // Without a limit, hasJustStarted() ends the wait.
+    std::ignore =
+        cloud::waitUntil(client, {.limit = reportWaitLimit(), .firstPause = std::chrono::seconds(3)}, [&] {
+            result = revokeInside(client, loss);
+            return result.state != Starting;
+        });
+    return result.state == Starting ? RevocationResult{Failed, result.problem} : result;
+}
+
+} // namespace
+
+RevocationResult deliverRevocation(const cloud::AwsClient &client, const lifecycle::AccessLoss &loss,
+                                   const QString &profile, bool awaitsAgent)
+{
+    using enum RevocationResult::State;
+    const QString &id = loss.contents.instance;
+    const Result<void> published =
+        publishWithout(client, u"/csis/%1/accounts/%2/"_s.arg(profile, id), loss.grants);
+    const auto found = cloud::describeInstances(client, cloud::ec2Filters({{u"instance-id"_s, id}}));
+    const QString state = found ? found->value(0)["instanceState"_L1]["name"_L1].text : u"unknown"_s;
+    if (state.isEmpty() || state == "terminated"_L1)
+        return {Gone};
+    if (!state.startsWith("stop"_L1))
+        return awaitsAgent ? revokeOnceStarted(client, loss) : revokeInside(client, loss);
+    if (!loss.contents.fetchesAccounts)
+        return {Failed, tr("it is stopped, and does not fetch its accounts at boot")};
+    return published ? RevocationResult{AtNextStart} : RevocationResult{Failed, published.error().message};
+}
+
+} // namespace csis::runs

@@ -1,0 +1,295 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/accessrevoker.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/place.h"
+#include "core/base/text.h"
+#include "core/lifecycle/projectchanges.h"
+#include "core/review/changetext.h"
+#include "workers/instances/instanceupdater.h"
+#include "workers/instances/revocationdelivery.h"
+#include "workers/pipeline/applyrecorder.h"
+#include "workers/pipeline/reviewfile.h"
+#include "workers/process/aside.h"
+#include "workers/runs/machines.h"
+#include "workers/runs/say.h"
+#include "workers/team/accesshistory.h"
+
+#include <QThreadPool>
+#include <ranges>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+using lifecycle::AccessLoss;
+
+// A mistake in the entry of a person or a group can look like a revocation.
+bool mayMisstateAccess(const RunContext &run)
+{
+    return std::ranges::any_of(
+        validateTree(run.tree, true, run.target.environment).found, [&](const Diagnostic &problem) {
+            const model::Item *item =
+                run.tree.configuration->itemAt(problem.where.file, problem.where.range.begin.line);
+            const bool isOfResource =
+                item && (item->kind == aws::instancesKind || item->kind == aws::storagesKind);
+            return problem.severity == Severity::Error && problem.id != "state.report"_L1 &&
+                   (!isOfResource || problem.id == "instance.users"_L1);
+        });
+}
+
+} // namespace
+
+void AccessRevoker::findLosses()
+{
+    m_losses = lifecycle::accessLosses(*m_run.emitted, m_run.tree.meta);
+    const QList<meta::Revocation> recorded = lifecycle::recordedRevocations(m_run.tree.meta);
+    m_losses.removeIf([&](const AccessLoss &loss) {
+        const auto root = std::ranges::find(m_run.emission.roots, loss.root, &lifecycle::Root::name);
+        const bool isWaiting = !loss.contents.postponed.isEmpty() && m_run.isStopped.value(loss.instance) &&
+                               std::ranges::all_of(loss.grants, [&](const meta::Grant &grant) {
+                                   return aws::Grants(recorded.begin(), recorded.end()).contains(grant);
+                               });
+        return root == m_run.emission.roots.end() || !root->mayApply || !runtimeOf(loss) || isWaiting;
+    });
+}
+
+const model::AwsRuntime *AccessRevoker::runtimeOf(const AccessLoss &loss) const
+{
+    const model::Builder *builder = m_run.emitted->builder(config::BuilderClass::Instance, loss.root);
+    return builder ? aws::runtimeOf(*m_run.emitted, *builder) : nullptr;
+}
+
+// The recorded name of a parameter has it, unless it is encrypted.
+QString AccessRevoker::profileOf(const AccessLoss &loss) const
+{
+    const meta::MetaState &meta = m_run.tree.meta;
+    const QString parameter = meta::Resources(meta)
+                                  .find(aws::instancesKind, loss.instance)
+                                  .parts.value(uR"(aws_ssm_parameter.accounts["0"])"_s);
+    if (parameter.startsWith(u'/'))
+        return parameter.section(u'/', 2, 2);
+    const auto group = identity::identityOf(*m_run.emitted, meta.launchParams.value(loss.instance).group);
+    return group && !group->iamRole.isEmpty() ? group->iamRole : runtimeOf(loss)->sessionInstanceProfile;
+}
+
+bool AccessRevoker::isReachable(const AccessLoss &loss) const
+{
+    return m_run.emitted->settings.config.liveUpdates && !runtimeOf(loss)->sessionMechanism.isEmpty() &&
+           loss.contents.hasReconciler;
+}
+
+QString AccessRevoker::digest() const
+{
+    QStringList words;
+    for (const AccessLoss &loss : m_losses) {
+        for (const meta::Grant &grant : loss.grants)
+            words << loss.contents.instance << grant.user << grant.what;
+    }
+    return sha256Hex(words.join(u' ').toUtf8());
+}
+
+QString AccessRevoker::describe() const
+{
+    QMap<QString, QStringList> instances;
+    for (const AccessLoss &loss : m_losses) {
+        if (isReachable(loss))
+            instances[lifecycle::describeGrants(loss.grants)].append(loss.instance);
+    }
+    QStringList phrases;
+    for (const auto &[grants, names] : instances.asKeyValueRange())
+        phrases.append(tr("%1 on %2").arg(grants, review::ChangeText::names(names)));
+    return phrases.join(u"; "_s);
+}
+
+bool AccessRevoker::isReviewed() const
+{
+    const auto &approved = m_run.request.approved;
+    return !approved || approved->forecasts.value(reviewKey(m_run, u"access"_s)) == digest();
+}
+
+void AccessRevoker::announce()
+{
+    findLosses();
+    if (m_losses.isEmpty())
+        return;
+    m_run.plannedTerms.forecasts.insert(reviewKey(m_run, u"access"_s), digest());
+    if (const QString text = describe(); !text.isEmpty() && isReviewed())
+        m_run.note(tr("Once you approve, this is revoked before anything else: %1.").arg(text));
+    // A reviewed plan of the instances has the revocation, even if the file does not name it.
+    m_run.afterApproval = [this](const lifecycle::Root &root) {
+        if (!m_run.hasRevoked &&
+            (isReviewed() || std::ranges::contains(m_losses, root.name, &AccessLoss::root)))
+            revoke();
+    };
+}
+
+void AccessRevoker::finish()
+{
+    if (!m_run.hasRevoked && !m_run.error.isEmpty() && !m_run.declined && !m_run.stopped() &&
+        isApprovedAlone())
+        revoke();
+    if (!m_run.hasRevoked || m_run.isBehind)
+        return;
+    for (const lifecycle::Root &root : std::as_const(m_run.emission.roots)) {
+        if (!std::ranges::contains(m_losses, root.name, &AccessLoss::root) ||
+            m_run.progress.roots.contains(root.name))
+            continue;
+        if (const Result<void> shared = ApplyRecorder(m_run, root).shareRevocations(); !shared)
+            m_run.console.say(tr("warning: the backend has no record of the revocation yet: %1")
+                                  .arg(shared.error().message));
+    }
+}
+
+bool AccessRevoker::isApprovedAlone()
+{
+    findLosses();
+    if (m_losses.isEmpty() || !lifecycle::projectChanges(*m_run.emitted, m_run.tree.meta).isEmpty())
+        return false;
+    const QString cause = mayMisstateAccess(m_run)
+                              ? tr("the errors in the configuration may concern its users")
+                          : isReviewed() ? QString()
+                                         : tr("the reviewed run did not have this revocation");
+    m_losses.removeIf([&](const AccessLoss &loss) {
+        const bool isKept = !cause.isEmpty() || !isReachable(loss);
+        if (isKept)
+            reportKept(loss, cause.isEmpty() ? tr("that takes a complete apply with live updates") : cause);
+        return isKept;
+    });
+    if (!m_run.request.asks() && !m_run.request.approved)
+        dropUnknownGrants();
+    if (m_losses.isEmpty() || !m_run.request.asks())
+        return !m_losses.isEmpty();
+    const QString prompt = tr("The rest cannot be applied. Revoke %1 anyway?").arg(describe());
+    if (m_run.askForName(events::Ask::revocation, prompt, u"yes"_s))
+        return m_run.require(checkUnedited(m_run.tree, m_run.request.overlays, tr("The revocation"))) ==
+               StageResult::Done;
+    for (const AccessLoss &loss : std::as_const(m_losses))
+        reportKept(loss, tr("the answer was no"));
+    return false;
+}
+
+// A run is often blocked because its checkout is out of date. That one also lacks whoever has joined since.
+void AccessRevoker::dropUnknownGrants()
+{
+    aws::Grants unknown;
+    GitHistory history = m_run.history();
+    process::aside([&] {
+        return history.deepenUntil([&] {
+            GitLineOfWork work(history.git(), m_run.tree.texts);
+            AccessHistory access(m_run.tree, work);
+            unknown.clear();
+            for (const AccessLoss &loss : std::as_const(m_losses))
+                unknown += loss.grants;
+            unknown.removeIf(
+                [&](const meta::Grant &grant) { return !work.isTracked() || access.onceGave(grant); });
+            return unknown.isEmpty();
+        });
+    });
+    for (AccessLoss &loss : m_losses) {
+        AccessLoss kept = loss;
+        kept.grants.removeIf([&](const meta::Grant &grant) { return !unknown.contains(grant); });
+        if (loss.grants.removeIf([&](const meta::Grant &grant) { return unknown.contains(grant); }) > 0)
+            reportKept(kept, tr("no commit of this checkout has that access, so pull, or confirm it in an "
+                                "`apply` without --yes"));
+    }
+    m_losses.removeIf([](const AccessLoss &loss) { return loss.grants.isEmpty(); });
+}
+
+void AccessRevoker::revoke()
+{
+    m_run.hasRevoked = true;
+    if (m_run.isBehind)
+        m_run.console.say(
+            tr("This checkout may not know every instance. Apply again after you have pulled."));
+    else if (const Result<void> recorded = recordRevocations(); !recorded)
+        m_run.console.say(tr("warning: the revocation is not recorded: %1").arg(recorded.error().message));
+    const QList<AccessLoss> starting = deliver(m_losses, false);
+    for (const AccessLoss &loss : starting)
+        m_run.console.say(tr("Instance %1 has just started. Waiting for its SSM agent.").arg(loss.instance));
+    deliver(starting, true);
+}
+
+Result<void> AccessRevoker::recordRevocations()
+{
+    const Result<RecordStore> store = m_run.takeRecords();
+    if (Result<void> read = store.and_then([this](const RecordStore &) { return m_run.reloadRecords(); });
+        !read)
+        return read;
+    meta::AppliedRoots roots = meta::appliedRoots(m_run.tree.meta);
+    for (const AccessLoss &loss : std::as_const(m_losses)) {
+        for (const meta::Grant &grant : roots.contains(loss.root) ? loss.grants : aws::Grants()) {
+            // An earlier record may belong to access that a partial apply has given back since.
+            QList<meta::Revocation> &revoked = roots[loss.root].revoked;
+            revoked.removeIf([&](const meta::Grant &earlier) { return earlier == grant; });
+            revoked.append({grant, m_run.id, recordTime(), qEnvironmentVariable("USER", u"unknown"_s),
+                            m_run.commit, roots[loss.root].restored.value(grant.user)});
+        }
+    }
+    return m_run
+        .writeRecords(*store,
+                      {{meta::file::applied,
+                        meta::encodeApplied(roots, m_run.tree.meta.files.value(meta::file::applied))}})
+        .and_then([this] { return m_run.reloadRecords(); });
+}
+
+// Returns the losses of the instances that are still starting.
+QList<AccessLoss> AccessRevoker::deliver(QList<AccessLoss> losses, bool awaitsAgent)
+{
+    using enum RevocationResult::State;
+    constexpr int parallelRevocations = 8;
+    losses.removeIf([this](const AccessLoss &loss) { return !isReachable(loss); });
+    const std::vector<RevocationResult> results = process::aside([&] {
+        std::vector<RevocationResult> all(losses.size());
+        std::map<QString, Result<cloud::AwsClient>> clients;
+        QThreadPool pool;
+        pool.setMaxThreadCount(parallelRevocations);
+        for (auto &&[loss, result] : std::views::zip(std::as_const(losses), all)) {
+            if (!clients.contains(loss.root))
+                clients.emplace(loss.root, m_run.clientOf(*runtimeOf(loss)));
+            pool.start([&result = result, loss = loss, client = clients.at(loss.root),
+                        profile = profileOf(loss), awaitsAgent] {
+                result = client ? deliverRevocation(*client, loss, profile, awaitsAgent)
+                                : RevocationResult{Failed, client.error().message};
+            });
+        }
+        pool.waitForDone();
+        return all;
+    });
+    QList<AccessLoss> starting;
+    for (auto &&[loss, result] : std::views::zip(losses, results)) {
+        if (result.state == Starting)
+            starting.append(loss);
+        if (result.state == Failed)
+            reportKept(loss, result.problem);
+        if (result.state == Failed || result.state == Starting || result.state == Gone)
+            continue;
+        const QString text = result.state == Confirmed ? tr("Revoked on %1: %2.")
+                             : result.state == Simulated
+                                 ? tr("Revoked on %1 (simulated): %2.")
+                                 : tr("%1 is stopped. It revokes this when it starts: %2.");
+        m_run.noteResult(text.arg(loss.instance, lifecycle::describeGrants(loss.grants)));
+        if (result.state == AtNextStart || m_run.isBehind)
+            continue;
+        // The rest of the change, such as the member's tag, stays pending until the instance is applied.
+        aws::removeGrants(loss.contents.accounts, loss.grants);
+        loss.contents.report.confirmed = false;
+        if (const Result<void> recorded =
+                recordContents(m_run.tree, loss.instance, loss.contents).and_then([this] {
+                    return m_run.reloadRecords();
+                });
+            !recorded)
+            m_run.console.say(tr("warning: %1").arg(recorded.error().message));
+    }
+    return starting;
+}
+
+void AccessRevoker::reportKept(const AccessLoss &loss, const QString &cause) const
+{
+    m_run.noteResult(tr("Not yet revoked on %1: %2. Cause: %3.")
+                         .arg(loss.instance, lifecycle::describeGrants(loss.grants), cause));
+}
+
+} // namespace csis::runs
