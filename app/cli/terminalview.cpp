@@ -38,8 +38,7 @@ QStringList causeIn(const QString &output)
 QString nextStepAfter(events::StepKind kind, const QString &output)
 {
     if (output.contains("acquiring the state lock"_L1))
-        return tr("Wait for the other run. If it was killed, run `tofu force-unlock ID` in the root module's "
-                  "directory under _private.");
+        return tr("Wait for the other run, and run again.");
     if (kind == events::StepKind::Init && output.contains("-upgrade"_L1))
         return tr("Run again with --upgrade-providers.");
     if (kind == events::StepKind::Apply)
@@ -269,7 +268,7 @@ void TerminalView::take(const events::RunFinished &finished)
 void TerminalView::showFailure(const events::RunFinished &finished)
 {
     if (finished.verdict == events::RunVerdict::Refused) {
-        line(tr("Blocked. Undo the edit, or confirm it as described above."), Color::Red);
+        line(tr("Blocked. See above for how to go on."), Color::Red);
     } else if (finished.verdict == events::RunVerdict::Stopped) {
         line(tr("Stopped. Run again to continue."), Color::Yellow);
     } else if (m_failedStep.isEmpty()) {

@@ -109,6 +109,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     const RuntimeView view = viewOf(runtime);
     BootstrapInputs needs;
     needs.name = u"csis-"_s + superSafeName(configuration.settings.lastingId()).replace(u'_', u'-');
+    needs.runtime = runtime.name;
     needs.subnet = view.subnet;
     needs.project = configuration.settings.id;
     // The file systems of a single-file project have groups of their own.

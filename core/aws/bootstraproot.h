@@ -19,6 +19,7 @@ struct InstanceNeeds
     QString machineType;
     QString profile;
     bool internet = false;
+    bool isReplaced = false;
 };
 
 /// The inputs of tfmodules/aws_bootstrap for one runtime.
@@ -28,6 +29,7 @@ struct BootstrapInputs
     QString account;
     QString subnet;
     QString project;
+    QString runtime;
     QStringList stateBuckets;
     QMap<QString, QStringList>
         instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use

@@ -28,12 +28,26 @@ public:
         allowInRegion("Read", m_scope.hasFileSystems
                                   ? "ec2:Describe* elasticfilesystem:Describe* elasticfilesystem:List*"
                                   : "ec2:Describe*");
-        allow("ReadRoles", "iam:GetInstanceProfile iam:GetRole iam:ListAttachedRolePolicies",
+        allow("ReadRoles",
+              "iam:GetInstanceProfile iam:GetRole iam:GetRolePolicy iam:ListAttachedRolePolicies",
               rolesAndProfiles());
         allow("ReadStockImages", "ssm:GetParameter",
               arns(u"ssm:%1:*:parameter"_s.arg(m_scope.region), m_scope.imageParameters));
         allow("ReadPrices", "pricing:GetProducts", {u"*"_s});
         allowInRegion("ReadQuotas", "servicequotas:GetServiceQuota");
+    }
+
+    // These matter only if the account's default key for EBS is customer managed.
+    void addVolumeKeys()
+    {
+        allowInRegion("ReadVolumeKey", "ec2:GetEbsDefaultKmsKeyId");
+        QJsonObject viaEc2{
+            {u"StringLike"_s, QJsonObject{{u"kms:ViaService"_s, u"ec2.%1.*"_s.arg(m_scope.region)}}}};
+        allow("UseVolumeKey",
+              "kms:Decrypt kms:DescribeKey kms:GenerateDataKeyWithoutPlaintext kms:ReEncrypt*", {u"*"_s},
+              viaEc2);
+        viaEc2.insert("Bool"_L1, QJsonObject{{u"kms:GrantIsForAWSResource"_s, u"true"_s}});
+        allow("GrantVolumeKey", "kms:CreateGrant", {u"*"_s}, viaEc2);
     }
 
     void addState()
@@ -148,7 +162,6 @@ public:
         allow("BootstrapRoles",
               "iam:AddRoleToInstanceProfile iam:AttachRolePolicy iam:CreateInstanceProfile iam:CreateRole "
               "iam:DeleteInstanceProfile iam:DeleteRole iam:DeleteRolePolicy iam:DetachRolePolicy "
-              "iam:GetRolePolicy "
               "iam:ListInstanceProfilesForRole iam:ListRolePolicies iam:PassRole iam:PutRolePolicy "
               "iam:RemoveRoleFromInstanceProfile iam:TagInstanceProfile iam:TagRole",
               rolesAndProfiles());
@@ -276,6 +289,8 @@ QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
     if (scope.hasInstances)
         writer.addInstances();
     writer.addStorages();
+    if (scope.hasInstances || scope.hasVolumes)
+        writer.addVolumeKeys();
     if (scope.bakes)
         writer.addBakes();
     QList<QJsonObject> everyday = writer.policies();

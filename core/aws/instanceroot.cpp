@@ -154,7 +154,8 @@ void addMoves(terraform::StateChanges &changes, const QString &instance, const m
     }
 }
 
-void importRetained(terraform::StateChanges &changes, const Scope &scope, const InstanceView &instance, const meta::ResourceRecord &record)
+void importInstance(terraform::StateChanges &changes, const Scope &scope, const InstanceView &instance, const meta::ResourceRecord &record,
+                    const QString &reason)
 {
     QMap<QString, QString> parts = keptParts(scope, instance, record);
     parts.insert(u"aws_instance.this"_s, record.id);
@@ -164,7 +165,19 @@ void importRetained(terraform::StateChanges &changes, const Scope &scope, const 
                 parts.insert(attachmentPart(mount.storage), record.parts.value(attachmentPart(name)));
         }
     }
-    changes.import(instance.module(), parts, u"retained instance %1 is declared again"_s.arg(instance.name), instance.key(u"name"_s));
+    changes.import(instance.module(), parts, reason, instance.key(u"name"_s));
+}
+
+void takeOver(terraform::GatedRoot &gated, terraform::StateChanges &changes, const Scope &scope, const InstanceView &instance, const Leftover &leftover)
+{
+    const QString reason = u"a killed apply left %1"_s.arg(leftover.id);
+    importInstance(changes, scope, instance, {.id = leftover.id, .parts = leftover.parts}, reason);
+    for (const QString &part : {u".aws_volume_attachment.this"_s, u".aws_ssm_parameter.accounts"_s, u".aws_scheduler_schedule.this"_s})
+        gated.sanctions.append({instance.module() + part, reason, {}});
+    if (!leftover.isDiscarded)
+        return;
+    gated.replacements.append({instance.module() + u".aws_instance.this"_s, reason, {}});
+    stopFirst(gated, instance.name, instance.mounts, instance.finalSnapshot);
 }
 
 // A mount that the declaration dropped: unmount it, ask for the receipt, allow this one attachment to go.
@@ -348,13 +361,18 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     result.files.reserve(2 * owner.instances.size() + 2);
     gated.sanctions = unfinishedResources(scope.meta, gated.root);
     terraform::StateChanges changes;
+    QMap<QString, QString> leftGroup; // importing it does nothing if the state has one
     InstanceViews views(scope, *runtime);
     for (const model::Instance *instance : owner.instances) {
         MadeInstancePtr made = make(root.view, views.of(*instance));
-        if (made->view.launched && !blocked.contains(instance->ref())) {
+        if (const auto leftover = scope.leftovers.constFind(instance->ref()); leftover != scope.leftovers.cend()) {
+            takeOver(gated, changes, scope, made->view, *leftover);
+            if (!leftover->securityGroup.isEmpty())
+                leftGroup.insert(u"aws_security_group.csis_instances"_s, leftover->securityGroup);
+        } else if (made->view.launched && !blocked.contains(instance->ref())) {
             const meta::ResourceRecord record = resources.find(instance->kind, instance->name);
             if (record.retained)
-                importRetained(changes, scope, made->view, record);
+                importInstance(changes, scope, made->view, record, u"retained instance %1 is declared again"_s.arg(instance->name));
             else
                 addMoves(changes, instance->name, record);
             if (!record.retained)
@@ -390,6 +408,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     }
     if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
         gated.effects.append({terraform::EffectKind::UpdateInstances, gated.root, liveSources(root.instances.first()->view)});
+    changes.import({}, leftGroup, u"a killed apply created it"_s, {root.view.builder, u"name"_s});
     SourceList moved;
     for (const VolumeMove &move : volumeMoves(scope.configuration, scope.meta)) {
         if (root.decommissioned.contains(move.from) || owner.instances.contains(scope.configuration.instance(move.from)))

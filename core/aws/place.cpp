@@ -124,6 +124,11 @@ terraform::Workspace headOf(const config::Configuration &configuration, const Pl
         provider.settings.append({"allowed_account_ids", hcl::Value::texts({runtime.accountId}), u"account_id"_s});
         provider.settingSources.append({chosen, {runtime.ref(), u"is_default"_s}, {runtime.ref(), u"account_id"_s}});
     }
+    // AWS reports a lack of capacity as a server error, which the provider would retry in silence 25 times.
+    if (place.lifecycle == "instance-image"_L1) {
+        provider.settings.append({"max_retries", 10, {}});
+        provider.settingSources.append(provider.sources);
+    }
     for (const bool isPrefix : {false, true}) {
         QStringList keys;
         for (const QString &key : runtime.ignoreTags) {

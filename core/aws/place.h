@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/leftover.h"
 #include "core/config/configuration.h"
 #include "core/identity/identity.h"
 #include "core/meta/records.h"
@@ -23,6 +24,7 @@ struct Scope {
     QStringList givenUp = {}; ///< ephemeral machines that are torn down without being verified again
     QStringList recreated = {}; ///< module calls whose vanished resources the user allows to be created again
     QMap<QString, QString> stoppedTypes = {}; ///< by instance: the type that it has in AWS, if it is stopped and another is declared
+    QMap<model::ItemRef, Leftover> leftovers = {};
 
     /// The one runtime whose roots are emitted, empty for all.
     QString runtimeScope() const { return onlyRuntime.isEmpty() ? applyRuntime : onlyRuntime; }

@@ -32,6 +32,11 @@ QString unlistedPhrase(const QList<SettingChange> &changes)
     return ChangeSummary::tr("the plan also changes %1").arg(ChangeText::names(texts));
 }
 
+QString terminatedFirst()
+{
+    return ChangeSummary::tr("it is terminated before the new one is launched, which will be running");
+}
+
 } // namespace
 
 QStringList ChangeSummary::creationPhrases(const Expected &expected)
@@ -110,6 +115,9 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
         !unlisted.isEmpty() || (planned.action != ReviewAction::Update && expected.name.isEmpty());
     if (!unlisted.isEmpty())
         phrases.append(unlistedPhrase(unlisted));
+    if (planned.action == ReviewAction::Replace && planned.item.kind == "instances"_L1 &&
+        planned.destroysData)
+        phrases.append(terminatedFirst());
     if (planned.isExposed)
         phrases.append(tr("it becomes less protected"));
     line.text = phrases.join(planned.action == ReviewAction::Create ? u", "_s : u"; "_s);
@@ -136,6 +144,8 @@ SummaryLine ChangeSummary::expectedLine(const Expected &expected)
                      .isApplicable = review::isApplicable(expected)};
     line.text = line.action == ReviewAction::Create ? creationPhrases(expected).join(u", "_s)
                                                     : ChangeText::phrases(expected).join(u"; "_s);
+    if (line.action == ReviewAction::Replace && expected.kind == "instances"_L1)
+        line.text += (line.text.isEmpty() ? QString() : u"; "_s) + terminatedFirst();
     line.irreversible = irreversiblePart(line, expected.keepsSnapshot, expected.settings);
     return line;
 }

@@ -3,6 +3,7 @@
 #include "core/desk/failurecause.h"
 
 #include "core/desk/reviewtext.h"
+#include "core/live/refusals.h"
 #include "core/model/registry.h"
 
 #include <QRegularExpression>
@@ -49,24 +50,40 @@ QString rejectedKey(const QString &kind, const QString &message)
 
 } // namespace
 
-void FailureCause::explain(RunBlock &block, const QString &errorOutput, const GateReview &names)
+QString FailureCause::ResourceError::advice() const
 {
-    static const QRegularExpression error(uR"(Error: ((?:(?!Error: ).)+?)\s+with (module\.\S+),)"_s,
-                                          QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression transport(
         uR"(\A.*RequestID: [^,]*, (?:HostID: [^,]*, )?(?:api error )?)"_s);
-    const QRegularExpressionMatch match = error.match(errorOutput);
-    const model::ItemRef item = names.itemAt(match.captured(2), {});
+    QString cause = QString(message).remove(transport);
+    if (const QString next = live::adviceAfter(message); !next.isEmpty())
+        cause += (cause.endsWith(u'.') ? u" "_s : u". "_s) + next;
+    return cause;
+}
+
+QList<FailureCause::ResourceError> FailureCause::errorsIn(const QString &output)
+{
+    static const QRegularExpression decoration(u"\\x1b\\[[0-9;]*m|[╷│╵]"_s);
+    static const QRegularExpression error(uR"(Error: ((?:(?!Error: ).)+?)\s+with (module\.\S+),)"_s,
+                                          QRegularExpression::DotMatchesEverythingOption);
+    QList<ResourceError> errors;
+    for (const QRegularExpressionMatch &match : error.globalMatch(QString(output).remove(decoration)))
+        errors.append({match.captured(2), match.captured(1).simplified()});
+    return errors;
+}
+
+void FailureCause::explain(RunBlock &block, const QString &errorOutput, const GateReview &names)
+{
+    const ResourceError error = errorsIn(errorOutput).value(0);
+    const model::ItemRef item = names.itemAt(error.address, {});
     const schema::Kind *kind = model::itemKind(item.kind);
-    if (!match.hasMatch() || !kind)
+    if (!kind)
         return;
-    QString message = match.captured(1).simplified();
-    const schema::Field *field = kind->field(rejectedKey(item.kind, message));
+    const schema::Field *field = kind->field(rejectedKey(item.kind, error.message));
     block.item = item;
     block.title =
         field ? tr("%1 failed because of “%2” (%3)").arg(ReviewText::item(item), field->label(), field->name)
               : tr("%1 failed").arg(ReviewText::item(item));
-    block.advice.append(message.remove(transport));
+    block.advice.append(error.advice());
     block.remedies.append({{gate::Remedy::Kind::EditItem, {}, tr("Edit %1").arg(item.name)},
                            item,
                            {},

@@ -12,6 +12,17 @@ class FailureCause
     Q_DECLARE_TR_FUNCTIONS(csis::desk::FailureCause)
 
 public:
+    /// An error of an apply that names its resource.
+    struct ResourceError
+    {
+        QString address;
+        QString message; ///< as the provider gives it
+
+        /// AWS's own words, and the ways on if they are known.
+        QString advice() const;
+    };
+
+    static QList<ResourceError> errorsIn(const QString &output);
     /// Rewrites the block of a failed step, if `errorOutput` names a resource of an instance or a storage.
     static void explain(RunBlock &block, const QString &errorOutput, const GateReview &names);
 };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/leftover.h"
 #include "core/config/configuration.h"
 #include "core/gate/guards.h"
 #include "core/lifecycle/emission.h"
@@ -41,6 +42,7 @@ struct RunOptions {
     int allowRemovals = 0;    ///< --allow-removals
     bool redeploy = false;    ///< --redeploy
     QStringList restoredUsers; ///< --restore-access
+    QMap<model::ItemRef, aws::Leftover> leftovers;
     /// What proveRemovals() found. A run always sets it. A preview reads no history, and assumes that there is proof.
     std::optional<QMap<model::ItemRef, QString>> proofs;
 };

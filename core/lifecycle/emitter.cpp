@@ -282,7 +282,7 @@ Emission Emitter::emit(const config::Configuration &configuration, const meta::M
             recreated.append(allowed.address.section(u'.', 0, 1));
     }
     const aws::Scope scope{tree, meta, options.runId, options.dryRun, options.onlyRuntime, options.applyRuntime, options.overlays,
-                           options.migrateState, options.aliases, options.givenUp, recreated, options.stoppedTypes};
+                           options.migrateState, options.aliases, options.givenUp, recreated, options.stoppedTypes, options.leftovers};
     Emission made = Generation(*m_memory, scope, options, reviewIntent(configuration, meta, options)).take();
     sealValues(made.files, configuration.encryptedValues);
     return made;

@@ -3,6 +3,7 @@
 #include "core/lifecycle/guardsfile.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/transitions.h"
 #include "core/meta/applied.h"
 
 using namespace Qt::StringLiterals;
@@ -51,6 +52,9 @@ EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaStat
         guards.sanctions.append({sanction.key(), u"destroy"_s, sanction.value()});
     for (const terraform::AllowedRule &allowed : result.allowed)
         guards.sanctions.append({allowed.address, allowed.rule, allowed.reason});
+    // AWS may have dropped what it had not finished creating. That held no data.
+    for (const terraform::Sanction &unfinished : aws::unfinishedResources(meta, root.name))
+        guards.sanctions.append({unfinished.address, u"recreate"_s, unfinished.reason});
     guards.sanctions += options.allowedChanges;
     EmittedFile file{root.folder + u'/' + terraform::guardsFile(), gate::encodeGuards(guards), 0644, {}};
     terraform::coverFile(file, result.sources + standing.sources + result.guardSources

@@ -362,6 +362,8 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
         return update;
     if (known.hasReconciler && known.report.time.isEmpty()) {
         update.changes.append(tr("confirm its first boot"));
+        if (view.idleMinutes > 0)
+            update.changes.append(tr("install idle stop, without which it keeps running"));
         return update;
     }
     for (const auto &[name, record] : wanted.fileSystems.asKeyValueRange()) {

@@ -143,13 +143,14 @@ private:
         m_review.blocks.append(
             {u"snapshot"_s,
              tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `undelete "
-                "storage %1`. "
+                "storage %1`, or run again with --restore-volumes for all such volumes. "
                 "To create the volume without that data, run again with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module),
              {item},
              {gate::Remedy::runAgain(tr("Create it without the data"),
                                      {u"--allow-change"_s, module + u"=recreate"_s}),
-              command(tr("Restore it from the snapshot"), u"undelete"_s, item)}});
+              command(tr("Restore it from the snapshot"), u"undelete"_s, item),
+              gate::Remedy::runAgain(tr("Get all volumes back"), {u"--restore-volumes"_s})}});
     }
 
     void checkRetained(const model::Storage &storage, const meta::StorageRecord &state)

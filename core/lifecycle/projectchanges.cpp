@@ -134,9 +134,12 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
     Block block{
         u"shut-down"_s,
         ProjectComparison::tr("This project was shut down with `destroy`. To create its resources again, run "
-                              "`bootstrap` if you had used it, and run again with --redeploy."),
+                              "`bootstrap` if you had used it, and run again with --redeploy. Add "
+                              "--restore-volumes to get the data of its volumes back."),
         {},
-        {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s})}};
+        {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
+         gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
+                                {u"--redeploy"_s, u"--restore-volumes"_s})}};
     const auto add = [&](const auto &item) {
         if (roots.value(item.type).isShutDown)
             block.items.append(item.ref());

@@ -9,7 +9,7 @@ namespace csis::live {
 /// Something that would make an apply fail halfway, or leave instances that nobody can reach.
 struct Shortfall
 {
-    enum class Kind { AccountId, StateBucket, Role, RouteToSsm, InternetGateway, Offering, Quota };
+    enum class Kind { AccountId, StateBucket, Role, RouteToSsm, InternetGateway, Offering, Quota, Key };
 
     Kind kind = Kind::Role;
     QString message;        ///< the cause and the fix

@@ -267,7 +267,8 @@ private:
             if (!answer) {
                 m_report.unavailable.append(u"instances/%1: %2"_s.arg(name, answer.error().message));
             } else if (!*answer) {
-                add(u"instance"_s, name, missing, u"recorded as launched but not found in the account"_s, !isToBeReplaced(name));
+                add(u"instance"_s, name, missing, u"recorded as launched but not found in the account"_s
+                    + (isToBeReplaced(name) ? QString() : u"; `replace %1` launches it again with its storages, and `remove %1` removes it"_s.arg(name)), !isToBeReplaced(name));
             } else {
                 told.insert(name, QJsonObject{{u"instance_id"_s, (*answer)->id}, {u"provider_hostname"_s, (*answer)->hostname}});
                 compareInstance(name, **answer);
@@ -373,8 +374,8 @@ QStringList StateReport::lines() const
         text.append(u"  not compared (`plan` does that): "_s + notCompared.join(u"; "_s));
     for (const Drift &one : drift) {
         if (one.hard && (one.kind == "storage"_L1 || one.kind == "instance"_L1)) {
-            text.append(u"  Check the account and the region of %1. If it is gone for good, apply with --allow-change %2=recreate to create it again, empty."_s
-                            .arg(one.name, aws::moduleAddress({one.kind + u's', one.name})));
+            text.append(u"  Check the account and the region of %1. If it is gone for good, apply with --allow-change %2=recreate to create it again, %3."_s
+                            .arg(one.name, aws::moduleAddress({one.kind + u's', one.name}), one.kind == "storage"_L1 ? u"empty"_s : u"with its storages"_s));
         }
     }
     return text;

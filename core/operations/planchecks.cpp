@@ -52,15 +52,29 @@ QList<model::ItemRef> PlanChecks::createdItems() const
 gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
 {
     const QString address = aws::moduleAddress(existing.item);
-    const QString fix = existing.item.kind == aws::storagesKind
-                            ? tr("Run `cs-image-system state import` to keep it, or delete it.")
-                            : tr("Terminate it.");
-    return gate::allowableBlock(
+    const bool isInstance = existing.item.kind == aws::instancesKind;
+    const bool isVolume = existing.id.startsWith("vol-"_L1);
+    const QString fix =
+        isInstance ? tr("To keep it, run again with --adopt %1. To terminate it and launch another, use "
+                        "--discard %1.")
+                         .arg(existing.id)
+        : isVolume ? tr("To replace it after a snapshot, run again with --discard %1. If it holds data, run "
+                        "`cs-image-system state import` to keep it.")
+                         .arg(existing.id)
+                   : tr("Run `cs-image-system state import` to keep it.");
+    gate::Block block = gate::allowableBlock(
         gate::duplicateRule,
         tr("DUPLICATE: %1 already has the tags of %2 '%3' but is in no state, probably after an "
            "interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.")
             .arg(existing.id, existing.item.kind.chopped(1), existing.item.name, fix, address),
         address, gate::duplicateRule);
+    block.remedies.append(
+        isInstance ? gate::Remedy::runAgain(tr("Keep %1").arg(existing.id), {u"--adopt"_s, existing.id})
+                   : gate::Remedy::command(tr("Keep %1").arg(existing.id), {u"state"_s, u"import"_s}));
+    if (isInstance || isVolume)
+        block.remedies.append(
+            gate::Remedy::runAgain(tr("Replace %1").arg(existing.id), {u"--discard"_s, existing.id}));
+    return block;
 }
 
 QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::RemovalDecision> &removals) const
@@ -175,6 +189,7 @@ QList<gate::Block> PlanChecks::homeBlocks() const
         const model::Instance *instance =
             configuration.instance(declared.value(moduleCallOf(change.address)).name);
         if (!instance || change.type != "aws_instance"_L1 || !change.destroys() ||
+            (change.isImported && change.priorId() != meta::instanceId(meta, instance->name)) ||
             gate::isAllowed(allowed, change.address, rule))
             continue;
         const auto home = std::ranges::find(instance->storages, true, &model::StorageMapping::isHome);

@@ -96,6 +96,9 @@ events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaSta
         if (const QStringList advice = progress.refusals.value(aws::moduleAddress(item.ref()));
             !advice.isEmpty())
             item.obstacle = ChangeText::tr("The gate blocked that.") + u' ' + advice.join(u' ');
+        else if (const QString cause = progress.failures.value(aws::moduleAddress(item.ref()));
+                 !cause.isEmpty())
+            item.obstacle = cause;
         else if (!roots.contains(item.root) && progress.hasFailed)
             item.obstacle =
                 ChangeText::tr("This run did not finish applying %1. Fix what ended it, and apply again.")

@@ -30,7 +30,7 @@ void StateChanges::import(const QString &module, const QMap<QString, QString> &p
                           const Source &source)
 {
     for (const auto &[part, id] : parts.asKeyValueRange()) {
-        const QString address = module + u'.' + part;
+        const QString address = module.isEmpty() ? part : module + u'.' + part;
         hcl::Body &block = m_body.block("import", {}, m_sources.of(SourceList{source}));
         block.attribute("to", hcl::Expression(address.toUtf8()));
         block.attribute("id", id);

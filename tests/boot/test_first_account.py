@@ -113,7 +113,7 @@ class FirstAccount(StrictAccount):
         self.assertRegex(self.cli("bootstrap", "--remove", "--yes", code=1).text, "still used by i-")
         self.check_bootstrap_state()
         (lab / "_bootstrap").rename(self.home / "first-checkout")
-        self.assertIn("Not checked: whether the existing instance profile", self.cli("bootstrap").stdout)
+        self.assertEqual(self.cli("bootstrap").stdout, "Nothing is missing.\n")
         self.assertIn("still used by i-", self.cli("bootstrap", "--remove", "--yes", code=1).text)
         (lab / "_bootstrap").rename(self.home / "second-checkout")
         (self.home / "first-checkout").rename(lab / "_bootstrap")

@@ -211,6 +211,21 @@ class Account(StrictAccount):
         self.assertEqual(len(ec2.describe_volumes()["Volumes"]), volumes)
         self.write(FILE, before)
 
+        with self.subTest("a stopped instance is not terminated if its replacement exceeds the quota"):
+            pins = self.read("meta-state/pins.yaml")
+            self.cli("replace", "gpu")
+            self.assertIn("need 8 more vCPUs", self.cli("apply", "--yes", code=1).text)
+            self.assertEqual(self.instance("gpu")["InstanceId"], gpu["InstanceId"])
+            self.write("meta-state/pins.yaml", pins)
+
+        with self.subTest("a second clone repairs a role"):
+            iam, role = self.aws("iam"), "csis-lab-us-east-2"
+            attached = iam.list_attached_role_policies(RoleName=role)["AttachedPolicies"]
+            iam.detach_role_policy(RoleName=role, PolicyArn=attached[0]["PolicyArn"])
+            self.assertIn(attached[0]["PolicyName"], self.cli("validate", "--account", code=1).text)
+            self.cli("bootstrap", "--yes")
+            self.assertEqual(iam.list_attached_role_policies(RoleName=role)["AttachedPolicies"], attached)
+
         self.cli("write-defaults")
         self.assertEqual(self.changes(roots=3), [])
 

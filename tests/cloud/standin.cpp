@@ -162,7 +162,7 @@ Reply FakeAccount::reply(const QByteArray &request) const
         return {200, answerOf(action, tag("routeTableSet", {}) + tag("vpcEndpointSet", {}))};
     if (action == "DescribeVpcAttribute")
         return {200, answerOf(action, tag("enableDnsSupport", tag("value", "true")) + tag("enableDnsHostnames", tag("value", "true")))};
-    if (action == "GetInstanceProfile")
+    if (action == "GetInstanceProfile" || action == "GetRole")
         return {200, answerOf(action, {})};
     return {400, "unknown " + action};
 }

@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(printed.err.contains(u"Validation failed with 1 error(s)."_s));
     }
 
-    void whatCannotBeAskedIsAWarning_data()
+    void anAccountThatCannotBeAskedFails_data()
     {
         QTest::addColumn<QByteArray>("config");
         QTest::addColumn<QString>("reason");
@@ -120,13 +120,13 @@ private Q_SLOTS:
                                           << u"the session of profile 'quickstart' has not begun; run aws sso login --profile quickstart"_s;
     }
 
-    void whatCannotBeAskedIsAWarning()
+    void anAccountThatCannotBeAskedFails()
     {
         QFETCH(QByteArray, config);
         QFETCH(QString, reason);
         aws(config);
         const Printed printed = call({u"validate"_s, u"--account"_s});
-        QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
+        QVERIFY2(printed.exit == 1, qPrintable(printed.all()));
         QVERIFY2(printed.err.contains(u"runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not checked -- the account could not be queried: "_s),
                  qPrintable(printed.err));
         QVERIFY2(printed.err.contains(reason), qPrintable(printed.err));

@@ -122,8 +122,8 @@ private Q_SLOTS:
             lifecycle::EmittedFile plain = emitted;
             plain.bytes.replace(" --guards guards.json", "");
             removeReconciler(plain.bytes);
-            // So are the provider's account check, the hand-over to the sandbox and the side effects.
-            static const QRegularExpression additions(u"(?m)^(  allowed_account_ids = |.*CSIS_TARGET|.* side-effect ).*\n"_s);
+            // So are the provider's account check and retries, the hand-over to the sandbox and the side effects.
+            static const QRegularExpression additions(u"(?m)^(  allowed_account_ids = |  max_retries +=|.*CSIS_TARGET|.* side-effect ).*\n"_s);
             plain.bytes = QString::fromUtf8(plain.bytes).remove(additions).toUtf8();
             const QJsonValue meaning = test::meaningOf(plain, &error);
             QVERIFY2(error.isEmpty(), qPrintable(emitted.path + u": "_s + error));

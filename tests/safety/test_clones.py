@@ -3,6 +3,7 @@
 """Several clones and CI jobs on one backend."""
 
 import json
+import re
 import subprocess
 
 from readonly import ReadOnly
@@ -106,9 +107,9 @@ class Volumes(OnS3, Team):
         with self.started("apply", "--yes") as run:
             wait_for(lambda: self.volumes("late"))
             kill_with_children(run.pid)
-        self.force_unlock()
         volume = self.volume("late")["VolumeId"]
-        run = self.apply("--yes", "--lock-timeout", "0", code=1)
+        advice = re.search(r"--release-lock [\w-]+", self.apply("--yes", "--lock-timeout", "0", code=1).text)[0]
+        run = self.apply("--yes", "--lock-timeout", "0", *advice.split(), code=1)
         self.assertEqual(gate_rules(run), ["duplicate"])
         self.assertIn(volume, self.cli("review").stdout)
         self.cli("state", "import")

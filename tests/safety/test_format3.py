@@ -13,8 +13,8 @@ DATA = pathlib.Path(__file__).parent.parent / "data/format3"
 
 
 def root_modules(project):
-    """Without the entries that the declaration has gained besides the accounts."""
-    added = re.compile(r'(?m)^    ("(mounts|owner|package) |join\(" ", \["mount ).*\n')
+    """Without the entries that the declaration has gained besides the accounts, and the limit on retries."""
+    added = re.compile(r'(?m)^ +("(mounts|owner|package) |join\(" ", \["mount |max_retries ).*\n| +(?= = )')
     patterns = ("generated/**/*.tf", "generated/**/guards.json")
     return {path.relative_to(project): added.sub("", path.read_text()) for pattern in patterns for path in project.glob(pattern)}
 

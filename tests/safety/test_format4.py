@@ -4,6 +4,7 @@
 
 import json
 import pathlib
+import re
 import shutil
 
 import boto3
@@ -13,8 +14,9 @@ DATA = pathlib.Path(__file__).parent.parent / "data/format4"
 
 
 def root_modules(project):
+    """Without the limit on retries, and the alignment that it changes."""
     return {
-        path.relative_to(project): path.read_text()
+        path.relative_to(project): re.sub(r"  max_retries .*\n| +(?= = )", "", path.read_text())
         for pattern in ("generated/**/*.tf", "generated/**/guards.json")
         for path in project.glob(pattern)
     }

@@ -6,6 +6,7 @@
 #include "core/aws/serviceroles.h"
 #include "core/live/awstables.h"
 #include "workers/cloud/lookups.h"
+#include "workers/cloud/rolepolicies.h"
 
 #include <QUrl>
 
@@ -30,16 +31,10 @@ public:
 
     Result<void> role(const QString &name, const QString &purpose)
     {
-        const auto answer = m_client.query({u"iam"_s, u"GetRole"_s, {{u"RoleName"_s, name}}});
-        if (!answer)
-            return answer.error().code == "NoSuchEntity"_L1 ? Result<void>()
-                                                            : std::unexpected(answer.error());
-        live::AwsTags tags;
-        for (const live::Element &tag : (*answer)["GetRoleResult"_L1]["Role"_L1]["Tags"_L1].children)
-            tags.insert(tag["Key"_L1].text, tag["Value"_L1].text);
-        if (isOurs(tags))
-            addRole(name, purpose);
-        return {};
+        return roleTags(m_client, name).transform([&](const live::AwsTags &tags) {
+            if (isOurs(tags))
+                addRole(name, purpose);
+        });
     }
 
     Result<void> bucket(const QString &name)
@@ -149,6 +144,17 @@ Result<QList<aws::BootstrapResource>> findBootstrapResources(const AwsClient &cl
     });
     for (const QString &bucket : needs.stateBuckets)
         status = status.and_then([&] { return search.bucket(bucket); });
+    return status.and_then([&] { return findBootstrapRoles(client, settings, runtime, needs); })
+        .transform([&](const QList<aws::BootstrapResource> &roles) { return search.found + roles; });
+}
+
+Result<QList<aws::BootstrapResource>> findBootstrapRoles(const AwsClient &client,
+                                                         const model::GlobalSettings &settings,
+                                                         const model::AwsRuntime &runtime,
+                                                         const aws::BootstrapInputs &needs)
+{
+    BootstrapSearch search(client, settings, runtime.name);
+    Result<void> status;
     for (const QString &name : needs.instanceProfiles.keys())
         status = status.and_then([&] { return search.role(name, {}); });
     for (const QLatin1StringView purpose : {aws::backupsPurpose, aws::schedulesPurpose})

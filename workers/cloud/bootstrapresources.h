@@ -14,6 +14,12 @@ Result<QList<aws::BootstrapResource>> findBootstrapResources(const AwsClient &cl
                                                              const model::AwsRuntime &runtime,
                                                              const aws::BootstrapInputs &needs);
 
+/// Only the roles among those, with their policies and profiles.
+Result<QList<aws::BootstrapResource>> findBootstrapRoles(const AwsClient &client,
+                                                         const model::GlobalSettings &settings,
+                                                         const model::AwsRuntime &runtime,
+                                                         const aws::BootstrapInputs &needs);
+
 /// The tags of a bucket; none if it does not exist.
 Result<live::AwsTags> bucketTags(const AwsClient &client, const QString &bucket);
 /// A key in the bucket, current or not, that is not one of `keys`; empty if there is none.

@@ -3,6 +3,7 @@
 #include "workers/cloud/obstacles.h"
 
 #include "workers/cloud/lookups.h"
+#include "workers/cloud/rolepolicies.h"
 
 using namespace Qt::StringLiterals;
 
@@ -70,14 +71,11 @@ Result<Obstacles> roleObstacles(const AwsClient &client, const aws::BootstrapInp
                                      : QString();
         if (role.isEmpty())
             continue;
-        const Result<live::Element> attached =
-            client.query({u"iam"_s, u"ListAttachedRolePolicies"_s, {{u"RoleName"_s, role}}});
+        const Result<QStringList> attached = attachedPolicies(client, role);
         if (!attached)
             return std::unexpected(attached.error());
-        for (const live::Element &policy :
-             (*attached)["ListAttachedRolePoliciesResult"_L1]["AttachedPolicies"_L1].children) {
-            if (const QString &arn = policy["PolicyArn"_L1].text;
-                broadPolicies.contains(arn.section(u'/', -1)))
+        for (const QString &arn : *attached) {
+            if (broadPolicies.contains(arn.section(u'/', -1)))
                 found.append({live::Obstacle::Kind::ReadsAllParameters, role, arn});
         }
     }

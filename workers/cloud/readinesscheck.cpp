@@ -6,6 +6,7 @@
 #include "core/cost/instancetypes.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/lookups.h"
+#include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/say.h"
 
 #include <QJsonDocument>
@@ -56,12 +57,18 @@ public:
         else
             note(tr("the state bucket"), checkBuckets());
         note(tr("the roles"), checkRoles());
+        note(tr("the policies of the roles"),
+             policyShortfalls(m_client, m_needs).transform([this](const auto &found) {
+                 m_result.shortfalls += found;
+             }));
         if (m_needs.instances.isEmpty() || m_needs.subnet.isEmpty() ||
             !note(tr("the instances, their routes and quotas"), readInstances()))
             return m_result;
         note(tr("the routes"), checkRoutes());
         note(tr("the zone's instance types"), checkOfferings());
         note(tr("the vCPU quotas"), checkQuotas());
+        if (!m_changed.isEmpty())
+            checkKey();
         return m_result;
     }
 
@@ -120,11 +127,13 @@ private:
                            (project.isEmpty() || m_needs.projectTags.contains(project));
                 });
                 m_isDeployed |= existing != machines.end();
-                if (existing != machines.end() && typeOf(*existing) == instance.machineType)
+                if (existing != machines.end() && typeOf(*existing) == instance.machineType &&
+                    !instance.isReplaced)
                     continue;
                 m_changed.append(instance);
-                // A stopped instance stays stopped, and a running one gives up its old type.
-                if (existing == machines.end() || usesQuota(*existing))
+                // A stopped instance stays stopped unless it is replaced, and a running one gives up its old
+                // type.
+                if (existing == machines.end() || instance.isReplaced || usesQuota(*existing))
                     m_wanted[quotaCodeOf(instance.machineType)] += cpusOf(instance.machineType);
                 if (existing != machines.end())
                     machines.erase(existing);
@@ -214,6 +223,20 @@ private:
                           .arg(zones.join(u", "_s)));
     }
 
+    // No request tells whether the caller may use the key through EC2, so this is only a warning. The policy
+    // of an earlier version does not allow the question.
+    void checkKey()
+    {
+        const auto answer = m_client.query({u"ec2"_s, u"GetEbsDefaultKmsKeyId"_s, {}});
+        if (const QString key = answer ? (*answer)["kmsKeyId"_L1].text : QString();
+            !key.isEmpty() && !key.endsWith("alias/aws/ebs"_L1))
+            add(ShortfallKind::Key,
+                tr("New volumes are encrypted with the key %1. If it is customer managed, you need the KMS "
+                   "statements of `iam-policy`, or AWS drops each volume after accepting it.")
+                    .arg(key),
+                true);
+    }
+
     Result<void> checkQuotas()
     {
         for (const auto &[code, wanted] : m_wanted.asKeyValueRange()) {
@@ -245,7 +268,7 @@ private:
     const aws::BootstrapInputs &m_needs;
     live::Readiness m_result;
     bool m_isDeployed = false;
-    QList<aws::InstanceNeeds> m_changed; ///< new, or with a new type
+    QList<aws::InstanceNeeds> m_changed; ///< new, replaced, or with a new type
     QMap<QString, int> m_wanted;         ///< vCPUs by quota code
     QMap<QString, int> m_used;
 };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/power.h"
 
+#include "core/live/refusals.h"
 #include "core/review/pendingchanges.h"
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
@@ -38,7 +39,12 @@ Result<void> stop(const FoundInstance &found, const cloud::Progress &progress)
 
 Result<void> start(const FoundInstance &found, const cloud::Progress &progress)
 {
-    return cloud::startInstance(found.access.client, found.machine.id, progress);
+    return cloud::startInstance(found.access.client, found.machine.id, progress)
+        .transform_error([](Error error) {
+            if (const QString advice = live::adviceAfter(error.message); !advice.isEmpty())
+                error.message += u'\n' + advice;
+            return error;
+        });
 }
 
 Result<void> reboot(const FoundInstance &found, const cloud::Progress &)

@@ -133,18 +133,13 @@ Result<operations::RecordChange> scheduleRestore(const LoadedTree &tree, const S
         keys.append({u"state"_s, u"active"_s});
     meta::Resources resources(tree.meta);
     meta::ResourceRecord record = resources.find(aws::storagesKind, name);
-    QMap<QString, meta::StorageRecord> states = tree.meta.storageState;
     operations::RecordChange change;
-    if (meta::StorageRecord &state = states[name]; state.state == "active"_L1) {
+    if (tree.meta.storageState.value(name).state == "active"_L1) {
         record.lost = record.id;
     } else if (const auto archive = finalSnapshotAmong({source}, record); !isChosen && archive.complete) {
         keys.removeFirst();
         record.snapshot = archive;
-        state.history.append({state.state, u"archived"_s, run, state.generation, u"undelete"_s});
-        state.state = u"archived"_s;
-        change.files.insert(
-            meta::file::storageState,
-            meta::encodeStorageState(states, tree.meta.files.value(meta::file::storageState)));
+        change.files.insert(meta::file::storageState, withArchives(tree.meta, {name}, run));
     }
     if (record != resources.find(aws::storagesKind, name)) {
         resources.set(aws::storagesKind, name, record);
@@ -190,6 +185,17 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
 }
 
 } // namespace
+
+QByteArray withArchives(const meta::MetaState &meta, const QStringList &storages, const QString &run)
+{
+    QMap<QString, meta::StorageRecord> states = meta.storageState;
+    for (const QString &name : storages) {
+        meta::StorageRecord &state = states[name];
+        state.history.append({state.state, u"archived"_s, run, state.generation, u"undelete"_s});
+        state.state = u"archived"_s;
+    }
+    return meta::encodeStorageState(states, meta.files.value(meta::file::storageState));
+}
 
 CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &item, const QString &snapshot)
 {

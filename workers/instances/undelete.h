@@ -10,4 +10,8 @@ namespace csis::runs {
 /// restored by the next apply, from `snapshot`, or else from its final or its newest snapshot.
 CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &item, const QString &snapshot);
 
+/// storage-state.yaml with these deleted storages as archived, so that an apply restores their recorded
+/// snapshots.
+QByteArray withArchives(const meta::MetaState &meta, const QStringList &storages, const QString &run);
+
 } // namespace csis::runs

@@ -204,7 +204,9 @@ void AccessRevoker::revoke()
     if (m_run.isBehind)
         m_run.console.say(
             tr("This checkout may not know every instance. Apply again after you have pulled."));
-    else if (const Result<void> recorded = recordRevocations(); !recorded)
+    else if (const Result<void> recorded =
+                 m_run.changeRecord(meta::file::applied, [this] { return withRevocations(); });
+             !recorded)
         m_run.console.say(tr("warning: the revocation is not recorded: %1").arg(recorded.error().message));
     const QList<AccessLoss> starting = deliver(m_losses, false);
     for (const AccessLoss &loss : starting)
@@ -212,12 +214,8 @@ void AccessRevoker::revoke()
     deliver(starting, true);
 }
 
-Result<void> AccessRevoker::recordRevocations()
+QByteArray AccessRevoker::withRevocations() const
 {
-    const Result<RecordStore> store = m_run.takeRecords();
-    if (Result<void> read = store.and_then([this](const RecordStore &) { return m_run.reloadRecords(); });
-        !read)
-        return read;
     meta::AppliedRoots roots = meta::appliedRoots(m_run.tree.meta);
     for (const AccessLoss &loss : std::as_const(m_losses)) {
         for (const meta::Grant &grant : roots.contains(loss.root) ? loss.grants : aws::Grants()) {
@@ -228,11 +226,7 @@ Result<void> AccessRevoker::recordRevocations()
                             m_run.commit, roots[loss.root].restored.value(grant.user)});
         }
     }
-    return m_run
-        .writeRecords(*store,
-                      {{meta::file::applied,
-                        meta::encodeApplied(roots, m_run.tree.meta.files.value(meta::file::applied))}})
-        .and_then([this] { return m_run.reloadRecords(); });
+    return meta::encodeApplied(roots, m_run.tree.meta.files.value(meta::file::applied));
 }
 
 // Returns the losses of the instances that are still starting.

@@ -29,7 +29,7 @@ private:
     bool isApprovedAlone();
     void dropUnknownGrants();
     void revoke();
-    Result<void> recordRevocations();
+    QByteArray withRevocations() const;
     QList<lifecycle::AccessLoss> deliver(QList<lifecycle::AccessLoss> losses, bool awaitsAgent);
     void reportKept(const lifecycle::AccessLoss &loss, const QString &cause) const;
 

@@ -43,6 +43,7 @@ Result<void> ApplyRecorder::lock()
 {
     if (m_lock)
         return {};
+    QDir().mkpath(m_folder);
     Result<process::FileLock> lock =
         process::FileLock::take(m_folder + u"/.csis-apply.lock"_s, m_context.request.recordsTimeoutMs);
     if (!lock)
@@ -65,13 +66,19 @@ Result<void> ApplyRecorder::begin(const QStringList &emptyVolumes)
         [&] { return files::replaceFile(m_folder + applyMarker, lines.join(u'\n').toUtf8()); });
 }
 
+bool ApplyRecorder::isUnfinished() const
+{
+    return QFile::exists(m_folder + applyMarker) || QFile::exists(m_folder + unsavedState);
+}
+
 Result<void> ApplyRecorder::recover()
 {
-    if (!QFile::exists(m_folder + applyMarker) && !QFile::exists(m_folder + unsavedState))
+    if (!isUnfinished())
         return {};
     if (Result<void> locked = acquire(); !locked)
         return locked;
     const auto unlock = qScopeGuard([this] { close(); });
+    m_context.followsKilledApply = true;
     m_commit.clear(); // the checkout may have changed since
     m_context.console.say(
         tr("%1: the last apply did not finish. Recording what it completed; this run plans the rest.")
@@ -240,7 +247,6 @@ Result<void> ApplyRecorder::shareRevocations()
     records.files.set(meta::file::applied,
                       yaml::Record::Map{{u"roots"_s, yaml::Record::Map{{m_root.name, entry}}}});
     ++records.revision;
-    QDir().mkpath(m_folder);
     return lock().and_then([&] { return m_backend.publish(records); }).and_then([this] {
         return recordPosition();
     });

@@ -24,6 +24,10 @@ public:
     ApplyRecorder(RunContext &context, const lifecycle::Root &root);
 
     BackendGuard &backend() { return m_backend; }
+    /// Whether an earlier apply in this checkout has not recorded its result.
+    bool isUnfinished() const;
+    /// Waits for the other applies of this checkout, and keeps them out until close().
+    Result<void> lock();
     /// Keeps other applies out, in this checkout and in others, until close().
     Result<void> acquire();
     /// Call before the apply starts, with operations::PlanChecks::emptyVolumes().
@@ -45,7 +49,6 @@ public:
     void close();
 
 private:
-    Result<void> lock();
     Result<QByteArray> stateCommand(const QStringList &arguments) const;
     std::optional<lifecycle::RootState> readState(Outcome outcome) const;
     lifecycle::AppliedRun describe(Outcome outcome) const;

@@ -17,7 +17,8 @@ Result<void> awaitReports(RunContext &context, const lifecycle::Root &root, cons
 {
     QSet<QString> created;
     for (const gate::ResourceChange &change : plan.resources) {
-        if (change.type == "aws_instance"_L1 && change.creates() && context.request.waitsForReports)
+        if (change.type == "aws_instance"_L1 && (change.creates() || change.isImported) &&
+            context.request.waitsForReports)
             created.insert(change.module);
     }
     QMap<QString, QString> launched;

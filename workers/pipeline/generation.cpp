@@ -228,6 +228,7 @@ StageResult Generation::regenerate()
     lifecycle::RunOptions options = m_run.options();
     options.migrateState.clear();
     options.allowedChanges.clear();
+    options.leftovers.clear();
     options.allowRemovals = 0;
     const Result<RecordStore> store = m_run.takeRecords();
     const auto written =

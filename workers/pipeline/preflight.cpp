@@ -6,11 +6,14 @@
 #include "core/aws/volumemoves.h"
 #include "core/config/runtimes.h"
 #include "core/gate/receipts.h"
+#include "core/lifecycle/instanceupdates.h"
+#include "core/lifecycle/projectchanges.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/readinesscheck.h"
+#include "workers/cloud/rolepolicies.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
@@ -22,17 +25,39 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+bool isReplaced(const RunContext &context, const model::Instance &instance)
+{
+    const meta::MetaState &meta = context.tree.meta;
+    return meta.pins.pendingReplacements.contains(instance.name) ||
+           (instance.imagePolicy == "follow"_L1 && lifecycle::InstanceUpdates(*context.emitted, meta)
+                                                       .viewOf(instance)
+                                                       .value_or(aws::InstanceView())
+                                                       .replaced);
+}
+
+bool gainsBucket(const RunContext &context, const model::Instance &instance)
+{
+    const meta::LaunchParameters launch = context.tree.meta.launchParams.value(instance.name);
+    return std::ranges::any_of(instance.storages, [&](const model::StorageMapping &mapping) {
+        const model::Storage *storage = context.emitted->storage(mapping.storage);
+        return storage &&
+               context.emitted->builderAs<model::S3Builder>(config::BuilderClass::Storage, storage->type) &&
+               !std::ranges::contains(launch.mounts, storage->name, &meta::LaunchMount::storage);
+    });
+}
+
 bool changesLaunches(const RunContext &context, const lifecycle::Root &root)
 {
     const meta::MetaState &meta = context.tree.meta;
     const meta::Resources resources(meta);
     const auto isChanged = [&](const model::Instance &instance) {
         const yaml::Record &record = resources.record()[instance.kind][instance.name];
-        return instance.type == root.name && (!meta.launchParams.value(instance.name).launched ||
-                                              meta.pins.pendingReplacements.contains(instance.name) ||
-                                              record[u"settings"_s][u"machine_type"_s].text() !=
-                                                  aws::machineTypeOf(*context.emitted, instance) ||
-                                              record[u"tags"_s].has(aws::internetTag) != instance.internet);
+        return instance.type == root.name &&
+               (!meta.launchParams.value(instance.name).launched || isReplaced(context, instance) ||
+                gainsBucket(context, instance) ||
+                record[u"settings"_s][u"machine_type"_s].text() !=
+                    aws::machineTypeOf(*context.emitted, instance) ||
+                record[u"tags"_s].has(aws::internetTag) != instance.internet);
     };
     return !meta::appliedRoots(meta).contains(root.name) ||
            std::ranges::any_of(context.emitted->instances, isChanged);
@@ -42,11 +67,20 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
 {
     aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, runtime);
     // Without an answer from STS, which was reported, the other requests would only fail too.
-    if (!hasChanges || context.request.skipsReadiness || context.request.isSpeculative() ||
-        context.accounts.value(runtime.name).isEmpty())
+    if ((!hasChanges && needs.lacksAccountId) || context.request.skipsReadiness ||
+        context.request.isSpeculative() || context.accounts.value(runtime.name).isEmpty())
         return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
+    for (aws::InstanceNeeds &instance : needs.instances)
+        instance.isReplaced = isReplaced(context, *context.emitted->instance(instance.names.first()));
     return process::aside([&]() -> live::Readiness {
         const auto client = context.clientOf(runtime);
+        if (client && !hasChanges) {
+            live::Readiness roles{cloud::policyShortfalls(*client, needs).value_or(QList<live::Shortfall>()),
+                                  {}};
+            for (live::Shortfall &shortfall : roles.shortfalls)
+                shortfall.isWarning = true;
+            return roles;
+        }
         const Result<QString> subnet = client.and_then(
             [&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
         if (!client)
@@ -107,11 +141,11 @@ StageResult checkStoppedInstances(RunContext &context)
     return result;
 }
 
-StageResult checkReadiness(RunContext &context)
+StageResult surveyAccount(RunContext &context)
 {
     if (context.request.target != Target::Cloud || context.request.isShutdown)
         return StageResult::Done;
-    QList<live::Shortfall> blocking;
+    QList<live::Shortfall> &blocking = context.shortfalls;
     for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
         QList<lifecycle::Root> roots = context.emission.roots;
         roots.removeIf([&](const lifecycle::Root &root) { return root.runtime != runtime->name; });
@@ -133,6 +167,17 @@ StageResult checkReadiness(RunContext &context)
         if (!readiness.unchecked.isEmpty())
             context.note(tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s)));
     }
+    return std::ranges::any_of(blocking, &live::Shortfall::stopsEveryPlan) ? checkReadiness(context)
+                                                                           : StageResult::Done;
+}
+
+StageResult checkReadiness(RunContext &context)
+{
+    // That explains what the account lacks.
+    if (const auto shutdown = lifecycle::shutdownBlock(*context.emitted, context.tree.meta);
+        shutdown && !context.request.redeploy && !context.shortfalls.isEmpty())
+        return context.blockFor(*shutdown);
+    const QList<live::Shortfall> &blocking = context.shortfalls;
     if (blocking.isEmpty())
         return StageResult::Done;
     QStringList lines{tr("The account is not ready, so nothing was changed.")};

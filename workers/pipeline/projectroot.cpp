@@ -3,6 +3,7 @@
 #include "workers/pipeline/projectroot.h"
 
 #include "core/base/tofustate.h"
+#include "core/desk/failurecause.h"
 #include "core/events/codec.h"
 #include "core/gate/datalesstypes.h"
 #include "core/gate/receipts.h"
@@ -12,6 +13,7 @@
 #include "core/terraform/effectkind.h"
 #include "workers/pipeline/firstreports.h"
 #include "workers/pipeline/initstamp.h"
+#include "workers/pipeline/lockrelease.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
@@ -205,6 +207,14 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
         return;
     }
     m_hasFailedAtItem = step.kind == StepKind::Apply || !step.item.isEmpty();
+    const QString log = QString::fromUtf8(contentsOf(m_context.folder->log(step.id)));
+    // A local state is locked only while its holder lives.
+    if (const std::optional<StateLock> lock = StateLock::in(log);
+        lock && m_recorder.backend().isShared() && !m_root.location.startsWith("local:"_L1))
+        m_context.block(lockBlock(name(), *lock));
+    for (const auto &error : desk::FailureCause::errorsIn(log))
+        m_context.progress.failures.insert(moduleCallOf(error.address),
+                                           tr("That failed: %1").arg(error.advice()));
     const QString item = m_pass.itemOf(step);
     // After another side effect, the generated files may no longer describe what is left to do.
     if (item.isEmpty() || m_outcome || m_context.stopped() || m_pass.hasDone(StepKind::Transition))

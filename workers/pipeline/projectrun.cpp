@@ -10,6 +10,7 @@
 #include "workers/instances/images.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/buildlifecycles.h"
+#include "workers/pipeline/leftoverreview.h"
 #include "workers/pipeline/pendingreports.h"
 #include "workers/pipeline/preflight.h"
 #include "workers/pipeline/restorecheck.h"
@@ -142,14 +143,16 @@ QList<Stage> ProjectRun::stages()
         {"target",     loads,                        own(&ProjectRun::connectTarget)},
         {"project",    plans,                        of(checkProject)},
         {"accounts",   plans,                        of(checkAccounts)},
-        {"readiness",  plans,                        of(checkReadiness)},
+        {"survey",     plans,                        of(surveyAccount)},
         {"backends",   plans,                        own(&ProjectRun::openBackends)},
         {"recovery",   plans,                        of(recoverApplies)},
         {"sync",       plans,                        of(checkBackends)},
         {"project",    plans,                        of(checkProject)}, // against what the backends had
+        {"readiness",  plans,                        of(checkReadiness)},
         {"renames",    loads,                        of(recordMoves)},
         {"shutdown",   plans && r.isShutdown,        removals(&RemovalReview::requestAll)},
         {"restores",   plans && !r.isShutdown,       of(prepareRestores)},
+        {"volumes",    plans && (r.redeploy || r.restoresVolumes), of(restoreAllVolumes)},
         {"drift",      r.stateQuery,                 own(&ProjectRun::queryState)},
         {"repository", r.commit,                     of(checkRepository)},
         {"validation", true,                         own(&ProjectRun::validate)},
@@ -157,6 +160,7 @@ QList<Stage> ProjectRun::stages()
         {"budget",     plans,                        of(noteExceededBudget)},
         {"evidence",   true,                         removals(&RemovalReview::findProofs)},
         {"names",      r.asksForNames,               removals(&RemovalReview::askForNames)},
+        {"leftovers",  plans && !r.isShutdown,       of(takeOverLeftovers)},
         {"generation", true,                         files(&Generation::prepare)},
         {"files",      true,                         files(&Generation::write)},
         {"programs",   plans || !r.noTool,           files(&Generation::checkTools)},
@@ -166,7 +170,7 @@ QList<Stage> ProjectRun::stages()
         {"access",     plans && launches,            access(&AccessRevoker::announce)},
         {"roots",      true,                         own(&ProjectRun::runRoots)},
         {"builds",     true,                         of(runBuildLifecycles)},
-        {"unlock",     true,                         files(&Generation::unlock), "accounts"},
+        {"records",    true,                         files(&Generation::unlock), "accounts"},
         {"revocation", r.applies() && launches,      access(&AccessRevoker::finish), "accounts"},
         {"revoked",    plans && !r.isSpeculative(),  removals(&RemovalReview::saveRevocations), "accounts"},
         {"sightings",  true,                         removals(&RemovalReview::saveSightings), "evidence"},

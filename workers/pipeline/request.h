@@ -33,6 +33,10 @@ struct RunRequest : events::RunSettings {
     bool waitsForReports = true; ///< of new instances
     bool skipsReadiness = false;
     bool redeploy = false;
+    bool restoresVolumes = false;
+    QStringList releasedLocks; ///< this and the next two: IDs of what a killed apply left
+    QStringList adopted;
+    QStringList discarded;
     QStringList restoredUsers; ///< who may get revoked access back
     bool asksForNames = false; ///< a deletion can be confirmed by typing a name
     bool isShutdown = false;   ///< the run of `destroy`

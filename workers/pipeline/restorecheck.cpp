@@ -6,6 +6,7 @@
 #include "core/aws/volumemoves.h"
 #include "core/meta/resources.h"
 #include "workers/instances/snapshots.h"
+#include "workers/instances/undelete.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
 
@@ -17,16 +18,13 @@ namespace {
 Result<void> recordFinalSnapshot(RunContext &run, const QString &storage,
                                  const meta::SnapshotRecord &snapshot)
 {
-    const Result<RecordStore> store = run.takeRecords();
-    return store.and_then([&](const RecordStore &) { return run.reloadRecords(); })
-        .and_then([&] {
-            meta::Resources resources(run.tree.meta);
-            meta::ResourceRecord record = resources.find(aws::storagesKind, storage);
-            record.snapshot = snapshot;
-            resources.set(aws::storagesKind, storage, record);
-            return run.writeRecords(*store, {{meta::file::resources, resources.encode()}});
-        })
-        .and_then([&] { return run.reloadRecords(); });
+    return run.changeRecord(meta::file::resources, [&] {
+        meta::Resources resources(run.tree.meta);
+        meta::ResourceRecord record = resources.find(aws::storagesKind, storage);
+        record.snapshot = snapshot;
+        resources.set(aws::storagesKind, storage, record);
+        return resources.encode();
+    });
 }
 
 } // namespace
@@ -59,6 +57,28 @@ StageResult prepareRestores(RunContext &run)
                                   .arg(storage.name, recorded.error().message, module));
     }
     return StageResult::Done;
+}
+
+StageResult restoreAllVolumes(RunContext &run)
+{
+    QStringList names;
+    for (const lifecycle::Block &block :
+         lifecycle::reviewIntent(*run.emitted, run.tree.meta, run.options()).blocks) {
+        if (block.reason == "snapshot"_L1 && run.covers(block.items.first()))
+            names.append(block.items.first().name);
+    }
+    const QString prompt = tr("These volumes have a final snapshot: %1.\nType yes to restore them all, or "
+                              "press Enter for other choices:")
+                               .arg(names.join(u", "_s));
+    if (names.isEmpty() ||
+        !(run.request.restoresVolumes ||
+          (run.request.asksForNames && run.askForName(u"restore-volumes"_s, prompt, u"yes"_s))))
+        return StageResult::Done;
+    for (const QString &name : std::as_const(names))
+        run.note(tr("Storage '%1' is restored from snapshot %2, which is kept.")
+                     .arg(name, meta::Resources(run.tree.meta).find(aws::storagesKind, name).snapshot.id));
+    return run.require(run.changeRecord(meta::file::storageState,
+                                        [&] { return withArchives(run.tree.meta, names, run.id); }));
 }
 
 } // namespace csis::runs

@@ -10,4 +10,8 @@ namespace csis::runs {
 /// what it finds. Also lets the run create the lost volumes that `undelete` has given a snapshot.
 StageResult prepareRestores(RunContext &run);
 
+/// Restores all of those volumes from their final snapshots, with --restore-volumes or if the user agrees
+/// during a redeployment.
+StageResult restoreAllVolumes(RunContext &run);
+
 } // namespace csis::runs

@@ -14,6 +14,7 @@
 #include "workers/instances/snapshots.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/applyrecorder.h"
+#include "workers/pipeline/lockrelease.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
 #include "workers/team/metastatesync.h"
@@ -76,7 +77,10 @@ StageResult checkAccounts(RunContext &context)
 StageResult recoverApplies(RunContext &context)
 {
     for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
-        if (const Result<void> recovered = ApplyRecorder(context, root).recover(); !recovered)
+        ApplyRecorder recorder(context, root);
+        if (const StageResult released = releaseLeftLocks(context, recorder); released != StageResult::Done)
+            return released;
+        if (const Result<void> recovered = recorder.recover(); !recovered)
             return context.report(recovered.error().message);
     }
     return StageResult::Done;

@@ -39,6 +39,7 @@ lifecycle::RunOptions RunContext::options() const
     options.allowRemovals = request.allowRemovals;
     options.redeploy = request.redeploy;
     options.restoredUsers = request.restoredUsers;
+    options.leftovers = leftovers;
     options.proofs = proofs;
     return options;
 }
@@ -175,6 +176,14 @@ Result<void> RunContext::reloadRecords()
                 tree.meta, lifecycle::reviewIntent(*emitted, tree.meta, options()).likelyMoves);
     }
     return {};
+}
+
+Result<void> RunContext::changeRecord(const QString &file, const std::function<QByteArray()> &contents)
+{
+    const Result<RecordStore> store = takeRecords();
+    return store.and_then([this](const RecordStore &) { return reloadRecords(); })
+        .and_then([&] { return writeRecords(*store, {{file, contents()}}); })
+        .and_then([this] { return reloadRecords(); });
 }
 
 Result<void> RunContext::writeRecords(const RecordStore &store, const QMap<QString, QByteArray> &files) const

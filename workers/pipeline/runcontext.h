@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/intent.h"
+#include "core/live/readiness.h"
 #include "core/review/forecaster.h"
 #include "workers/cloud/awsclient.h"
 #include "workers/pipeline/request.h"
@@ -50,6 +51,9 @@ struct RunContext : RunSession
     QSet<QString> changedOutsidePlans;      ///< IDs; what the run itself did to them is no drift
     review::ApplyProgress progress;
     std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
+    QList<live::Shortfall> shortfalls;                          ///< those that block the run
+    QMap<model::ItemRef, aws::Leftover> leftovers;              ///< those that it takes over
+    bool followsKilledApply = false;
     bool hasRevoked = false;
     bool needsBootstrap = false; ///< that is why the run was blocked
     bool isBehind = false;       ///< likewise; then no tracked file is changed, so that the user can pull
@@ -80,6 +84,8 @@ struct RunContext : RunSession
     Result<RecordStore> takeRecords() const;
     /// Reads meta-state into `tree`. Fails when any of it cannot be read.
     Result<void> reloadRecords();
+    /// Reads meta-state under its lock, writes what `contents` then returns, and reads it again.
+    Result<void> changeRecord(const QString &file, const std::function<QByteArray()> &contents);
     /// Writes all files that can be written, and returns the first error.
     Result<void> writeRecords(const RecordStore &store, const QMap<QString, QByteArray> &files) const;
 };

@@ -153,7 +153,21 @@ private:
             });
     }
 
-    Result<aws::BootstrapInputs> survey() const
+    // The state is local, so it lacks what other checkouts created. Only roles change with the project.
+    Result<void> adoptTagged(const aws::BootstrapInputs &all)
+    {
+        const model::GlobalSettings &settings = m_tree.configuration->settings;
+        return (m_request.remove ? cloud::findBootstrapResources
+                                 : cloud::findBootstrapRoles)(m_client, settings, m_runtime, all)
+            .transform([this](const QList<aws::BootstrapResource> &found) {
+                if (const auto extended = m_isEncrypted ? std::nullopt : aws::withResources(m_state, found)) {
+                    m_extendedState = QJsonDocument(*extended).toJson();
+                    m_state = readTofuState(m_extendedState).value_or(m_state);
+                }
+            });
+    }
+
+    Result<aws::BootstrapInputs> survey()
     {
         Result<aws::BootstrapInputs> all = needs();
         if (!all)
@@ -170,6 +184,8 @@ private:
             messages.append(tr("If your own DNS points to the endpoints, use --no-endpoints."));
         if (!messages.isEmpty())
             return failure(u"bootstrap.network"_s, messages.join(u'\n'));
+        if (const Result<void> adopted = adoptTagged(*all); !adopted)
+            return std::unexpected(adopted.error());
         return cloud::findMissing(m_client, *all).and_then([&](aws::BootstrapInputs missing) {
             aws::keepManaged(missing, *all, m_state);
             reviewRoles(missing, *all);
@@ -223,14 +239,8 @@ private:
         return needs().and_then([this](const aws::BootstrapInputs &all) -> Result<aws::BootstrapInputs> {
             m_managed = {
                 .name = all.name, .account = all.account, .subnet = all.subnet, .project = all.project};
-            const auto found =
-                cloud::findBootstrapResources(m_client, m_tree.configuration->settings, m_runtime, all);
-            if (!found)
-                return std::unexpected(found.error());
-            if (const auto extended = m_isEncrypted ? std::nullopt : aws::withResources(m_state, *found)) {
-                m_extendedState = QJsonDocument(*extended).toJson();
-                m_state = readTofuState(m_extendedState).value_or(m_state);
-            }
+            if (const Result<void> adopted = adoptTagged(all); !adopted)
+                return std::unexpected(adopted.error());
             aws::keepManaged(m_managed, all, m_state);
             if (m_managed.isEmpty())
                 return m_managed;

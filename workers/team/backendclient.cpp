@@ -9,6 +9,7 @@
 #include "workers/runs/say.h"
 
 #include <QFile>
+#include <QRegularExpression>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -78,6 +79,32 @@ Result<void> BackendClient::waitForLock(int timeoutSeconds, const std::stop_toke
         .run({u"untaint"_s, u"-no-color"_s, u"-allow-missing"_s, u"-lock-timeout=%1s"_s.arg(timeoutSeconds)},
              timeoutSeconds, stop)
         .transform([](const QByteArray &) {});
+}
+
+Result<void> BackendClient::releaseLock(const QString &id) const
+{
+    BackendClient client = *this;
+    client.m_appended.append(id);
+    return client.run({u"force-unlock"_s, u"-no-color"_s, u"-force"_s}, 0, {})
+        .transform([](const QByteArray &) {});
+}
+
+std::optional<StateLock> StateLock::in(const QString &output)
+{
+    const auto find = [&](const QString &pattern) {
+        return QRegularExpression(pattern).match(output).captured(1);
+    };
+    if (!output.contains("acquiring the state lock"_L1))
+        return std::nullopt;
+    // With an HTTP backend, the details can be those of the request that failed.
+    const QString held = find(uR"(\bID=(\w[\w-]*))"_s);
+    const QString described = find(uR"( ID: +(\w[\w-]*)\n)"_s);
+    if (!held.isEmpty() && held != described)
+        return StateLock{held, {}};
+    if (described.isEmpty())
+        return std::nullopt;
+    return StateLock{described,
+                     u"%1, %2 UTC"_s.arg(find(uR"(Who: +(\S+))"_s), find(uR"(Created: +([\d-]+ [\d:]+))"_s))};
 }
 
 StateStore::StateStore(BackendClient client, QLatin1StringView resource, Sharing sharing,

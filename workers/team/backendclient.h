@@ -9,6 +9,16 @@
 
 namespace csis::runs {
 
+/// A lock on a state, as OpenTofu describes it.
+struct StateLock
+{
+    QString id;
+    QString holder; ///< who took it and when; empty if the backend does not say
+
+    /// From the error of a command that did not get the lock.
+    static std::optional<StateLock> in(const QString &output);
+};
+
 /// Reads and writes one state through OpenTofu, so that every backend, sign-in and encryption works as it
 /// does in a plan. A state holds secrets, so no output goes into a log. Errors: "state.command", those of
 /// process::capture.
@@ -26,6 +36,8 @@ public:
     Result<void> push(const QByteArray &state, int lockTimeoutSeconds) const;
     /// Takes the state lock and releases it. The error names the holder.
     Result<void> waitForLock(int timeoutSeconds, const std::stop_token &stop = {}) const;
+    /// Fails unless the lock has this ID.
+    Result<void> releaseLock(const QString &id) const;
 
 private:
     Result<QByteArray> run(const QStringList &arguments, int extraSeconds, const std::stop_token &stop,

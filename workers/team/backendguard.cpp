@@ -96,6 +96,13 @@ Result<void> BackendGuard::tryLease()
     });
 }
 
+void BackendGuard::outlastLease()
+{
+    if (m_lockTimeoutSeconds > 0)
+        m_lockTimeoutSeconds =
+            std::max(m_lockTimeoutSeconds, int((stateless::Lease::defaultDuration + 10s) / 1s));
+}
+
 Result<void> BackendGuard::acquire()
 {
     if (!m_backend || m_lease || m_hasNoLease)

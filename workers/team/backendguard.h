@@ -19,6 +19,9 @@ public:
                  const QList<std::shared_ptr<SharedBackend>> &backends, int lockTimeoutSeconds,
                  bool isMigrating);
 
+    const std::shared_ptr<SharedBackend> &backend() const { return m_backend; }
+    /// Lets acquire() wait until the lease of a killed run has expired, unless it is not to wait at all.
+    void outlastLease();
     bool isShared() const { return m_backend != nullptr; }
 
     /// Why no lease will protect the side effects; empty if one will. A run that applies tries a write.

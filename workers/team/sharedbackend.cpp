@@ -118,12 +118,18 @@ Result<BackendClient> SharedBackend::connect(const QString &workspace, const QSt
         .transform([&] { return client; });
 }
 
+Result<BackendClient> SharedBackend::clientOf(Part part, const std::stop_token &stop) const
+{
+    return part == Part::State ? connect(m_root.name, u"state"_s, stop)
+                               : connect(m_root.name + u"_csis_lease"_s, u"lease"_s, stop);
+}
+
 Result<void> SharedBackend::open(const std::stop_token &stop)
 {
     if (m_records)
         return {};
     if (!isStateless()) {
-        return connect(m_root.name, u"state"_s, stop).transform([this](const BackendClient &client) {
+        return clientOf(Part::State, stop).transform([this](const BackendClient &client) {
             m_client = client;
             m_records = m_state = std::make_shared<StateStore>(client, gate::sharedRecordsName,
                                                                StateStore::Sharing::WithResources,
@@ -188,11 +194,10 @@ Result<std::shared_ptr<stateless::RecordStore>> SharedBackend::leaseStore(const 
         return m_leases;
     if (isStateless())
         return open(stop).transform([this] { return m_leases; });
-    return connect(m_root.name + u"_csis_lease"_s, u"lease"_s, stop)
-        .transform([&](const BackendClient &client) {
-            return m_leases = std::make_shared<StateStore>(client, "csis_lease"_L1,
-                                                           StateStore::Sharing::Alone, lockTimeoutSeconds);
-        });
+    return clientOf(Part::Lease, stop).transform([&](const BackendClient &client) {
+        return m_leases = std::make_shared<StateStore>(client, "csis_lease"_L1, StateStore::Sharing::Alone,
+                                                       lockTimeoutSeconds);
+    });
 }
 
 } // namespace csis::runs

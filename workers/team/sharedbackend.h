@@ -41,6 +41,9 @@ public:
     Result<void> waitForLock(const std::stop_token &stop);
 
     Result<std::shared_ptr<stateless::RecordStore>> leaseStore(const std::stop_token &stop);
+    enum class Part { State, Lease };
+    /// Each of them is a state with a lock of its own. Not for a stateless builder.
+    Result<BackendClient> clientOf(Part part, const std::stop_token &stop) const;
     /// The prefix of this builder's keys in that store.
     QString keyPrefix() const;
 

@@ -37,6 +37,9 @@ struct RunArguments {
     QStringList migrateState;
     QStringList allowChange;
     QStringList restoreAccess;
+    QStringList releaseLock;
+    QStringList adopt;
+    QStringList discard;
     QString onlyRuntime;
     QString applyRuntime;
     QString events;
@@ -60,6 +63,7 @@ struct RunArguments {
     bool noReadinessCheck = false;
     bool sync = false;
     bool redeploy = false;
+    bool restoreVolumes = false;
     bool speculative = false;
     bool allowUnscopedBakes = false;
 };
@@ -216,6 +220,10 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
     request.skipsReadiness = arguments.noReadinessCheck;
     request.sync = arguments.sync;
     request.restoredUsers = arguments.restoreAccess;
+    request.restoresVolumes = arguments.restoreVolumes;
+    request.releasedLocks = arguments.releaseLock;
+    request.adopted = arguments.adopt;
+    request.discarded = arguments.discard;
     request.redeploy = arguments.redeploy;
     request.asksForNames = arguments.ask && arguments.events != u"-";
     if (const Result<void> prepared = prepareReviewFiles(arguments, request); !prepared)
@@ -374,11 +382,16 @@ public:
         options.list("--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.number("--lock-timeout", a.lockTimeoutSeconds, "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
         options.flag("--redeploy", a.redeploy, "Create the resources again after `destroy`");
+        options.flag("--restore-volumes", a.restoreVolumes, "Restore every deleted volume that is declared from its final snapshot");
+        options.list("--release-lock", a.releaseLock, "Release the state lock with this ID, which a killed run left");
+        options.list("--adopt", a.adopt, "Keep the instance with this ID, which a killed apply left");
+        options.list("--discard", a.discard, "Replace the instance or volume with this ID, which a killed apply left");
         options.flag("--sync", a.sync, "First update meta-state, as `state sync` does");
         if (a.kind == RunKind::Plan) {
             options.text("--out", a.out, "Write an approval file for `apply --approved`");
             options.flag("--speculative", a.speculative, "Plan in a temporary copy: take no lock, write no project file, and skip the drift check")
                 .excludes("--out")
+                .excludes("--release-lock")
                 .excludes("--sync");
             return;
         }

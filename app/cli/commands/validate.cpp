@@ -68,6 +68,7 @@ public:
         QList<Diagnostic> &found = validated.found;
         if (tree) {
             live::AccountLook account;
+            QStringList unreachable;
             if (m_account && tree->configuration) {
                 const Result<QProcessEnvironment> environment = accountEnvironment(global, *tree);
                 if (!environment) {
@@ -75,8 +76,17 @@ public:
                     return 2;
                 }
                 account = cloud::lookAtAccounts(*tree->configuration, *environment, {.refresh = m_refresh});
+                for (const auto &[runtime, facts] : account.runtimes.asKeyValueRange()) {
+                    if (!facts.identity && !facts.vpcs)
+                        unreachable.append(runtime);
+                }
             }
             validated = runs::validateTree(*tree, !global.noDryRun, tools::toolEnvironment(), {}, m_account ? &account : nullptr);
+            // Studio checks unasked, so the rule only warns.
+            for (const QString &runtime : std::as_const(unreachable))
+                found.append({u"account.identity"_s, Severity::Error,
+                              tr("runtime '%1': nothing was checked, because not even the account's identity could be read; sign in, or leave out --account").arg(runtime),
+                              tree->configuration->locate(tree->configuration->builder(config::BuilderClass::Runtime, runtime)->ref()), {}, {}});
         } else {
             Diagnostic failed;
             failed.id = tree.error().id;

@@ -9,8 +9,9 @@ terraform {
   backend "http" {}
 }
 provider "aws" {
-  region = "us-east-2"
-  alias  = "machines"
+  region      = "us-east-2"
+  max_retries = 10
+  alias       = "machines"
 }
 variable "web_ami_id" {
   type    = string

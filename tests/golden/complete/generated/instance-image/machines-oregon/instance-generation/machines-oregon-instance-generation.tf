@@ -9,9 +9,10 @@ terraform {
   backend "local" {}
 }
 provider "aws" {
-  region  = "us-west-2"
-  profile = "complete"
-  alias   = "machines_oregon"
+  region      = "us-west-2"
+  profile     = "complete"
+  max_retries = 10
+  alias       = "machines_oregon"
 }
 variable "far_ami_id" {
   type    = string

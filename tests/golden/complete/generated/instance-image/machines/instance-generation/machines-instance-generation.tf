@@ -13,6 +13,7 @@ provider "aws" {
   region              = "us-east-2"
   profile             = "complete"
   allowed_account_ids = ["123456789012"]
+  max_retries         = 10
   alias               = "machines"
 }
 variable "analysis_ami_id" {

@@ -13,6 +13,7 @@ provider "aws" {
   region              = "us-east-1"
   profile             = "standard"
   allowed_account_ids = ["123456789012"]
+  max_retries         = 10
   alias               = "machines"
 }
 variable "app_ami_id" {

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/live/refusals.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::live {
+namespace {
+
+/// The translation context of this file.
+struct RefusalText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::live::RefusalText)
+};
+
+} // namespace
+
+QString adviceAfter(const QString &error)
+{
+    if (error.contains("InsufficientInstanceCapacity"_L1))
+        return RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few "
+                               "minutes, or apply another `machine_type`. Its storages are kept.");
+    if (error.contains("VcpuLimitExceeded"_L1))
+        return RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
+                               "vCPU quota in Service Quotas. Then try again.");
+    if (error.contains("VolumeModificationRateExceeded"_L1))
+        return RefusalText::tr("AWS limits how often a volume can change. Try again in a few hours.");
+    if (error.contains("VolumeLimitExceeded"_L1))
+        return RefusalText::tr(
+            "Choose a smaller `size`, or request a higher EBS quota in Service Quotas. Then try again.");
+    if (error.contains("InvalidKMSKey"_L1) ||
+        (error.contains("EBS Volume"_L1) && error.contains("couldn't find resource"_L1)))
+        return RefusalText::tr(
+            "AWS drops a new volume if you may not use its KMS key. Add the KMS statements "
+            "of `iam-policy` to your permissions, or ask the key's owner. Then try again.");
+    return {};
+}
+
+} // namespace csis::live

@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+namespace csis::live {
+
+/// The ways on after one of AWS's common refusals. `error` is AWS's or its provider's text. Empty for any
+/// other.
+QString adviceAfter(const QString &error);
+
+} // namespace csis::live

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/cloud/rolepolicies.h"
+
+#include "core/aws/projecttag.h"
+#include "core/aws/serviceroles.h"
+#include "workers/cloud/say.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QUrl>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cloud {
+namespace {
+
+Result<live::Element> askAboutRole(const AwsClient &client, const QString &action, const QString &role,
+                                   const QString &policy = {})
+{
+    live::AwsRequest request{u"iam"_s, action, {{u"RoleName"_s, role}}};
+    if (!policy.isEmpty())
+        request.parameters.append({u"PolicyName"_s, policy});
+    const Result<live::Element> answer = client.query(request);
+    if (!answer && answer.error().code == "NoSuchEntity"_L1)
+        return live::Element();
+    return answer;
+}
+
+// Empty if the role does not have that inline policy.
+Result<QJsonArray> statementsOf(const AwsClient &client, const QString &role, const QString &policy)
+{
+    return askAboutRole(client, u"GetRolePolicy"_s, role, policy).transform([](const live::Element &answer) {
+        const QByteArray encoded = answer["GetRolePolicyResult"_L1]["PolicyDocument"_L1].text.toUtf8();
+        return QJsonDocument::fromJson(QByteArray::fromPercentEncoding(encoded))["Statement"_L1].toArray();
+    });
+}
+
+// As `bucket` or `bucket/prefix`.
+QStringList locationsIn(const QJsonArray &statements)
+{
+    QStringList locations;
+    for (const QJsonValue statement : statements) {
+        for (const QString &arn : statement["Resource"_L1].toVariant().toStringList()) {
+            if (arn.endsWith("/*"_L1))
+                locations.append(arn.section(u":::"_s, 1).chopped(2));
+        }
+    }
+    return locations;
+}
+
+/// Compares one role with what tfmodules/aws_bootstrap would give it.
+struct RoleComparison
+{
+    const AwsClient &client;
+    QString role;
+    QStringList lacking = {};
+    QStringList surplus = {};
+
+    Result<void> requireInline(const QString &policy)
+    {
+        return statementsOf(client, role, policy).transform([&](const QJsonArray &statements) {
+            if (statements.isEmpty())
+                lacking.append(tr("the policy %1").arg(policy));
+        });
+    }
+
+    void requireAmong(const QStringList &attached, const QString &policy)
+    {
+        if (attached.filter(u'/' + policy).isEmpty())
+            lacking.append(tr("the policy %1").arg(policy));
+    }
+
+    Result<void> compareService(const QString &purpose)
+    {
+        if (purpose != aws::backupsPurpose)
+            return requireInline(u"csis-"_s + purpose);
+        return attachedPolicies(client, role).transform([this](const QStringList &attached) {
+            requireAmong(attached, u"AWSDataLifecycleManagerServiceRole"_s);
+        });
+    }
+
+    Result<void> compareInstance(const QStringList &locations)
+    {
+        return attachedPolicies(client, role)
+            .and_then([this](const QStringList &attached) -> Result<void> {
+                if (!attached.filter(u"/AmazonSSMManagedInstanceCore"_s).isEmpty()) // it covers both
+                    return {};
+                requireAmong(attached, u"AmazonSSMManagedEC2InstanceDefaultPolicy"_s);
+                return requireInline(u"csis-parameters"_s);
+            })
+            .and_then([this] { return statementsOf(client, role, u"csis-buckets"_s); })
+            .transform([&](const QJsonArray &statements) {
+                surplus = locationsIn(statements);
+                for (const QString &location : locations) {
+                    if (surplus.removeAll(location) == 0)
+                        lacking.append(tr("access to s3://%1").arg(location));
+                }
+            });
+    }
+};
+
+} // namespace
+
+Result<live::AwsTags> roleTags(const AwsClient &client, const QString &role)
+{
+    return askAboutRole(client, u"GetRole"_s, role).transform([](const live::Element &answer) {
+        live::AwsTags tags;
+        for (const live::Element &tag : answer["GetRoleResult"_L1]["Role"_L1]["Tags"_L1].children)
+            tags.insert(tag["Key"_L1].text, tag["Value"_L1].text);
+        return tags;
+    });
+}
+
+Result<QStringList> attachedPolicies(const AwsClient &client, const QString &role)
+{
+    return askAboutRole(client, u"ListAttachedRolePolicies"_s, role)
+        .transform([](const live::Element &answer) {
+            QStringList arns;
+            for (const live::Element &policy :
+                 answer["ListAttachedRolePoliciesResult"_L1]["AttachedPolicies"_L1].children)
+                arns.append(policy["PolicyArn"_L1].text);
+            return arns;
+        });
+}
+
+Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const aws::BootstrapInputs &needs)
+{
+    QList<live::Shortfall> found;
+    for (const QString &name : needs.instanceProfiles.keys() + needs.serviceRoles.keys()) {
+        RoleComparison role{client, name};
+        const Result<void> compared =
+            roleTags(client, name).and_then([&](const live::AwsTags &tags) -> Result<void> {
+                if (tags.value(aws::bootstrapTag) != needs.runtime ||
+                    !needs.projectTags.contains(aws::projectTagValue(tags.value(aws::projectTag))))
+                    return {};
+                return needs.serviceRoles.contains(name)
+                           ? role.compareService(needs.serviceRoles[name])
+                           : role.compareInstance(needs.instanceProfiles[name] + needs.readableBuckets[name]);
+            });
+        if (!compared && role.lacking.isEmpty())
+            return std::unexpected(compared.error());
+        if (!role.lacking.isEmpty())
+            found.append(
+                {live::Shortfall::Kind::Role, tr("The role %1 lacks %2. Run `cs-image-system bootstrap`.")
+                                                  .arg(name, role.lacking.join(u", "_s))});
+        if (!role.surplus.isEmpty())
+            found.append({live::Shortfall::Kind::Role,
+                          tr("The role %1 still has access to s3://%2. Run `cs-image-system bootstrap` to "
+                             "take it away.")
+                              .arg(name, role.surplus.join(u", s3://"_s)),
+                          true});
+    }
+    return found;
+}
+
+} // namespace csis::cloud

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/aws/bootstraproot.h"
+#include "core/live/readiness.h"
+#include "workers/cloud/awsclient.h"
+
+namespace csis::cloud {
+
+/// None if the role does not exist.
+Result<live::AwsTags> roleTags(const AwsClient &client, const QString &role);
+/// The ARNs of its managed policies.
+Result<QStringList> attachedPolicies(const AwsClient &client, const QString &role);
+
+/// Where the roles that `bootstrap` created differ from what the project needs now. Other roles can get their
+/// permissions in ways that cannot be read, so they are not compared.
+Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const aws::BootstrapInputs &needs);
+
+} // namespace csis::cloud

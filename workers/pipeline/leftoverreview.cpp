@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/leftoverreview.h"
+
+#include "core/aws/volumemoves.h"
+#include "core/lifecycle/instanceupdates.h"
+#include "workers/cloud/resourceactions.h"
+#include "workers/instances/statequery.h"
+#include "workers/process/aside.h"
+#include "workers/runs/say.h"
+
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+// Stateless mode finds such resources by itself.
+QList<model::ItemRef> itemsToCreate(const RunContext &run)
+{
+    QList<model::ItemRef> items;
+    const auto add = [&](const auto &item, bool isCreated) {
+        const auto root = std::ranges::find(run.emission.roots, item.type, &lifecycle::Root::name);
+        if (isCreated && root != run.emission.roots.end() && terraform::estateAt(root->location).isEmpty())
+            items.append(item.ref());
+    };
+    const meta::MetaState &meta = run.tree.meta;
+    for (const model::Storage &storage : run.emitted->storages) {
+        const bool exists = meta.storageState.value(storage.name).state == "active"_L1;
+        add(storage, storage.state == "active"_L1 && (!exists || aws::isRestoredInPlace(storage, meta)));
+    }
+    for (const model::Instance &instance : run.emitted->instances)
+        add(instance, !instance.ephemeral && (!meta.launchParams.value(instance.name).launched ||
+                                              meta.pins.pendingReplacements.contains(instance.name)));
+    return items;
+}
+
+void addAttachedParts(aws::Leftover &leftover, const live::Element &instance, const aws::InstanceView &view,
+                      const meta::MetaState &meta)
+{
+    for (const live::Element &group : instance["groupSet"_L1].children) {
+        if (group["groupName"_L1].text.startsWith("csis-instances-"_L1))
+            leftover.securityGroup = group["groupId"_L1].text;
+    }
+    for (const live::Element &device : instance["blockDeviceMapping"_L1].children) {
+        const QString &volume = device["ebs"_L1]["volumeId"_L1].text;
+        for (const aws::MountView &mount : view.mounts) {
+            if (meta::Resources(meta).find(aws::storagesKind, mount.storage).id == volume)
+                leftover.parts.insert(uR"(aws_volume_attachment.this["%1"])"_s.arg(mount.storage),
+                                      u"%1:%2:%3"_s.arg(device["deviceName"_L1].text, volume, leftover.id));
+        }
+    }
+}
+
+// These are named after the instance. If one cannot be read, its creation fails and says so.
+void addNamedParts(aws::Leftover &leftover, const cloud::AwsClient &client, const aws::InstanceView &view)
+{
+    for (int index = 0, count = view.fetchesAccounts() ? 1 : 0; index < count; ++index) {
+        const QJsonObject request{
+            {u"Name"_s, u"/csis/%1/accounts/%2/%3"_s.arg(view.profile, leftover.id, QString::number(index))}};
+        if (const auto part =
+                client.call(u"ssm"_s, u"AmazonSSM.GetParameter"_s, QJsonDocument(request).toJson())) {
+            count = QJsonDocument::fromJson(*part)["Parameter"_L1]["Value"_L1]
+                        .toString()
+                        .section(u' ', 0, 0)
+                        .toInt();
+            leftover.parts.insert(uR"(aws_ssm_parameter.accounts["%1"])"_s.arg(index), {});
+        }
+    }
+    for (const QString &action : {u"start"_s, u"stop"_s}) {
+        const QString name = u"csis-%1-%2"_s.arg(leftover.id, action);
+        if (view.schedule && client.get(u"scheduler"_s, u"schedules/"_s + name))
+            leftover.parts.insert(uR"(aws_scheduler_schedule.this["%1"])"_s.arg(action),
+                                  u"default/"_s + name);
+    }
+}
+
+Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instance &entry,
+                                      aws::Leftover leftover)
+{
+    const model::AwsRuntime &runtime =
+        *aws::runtimeOf(*run.emitted, *run.emitted->builder(config::BuilderClass::Instance, entry.type));
+    const aws::InstanceView view =
+        aws::viewOf({.configuration = *run.emitted, .meta = run.tree.meta}, entry, runtime);
+    const Result<cloud::AwsClient> client = run.clientOf(runtime);
+    const auto script =
+        client.and_then([&](const cloud::AwsClient &one) { return cloud::launchScriptOf(one, leftover.id); });
+    // No plan compares that.
+    if (script && !leftover.isDiscarded && !script->contains(view.userdata))
+        return failure(
+            u"leftover.userdata"_s,
+            tr("%1 was launched with other `userdata` than '%2' has now. Run again with --discard %1.")
+                .arg(leftover.id, entry.name));
+    return script
+        .and_then([&](const QString &) {
+            return cloud::describeInstances(*client, {{u"InstanceId.1"_s, leftover.id}});
+        })
+        .transform([&](const QList<live::Element> &found) {
+            addAttachedParts(leftover, found.value(0), view, run.tree.meta);
+            addNamedParts(leftover, *client, view);
+            return leftover;
+        });
+}
+
+bool agreesToTakeOver(const RunContext &run, const operations::Untracked &found)
+{
+    const QString prompt = found.item.kind == aws::instancesKind
+                               ? tr("A killed apply left %1 for instance '%2'.\nType its name to keep it, or "
+                                    "press Enter for other choices:")
+                               : tr("A killed apply left %1 for storage '%2'.\nType its name to replace it "
+                                    "after a snapshot, or press Enter for other choices:");
+    return run.request.asksForNames &&
+           run.askForName(u"leftover."_s + found.id, prompt.arg(found.id, found.item.name), found.item.name);
+}
+
+} // namespace
+
+StageResult takeOverLeftovers(RunContext &run)
+{
+    const RunRequest &request = run.request;
+    QStringList named = request.adopted + request.discarded;
+    if (named.isEmpty() && !(request.asksForNames && run.followsKilledApply))
+        return StageResult::Done;
+    const auto untracked = process::aside([&] {
+        return askUntracked(*run.tree.configuration, run.tree.meta, itemsToCreate(run),
+                            run.target.environment);
+    });
+    if (!untracked)
+        return named.isEmpty() ? StageResult::Done : run.report(untracked.error().message);
+    for (const operations::Untracked &found : *untracked) {
+        const bool isInstance = found.item.kind == aws::instancesKind;
+        const bool isAdopted = request.adopted.contains(found.id);
+        if (isAdopted && (!isInstance || request.discarded.contains(found.id)))
+            return run.report(tr("--adopt is for an instance that --discard does not name. To keep a "
+                                 "storage, run `state import`."));
+        if ((!isInstance && !found.id.startsWith("vol-"_L1)) || run.leftovers.contains(found.item) ||
+            (named.removeAll(found.id) == 0 && !agreesToTakeOver(run, found)))
+            continue;
+        Result<aws::Leftover> leftover =
+            aws::Leftover{found.id, !isInstance || request.discarded.contains(found.id)};
+        if (isInstance)
+            leftover = process::aside(
+                [&] { return inspectLeftover(run, *run.emitted->instance(found.item.name), *leftover); });
+        if (!leftover)
+            return run.report(run.conceal(leftover.error().message));
+        run.leftovers.insert(found.item, *leftover);
+        run.note((leftover->isDiscarded ? tr("%1, which a killed apply left for %2, is replaced.")
+                                        : tr("%1, which a killed apply left, becomes %2."))
+                     .arg(found.id, lifecycle::describeItem(found.item)));
+    }
+    if (!named.isEmpty())
+        run.note(tr("warning: these are not left over from a killed apply, so they stay as they are: %1")
+                     .arg(named.join(u", "_s)));
+    return StageResult::Done;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// Fills `run.leftovers` with the resources of a killed apply that --adopt or --discard names. On a terminal,
+/// it asks about the others. Any that remain block their plan as duplicates.
+StageResult takeOverLeftovers(RunContext &run);
+
+} // namespace csis::runs

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/applyrecorder.h"
+
+namespace csis::runs {
+
+/// Releases the locks that a killed run left on a root module's backend, but only those that --release-lock
+/// names or the user confirms. It first takes the lease, which an apply that is still running would hold.
+StageResult releaseLeftLocks(RunContext &run, ApplyRecorder &recorder);
+
+/// Names a lock that is in the way, and offers to release it.
+events::Blocked lockBlock(const QString &root, const StateLock &lock);
+
+} // namespace csis::runs
