@@ -102,6 +102,55 @@ CommandAnswer removeUser(const LoadedTree &tree, const model::ItemRef &user, con
             {}};
 }
 
+CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item, const Removal &removal)
+{
+    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    if (item.kind == "users"_L1)
+        return removeUser(*tree, item, removal);
+    Result<QList<model::RemovalRequest>> requests = requestsWithHome(*tree, item, removal);
+    if (!requests)
+        return refusal(requests.error().message);
+    const bool isDeployed = !requests->isEmpty();
+    const QString undelete =
+        lifecycle::commandText(*tree->configuration, {u"undelete"_s, item.kind.chopped(1), item.name});
+    if (!isDeployed && !tree->configuration->item(item) &&
+        meta::Resources(tree->meta).find(item.kind, item.name).retained)
+        return refusal(
+            tr("The %1 was kept in AWS, and is no longer managed. To delete it, first run `%2` and apply.")
+                .arg(lifecycle::describeItem(item), undelete));
+    if (!isDeployed && removal.keep)
+        return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout "
+                          "applied it, run `state sync` first.")
+                           .arg(lifecycle::describeItem(item)));
+    // What is decided for the account holds for the sandbox, but not the other way round.
+    if (tree->target == Target::Cloud) {
+        LoadedTree sandbox = *tree;
+        sandbox.meta = readRecords(options.root, tree->configuration, Target::Sandbox).state;
+        *requests +=
+            requestsWithHome(sandbox, item, {.keep = removal.keep}).value_or(QList<model::RemovalRequest>());
+    }
+    if (const Result<void> kept = keepRemovedEntry(*tree, item); !kept)
+        return refusal(kept.error().message);
+    const Result<QStringList> edited = deleteEntry(*tree, item, *requests);
+    if (!edited)
+        return refusal(edited.error().message);
+    CommandAnswer answer{
+        0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(item), edited->join(u", "_s))}, {}};
+    for (const model::RemovalRequest &request : *requests)
+        answer.out.append(
+            (request.keep ? tr("The next apply stops managing %1, which stays in AWS.")
+                          : tr("The next apply deletes %1."))
+                .arg(request.name == item.name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
+    if (requests->isEmpty())
+        answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `state "
+                             "sync` and then this command again."));
+    else
+        answer.out.append(tr("Until then, `%1` takes this back.").arg(undelete));
+    return answer;
+}
+
 } // namespace
 
 CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &item, const QString &name)
@@ -143,56 +192,28 @@ CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &i
             {}};
 }
 
-CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
+CommandAnswer removeResources(const TreeOptions &options, const Removal &removal)
 {
     const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
-    const Result<model::ItemRef> item = itemToRemove(*tree, removal.item);
-    if (!item)
-        return {2, {}, {item.error().message}};
-    if (item->kind == "users"_L1)
-        return removeUser(*tree, *item, removal);
-    Result<QList<model::RemovalRequest>> requests = requestsWithHome(*tree, *item, removal);
-    if (!requests)
-        return refusal(requests.error().message);
-    const bool isDeployed = !requests->isEmpty();
-    const QString undelete =
-        lifecycle::commandText(*tree->configuration, {u"undelete"_s, item->kind.chopped(1), item->name});
-    if (!isDeployed && !tree->configuration->item(*item) &&
-        meta::Resources(tree->meta).find(item->kind, item->name).retained)
-        return refusal(
-            tr("The %1 was kept in AWS, and is no longer managed. To delete it, first run `%2` and apply.")
-                .arg(lifecycle::describeItem(*item), undelete));
-    if (!isDeployed && removal.keep)
-        return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout "
-                          "applied it, run `state sync` first.")
-                           .arg(lifecycle::describeItem(*item)));
-    // What is decided for the account holds for the sandbox, but not the other way round.
-    if (tree->target == Target::Cloud) {
-        LoadedTree sandbox = *tree;
-        sandbox.meta = readRecords(options.root, tree->configuration, Target::Sandbox).state;
-        *requests +=
-            requestsWithHome(sandbox, *item, {.keep = removal.keep}).value_or(QList<model::RemovalRequest>());
+    // A mistyped name removes nothing.
+    QList<model::ItemRef> items;
+    for (const QString &name : removal.names) {
+        const Result<model::ItemRef> item = itemToRemove(*tree, {removal.kind, safeName(name)});
+        if (!item)
+            return {2, {}, {item.error().message}};
+        if (!items.contains(*item))
+            items.append(*item);
     }
-    if (const Result<void> kept = keepRemovedEntry(*tree, *item); !kept)
-        return refusal(kept.error().message);
-    const Result<QStringList> edited = deleteEntry(*tree, *item, *requests);
-    if (!edited)
-        return refusal(edited.error().message);
-    CommandAnswer answer{
-        0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(*item), edited->join(u", "_s))}, {}};
-    for (const model::RemovalRequest &request : *requests)
-        answer.out.append(
-            (request.keep ? tr("The next apply stops managing %1, which stays in AWS.")
-                          : tr("The next apply deletes %1."))
-                .arg(request.name == item->name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
-    if (requests->isEmpty())
-        answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `state "
-                             "sync` and then this command again."));
-    else
-        answer.out.append(tr("Until then, `%1` takes this back.").arg(undelete));
-    return answer;
+    QStringList lines;
+    for (const model::ItemRef &item : items) {
+        const CommandAnswer answer = removeItem(options, item, removal);
+        lines += answer.out;
+        if (answer.exit != 0)
+            return {answer.exit, lines, answer.err};
+    }
+    return {0, lines, {}};
 }
 
 } // namespace csis::runs

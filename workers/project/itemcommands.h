@@ -12,12 +12,13 @@ CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &i
 /// The arguments of `remove`.
 struct Removal
 {
-    model::ItemRef item; ///< the kind may be empty
+    QString kind = {}; ///< may be empty
+    QStringList names = {};
     bool keep = false;
     QString id = {}; ///< a resource that has the item's address, although meta-state does not record it
 };
 
-/// `remove`: deletes an entry and its mounts, and records the request for its resource.
-CommandAnswer removeResource(const TreeOptions &options, const Removal &removal);
+/// `remove`: deletes entries and their mounts, and records the requests for their resources.
+CommandAnswer removeResources(const TreeOptions &options, const Removal &removal);
 
 } // namespace csis::runs
