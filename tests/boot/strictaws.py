@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A loopback proxy in front of the emulator that checks keys and signatures as AWS does, and records the IAM actions."""
 
+import contextlib
 import http.client
 import http.server
 import json
@@ -17,6 +18,7 @@ from botocore.auth import S3SigV4Auth, SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 from policies import Check
+from refusals import REFUSALS
 from support import SOURCE, ProjectTest
 
 sys.path.insert(0, str(SOURCE / "packaging/sandbox"))
@@ -173,6 +175,34 @@ class StrictAccount(ProjectTest):
         earlier, pending = self.intercept, [response]
         self.intercept = lambda request: pending.pop() if pending and request.action == action else earlier(request)
         return pending
+
+    @contextlib.contextmanager
+    def refusing(self, name, about=""):
+        """Refuses the requests that mention `about`, as a row of REFUSALS says. Yields the list of them."""
+        refusal, earlier, refused = REFUSALS[name], self.intercept, []
+        ec2 = self.aws("ec2")
+        volumes = {one["VolumeId"] for one in ec2.describe_volumes()["Volumes"]}
+
+        def is_dropped(request):
+            asked = set(re.findall(r"vol-\w+", request.body.decode())) - volumes
+            states = {one["VolumeId"]: one["State"] for one in ec2.describe_volumes()["Volumes"]}
+            for volume in asked:
+                if states.get(volume) == "available":
+                    ec2.delete_volume(VolumeId=volume)
+            return any(states.get(volume) != "in-use" for volume in asked)
+
+        def intercept(request):
+            applies = request.action == refusal.action and about.encode() in request.body and not 0 < refusal.times <= len(refused)
+            if not applies or (name == "dropped volume" and not is_dropped(request)):
+                return earlier(request)
+            refused.append(request)
+            return refusal.reply()
+
+        self.intercept = intercept
+        try:
+            yield refused
+        finally:
+            self.intercept = earlier
 
     def respond(self, method, target, headers, body):
         url = urlsplit(target)

@@ -14,10 +14,12 @@ import shlex
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 import yaml
 from accountview import AccountView
+from lab import REFUSALS, Lab
 from project import PROGRAM, Run
 
 HISTORIES = 20
@@ -96,6 +98,8 @@ ADVICE = [
     (r"run `(start \S+)` and apply", "{}"),
     (r"Delete it: cs-image-system (remove \S+ \S+)", "{}"),
     (r"again with `?--allow-change '?([^' ]+=[\w-]+)", "--allow-change '{}'"),
+    (r"Run `(start \S+)`, and apply", "{}"),
+    (r"again with (--(?:release-lock|adopt|discard) [\w-]+)", "{}"),
 ]
 UNDO = re.compile(r"Undo the edit|Revert th|Change it back|back to |is protected|Validation failed|Restore the entry")
 
@@ -128,13 +132,19 @@ class User:
 
     def __init__(self, test, project):
         self.test = test
-        self.root = pathlib.Path(test.enterContext(tempfile.TemporaryDirectory()))
         self.renamed, self.announced, self.left = {}, set(), set()
-        self.write(project)
-        self.endpoint = json.loads(self.cli("sandbox start --json").stdout)["endpoint"]
-        test.addCleanup(self.cli, "sandbox stop")
+        self.open_account(project)
         run = self.apply()
         test.assertIsNone(run, run and run.text[-4000:])
+
+    def open_account(self, project):
+        self.root = pathlib.Path(self.test.enterContext(tempfile.TemporaryDirectory()))
+        self.write(project)
+        self.endpoint = json.loads(self.cli("sandbox start --json").stdout)["endpoint"]
+        self.test.addCleanup(self.cli, "sandbox stop")
+
+    def final_project(self):
+        return self.read()
 
     def cli(self, line):
         print(" ", line, file=sys.stderr)
@@ -216,6 +226,86 @@ class User:
         return old
 
 
+class UnluckyUser(User):
+    """AWS refuses their requests, and their runs are killed. An action of AWS stands for a kill after that action."""
+
+    TROUBLES = (
+        ("add", "launch capacity"),
+        ("add", "volume quota"),
+        ("add", "dropped volume"),
+        ("add", "ec2:RunInstances"),
+        ("add", "ec2:CreateVolume"),
+        ("add", "outage"),
+        ("replace", "vCPU quota"),
+        ("replace", "snapshot"),
+        ("replace", "ec2:TerminateInstances"),
+        ("replace", "ec2:RunInstances"),
+        ("retype", "start capacity"),
+        ("grow", "volume change"),
+        ("move", "attachment"),
+        ("move", "no agent"),
+        ("move", "ec2:DetachVolume"),
+        ("move", "early poll"),
+        ("restore", "volume quota"),
+        ("restore", "ec2:CreateSnapshot"),
+        ("exchange", "vCPU quota"),
+        ("exchange", "ec2:AttachVolume"),
+    )
+
+    def open_account(self, project):
+        self.lab = Lab()
+        self.test.addCleanup(self.lab.doCleanups)
+        self.lab.setUp()
+        self.root, self.endpoint = self.lab.project, self.lab.emulator
+        self.write(project)
+        self.lab.cli("bootstrap", "--yes")
+
+    def cli(self, line):
+        print(" ", line, file=sys.stderr)
+        return self.lab.cli(*shlex.split(line), code=None, answers="yes\n" * 8)
+
+    def final_project(self):
+        project = self.read()
+        for storage in project["storages"]:  # another account does not have the snapshot
+            storage.pop("snapshot_id", None)
+            storage.pop("replaces_volume", None)
+        return project
+
+    def change(self, kind, number):
+        project = self.read()
+        first, second, *_ = project["instances"]
+        if kind in ("add", "exchange"):
+            project["instances"].append({"name": f"new{number}", "image": "gpu", "idle_stop": "1h", "schedule": SCHEDULE, "storages": []})
+        elif kind == "retype":
+            first["machine_type"] = f"m5.{2 ** (number + 1)}xlarge"
+        elif kind == "grow":
+            project["storages"][0]["size"] = 600 + number
+        elif kind == "move":
+            receiver = second if "data" in first["storages"] else first
+            for one in project["instances"]:
+                one["storages"] = [name for name in one["storages"] if name != "data"] + ["data"] * (one is receiver)
+        self.write(json.loads(json.dumps(project)))
+        if kind in ("replace", "exchange"):
+            self.lab.cli("replace" if kind == "replace" else "remove", first["name"])
+        elif kind == "restore":
+            snapshot = re.search(r"snap-\w+", self.lab.cli("snapshot", "create", "data").stdout)[0]
+            self.lab.cli("snapshot", "restore", snapshot, "--in-place")
+
+    def suffer(self, trouble):
+        if trouble not in REFUSALS:
+            return self.lab.kill_apply_after(trouble)
+        refusal, start = REFUSALS[trouble], time.monotonic()
+        with self.lab.refusing(trouble) as refused:
+            done = self.cli("apply --yes")
+        print(f"  {len(refused)} refusals, exit {done.returncode} after {time.monotonic() - start:.0f} s", file=sys.stderr)
+        if refused:
+            self.test.assertEqual(done.returncode, 0 if refusal.times else 1, done.text[-4000:])
+            self.test.assertIn(refusal.advice, done.text)
+        if "capacity" in trouble:
+            self.test.assertLessEqual(len(refused), 11)
+        return bool(refused)
+
+
 class HistoryTest(unittest.TestCase):
     maxDiff = None
 
@@ -223,7 +313,7 @@ class HistoryTest(unittest.TestCase):
         for instance in user.read()["instances"]:
             user.cli(f"start {instance['name']}")
         self.assertIsNone(user.apply())
-        fresh = User(self, user.read())
+        fresh = type(user)(self, user.final_project())
         self.assertEqual(fresh.left, set())
         aged, new = AccountView(user.endpoint, user.renamed).facts, AccountView(fresh.endpoint, {}).facts
         self.assertGreater(len(new), 40)
@@ -271,3 +361,39 @@ class Seeded(HistoryTest):
                 print(f"\nhistory {seed}", file=sys.stderr)
                 self.history(seed)
             self.doCleanups()
+
+
+class Troubled(Seeded):
+    def history(self, seed):
+        """The first 20 seeds share out all troubles, and each adds a random one. Every change also revokes a key."""
+        chance, project = random.Random(seed), readme_project()
+        keys = [KEY.format(letter * 19) for letter in "CD"]
+        project["users"][1]["public_keys"] += keys
+        project["instances"][1]["schedule"] = SCHEDULE
+        user = UnluckyUser(self, project)
+        lab = user.lab
+        quick = [one for one in user.TROUBLES if one[1] != "dropped volume" and "capacity" not in one[1]]
+        for number, (kind, trouble) in enumerate([user.TROUBLES[seed % len(user.TROUBLES)], chance.choice(quick)]):
+            print(f"{kind}: {trouble}", file=sys.stderr)
+            lab.commit()
+            volumes, project = lab.volumes(), user.read()
+            if number:
+                user.cli(f"stop {chance.choice(project['instances'])['name']} --yes")
+            project["users"][1]["public_keys"].remove(keys[number])
+            user.write(project)
+            user.change(kind, number)
+            self.assertTrue(user.suffer(trouble) or number, "the trouble did not happen")
+            self.assertNotIn(keys[number], lab.published())
+            failed = user.apply()
+            self.assertIsNone(failed, failed and failed.text[-4000:])
+            kept = {one["VolumeId"] for one in lab.volumes().values()}
+            if kind in ("restore", "exchange"):
+                final = lab.ec2.describe_snapshots(Filters=[{"Name": "tag:Name", "Values": ["*-final-*"]}])["Snapshots"]
+                kept |= {one["VolumeId"] for one in final}
+            self.assertEqual([name for name, one in volumes.items() if one["VolumeId"] not in kept], [])
+        lab.git("stash -q -- csis.yaml")
+        self.assertEqual(user.cli("apply --yes").returncode, 1)
+        lab.git("stash pop -q")
+        self.compare_with_a_fresh_account(user)
+        self.assertFalse([key for key in keys if key in lab.published()])
+        self.assertEqual(lab.instances().keys(), {one["name"] for one in user.read()["instances"]})

@@ -1,0 +1,77 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The README's project in a strict account, with S3 state and git."""
+
+import base64
+import contextlib
+import os
+import pathlib
+import subprocess
+import sys
+
+from project import PROGRAM
+from team import GIT, kill_with_children
+
+sys.path.append(str(pathlib.Path(__file__).parents[1] / "boot"))
+from refusals import REFUSALS  # noqa: E402
+from strictaws import StrictAccount, error  # noqa: E402
+
+__all__ = ["REFUSALS", "Lab"]
+
+
+class Lab(StrictAccount):
+    free_plan = False
+
+    def setUp(self):
+        super().setUp()
+        self.env |= GIT | {"AWS_PROFILE": "expiring", "CSIS_PLAIN_MESSAGES": "1", "CSIS_REPORT_WAIT": "5"}
+        self.project = self.home / "lab"
+        self.project.mkdir()
+        self.git("init -q -b main")
+        self.ec2, self.ssm = self.aws("ec2"), self.aws("ssm")
+
+    def git(self, words):
+        subprocess.run(["git", *words.split()], cwd=self.project, env=self.env, check=True)
+
+    def commit(self):
+        self.git("add -A")
+        self.git("commit -q --allow-empty -m Change")
+
+    def instances(self):
+        found = [one for reservation in self.ec2.describe_instances()["Reservations"] for one in reservation["Instances"]]
+        return self.by_name(one for one in found if one["State"]["Name"] != "terminated")
+
+    def volumes(self):
+        return self.by_name(self.ec2.describe_volumes()["Volumes"])
+
+    def by_name(self, resources):
+        named = [(tag["Value"], one) for one in resources for tag in one.get("Tags", []) if tag["Key"] == "Name"]
+        self.assertEqual(len(dict(named)), len(named), "a duplicate")
+        return dict(named)
+
+    def published(self):
+        """What the instances would fetch at boot."""
+        reservations = self.ec2.describe_instances(Filters=[{"Name": "instance-state-name", "Values": ["running", "stopped"]}])
+        ids = [one["Instances"][0]["InstanceId"] for one in reservations["Reservations"]]
+        parameters = self.ssm.get_parameters_by_path(Path="/csis", Recursive=True)["Parameters"]
+        return "\n".join(base64.b64decode(one["Value"].split()[2]).decode() for one in parameters if one["Name"].split("/")[-2] in ids)
+
+    def kill_apply_after(self, action):
+        """Kills an apply and its OpenTofu once AWS has carried out that action. Returns whether it got that far."""
+        earlier, since = self.intercept, len(self.requests)
+        quiet = dict.fromkeys(["stdin", "stdout", "stderr"], subprocess.DEVNULL)
+        # The provider has to die with the run.
+        environment = {name: value for name, value in self.env.items() if name != "CSIS_PROVIDER_POOL"}
+        with subprocess.Popen([PROGRAM, "apply", "--yes"], cwd=self.project, env=environment, **quiet) as run:
+
+            def intercept(request):
+                if ":Describe" not in request.action or all(one.action != action for one in self.requests[since:]):
+                    return earlier(request)
+                with contextlib.suppress(ChildProcessError):
+                    if not os.waitid(os.P_PID, run.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
+                        kill_with_children(run.pid)
+                return error("Killed")
+
+            self.intercept = intercept
+        self.intercept = earlier
+        return run.returncode < 0
