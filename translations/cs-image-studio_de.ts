@@ -860,10 +860,6 @@
         <translation>--base-only wird nicht unterstützt: es wird immer das ganze Projekt geladen; entfernen Sie die Option</translation>
     </message>
     <message>
-        <source>Wait for the other run. If it was killed, run `tofu force-unlock ID` in the root module&apos;s directory under _private.</source>
-        <translation>Warten Sie auf den anderen Lauf. Wurde er zwangsweise beendet, führen Sie im Verzeichnis des Root-Moduls unter _private `tofu force-unlock ID` aus.</translation>
-    </message>
-    <message>
         <source>Run again with --upgrade-providers.</source>
         <translation>Wiederholen Sie den Lauf mit --upgrade-providers.</translation>
     </message>
@@ -926,10 +922,6 @@
     <message>
         <source>No changes.</source>
         <translation>Keine Änderungen.</translation>
-    </message>
-    <message>
-        <source>Blocked. Undo the edit, or confirm it as described above.</source>
-        <translation>Blockiert. Nehmen Sie die Änderung zurück oder bestätigen Sie sie wie oben beschrieben.</translation>
     </message>
     <message>
         <source>Stopped. Run again to continue.</source>
@@ -1336,16 +1328,8 @@
         <translation>`snapshot list` zeigt die vorhandenen Snapshots.</translation>
     </message>
     <message>
-        <source>Omit it to only declare the storage, and then run `plan` to see the effect.</source>
-        <translation>Lassen Sie die Option weg, um den Speicher nur zu deklarieren, und sehen Sie sich die Wirkung dann mit `plan` an.</translation>
-    </message>
-    <message>
         <source>snapshot create needs the name of a storage.</source>
         <translation>snapshot create benötigt den Namen eines Speichers.</translation>
-    </message>
-    <message>
-        <source>snapshot restore needs a snapshot ID and --as NAME.</source>
-        <translation>snapshot restore benötigt eine Snapshot-ID und --as NAME.</translation>
     </message>
     <message>
         <source>There are no snapshots.</source>
@@ -1532,10 +1516,6 @@
         <translation>Lassen Sie die Option weg, um nur das YAML zu ändern, und prüfen Sie die Wirkung mit `plan`.</translation>
     </message>
     <message>
-        <source>remove takes one name: `remove NAME`, `remove storage NAME` or `remove instance NAME`.</source>
-        <translation>remove erwartet einen Namen: `remove NAME`, `remove storage NAME` oder `remove instance NAME`.</translation>
-    </message>
-    <message>
         <source>snapshot delete needs the ID of a snapshot.</source>
         <translation>snapshot delete braucht die ID eines Snapshots.</translation>
     </message>
@@ -1672,10 +1652,6 @@
         <translation>%1: Der Plan bleibt im Rahmen der freigegebenen Änderung</translation>
     </message>
     <message>
-        <source>A later plan asks again if it goes beyond this summary, or deletes data.</source>
-        <translation>Ein späterer Plan fragt erneut, wenn er über diese Zusammenfassung hinausgeht oder Daten löscht.</translation>
-    </message>
-    <message>
         <source>Note: %1</source>
         <translation>Hinweis: %1</translation>
     </message>
@@ -1706,6 +1682,42 @@
     <message>
         <source>There is nothing to apply, but not everything is in effect. See the summary.</source>
         <translation>Es gibt nichts anzuwenden, aber nicht alles ist wirksam. Siehe die Zusammenfassung.</translation>
+    </message>
+    <message>
+        <source>remove needs a name: `remove NAME`, `remove storage NAME`, `remove instance NAME` or `remove user NAME`.</source>
+        <translation>remove benötigt einen Namen: `remove NAME`, `remove storage NAME`, `remove instance NAME` oder `remove user NAME`.</translation>
+    </message>
+    <message>
+        <source>--id needs exactly one name.</source>
+        <translation>--id benötigt genau einen Namen.</translation>
+    </message>
+    <message>
+        <source>snapshot restore needs a snapshot ID, and either --as NAME or --in-place.</source>
+        <translation>snapshot restore benötigt eine Snapshot-ID und entweder --as NAME oder --in-place.</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos;: nothing was checked, because not even the account&apos;s identity could be read; sign in, or leave out --account</source>
+        <translation>Laufzeitumgebung „%1“: Nichts wurde geprüft, weil nicht einmal die Identität des Kontos lesbar war; melden Sie sich an oder lassen Sie --account weg</translation>
+    </message>
+    <message>
+        <source>A later plan asks again if it goes beyond this summary.</source>
+        <translation>Geht ein späterer Plan über diese Zusammenfassung hinaus, wird erneut gefragt.</translation>
+    </message>
+    <message>
+        <source>Wait for the other run, and run again.</source>
+        <translation>Warten Sie auf den anderen Lauf und starten Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1: pass %2</source>
+        <translation>%1: Durchgang %2</translation>
+    </message>
+    <message>
+        <source>Type yes to continue:</source>
+        <translation>Geben Sie yes ein, um fortzufahren:</translation>
+    </message>
+    <message>
+        <source>Blocked. See above for how to go on.</source>
+        <translation>Blockiert. Wie es weitergeht, steht oben.</translation>
     </message>
 </context>
 <context>
@@ -2109,6 +2121,34 @@
     <message>
         <source>The project&apos;s buckets are named after its account, but csis.yaml has no `account_id`. Add it, or run `cs-image-system bootstrap`, which does.</source>
         <translation>Die Buckets des Projekts sind nach seinem Konto benannt, aber csis.yaml hat keine `account_id`. Ergänzen Sie sie oder führen Sie `cs-image-system bootstrap` aus, das dies erledigt.</translation>
+    </message>
+    <message>
+        <source>the policies of the roles</source>
+        <translation>die Richtlinien der Rollen</translation>
+    </message>
+    <message>
+        <source>New volumes are encrypted with the key %1. If it is customer managed, you need the KMS statements of `iam-policy`, or AWS drops each volume after accepting it.</source>
+        <translation>Neue Volumes werden mit dem Schlüssel %1 verschlüsselt. Ist er kundenverwaltet, benötigen Sie die KMS-Anweisungen aus `iam-policy`, sonst verwirft AWS jedes Volume nachträglich.</translation>
+    </message>
+    <message>
+        <source>Volume %1 was not detached within 10 minutes. Stop instance %2, and apply again.</source>
+        <translation>Das Volume %1 wurde nicht innerhalb von 10 Minuten getrennt. Stoppen Sie die Instanz %2 und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>the policy %1</source>
+        <translation>die Richtlinie %1</translation>
+    </message>
+    <message>
+        <source>access to s3://%1</source>
+        <translation>der Zugriff auf s3://%1</translation>
+    </message>
+    <message>
+        <source>The role %1 lacks %2. Run `cs-image-system bootstrap`.</source>
+        <translation>Der Rolle %1 fehlt %2. Führen Sie `cs-image-system bootstrap` aus.</translation>
+    </message>
+    <message>
+        <source>The role %1 still has access to s3://%2. Run `cs-image-system bootstrap` to take it away.</source>
+        <translation>Die Rolle %1 hat noch Zugriff auf s3://%2. Führen Sie `cs-image-system bootstrap` aus, um ihn zu entziehen.</translation>
     </message>
 </context>
 <context>
@@ -2864,6 +2904,10 @@
     <message>
         <source>Not in effect</source>
         <translation>Nicht wirksam</translation>
+    </message>
+    <message>
+        <source>it is terminated before the new one is launched, which will be running</source>
+        <translation>sie wird vor dem Start der neuen Instanz beendet, die danach läuft</translation>
     </message>
 </context>
 <context>
@@ -4352,6 +4396,10 @@
         <source>stop managing %1, without uninstalling anything</source>
         <translation>%1 nicht mehr verwalten, ohne etwas zu deinstallieren</translation>
     </message>
+    <message>
+        <source>install idle stop, without which it keeps running</source>
+        <translation>den Stopp bei Leerlauf einrichten, ohne den sie weiterläuft</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::IntentReviewer</name>
@@ -4424,10 +4472,6 @@
         <translation>&apos;%2&apos; nennt &apos;%1&apos; in `moved_from`, aber eine andere Ressource heißt noch &apos;%2&apos;. Dieser Lauf würde daher &apos;%1&apos; entfernen. Zum Umbenennen machen Sie die Änderung rückgängig, benennen zuerst das alte &apos;%2&apos; um oder entfernen es, und wenden das an. Um &apos;%1&apos; zu entfernen, löschen Sie es aus `moved_from`.</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `undelete storage %1`. To create the volume without that data, run again with --allow-change %3=recreate.</source>
-        <translation>Der Speicher „%1“ wurde gelöscht, und seine Daten liegen im Snapshot %2. Führen Sie `undelete storage %1` aus, um ihn wiederherzustellen. Um das Volume ohne diese Daten anzulegen, wiederholen Sie den Lauf mit --allow-change %3=recreate.</translation>
-    </message>
-    <message>
         <source>Create it without the data</source>
         <translation>Ohne die Daten anlegen</translation>
     </message>
@@ -4464,8 +4508,32 @@
         <translation>Nicht mehr verwalten</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; is still attached to &apos;%2&apos;, so moving it takes two applies. Apply without the mount on &apos;%3&apos;, then add it and apply again.</source>
-        <translation>Der Speicher „%1“ ist noch an „%2“ angeschlossen, daher braucht der Umzug zwei Schritte. Wenden Sie ohne die Einbindung in „%3“ an, fügen Sie sie dann hinzu und wenden Sie erneut an.</translation>
+        <source>To cancel the restore, remove `replaces_volume`.</source>
+        <translation>Entfernen Sie `replaces_volume`, um die Wiederherstellung abzubrechen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `undelete storage %1`, or run again with --restore-volumes for all such volumes. To create the volume without that data, run again with --allow-change %3=recreate.</source>
+        <translation>Der Speicher „%1“ wurde gelöscht; seine Daten liegen im Snapshot %2. Stellen Sie ihn mit `undelete storage %1` wieder her, oder alle solchen Volumes mit --restore-volumes. Um das Volume ohne diese Daten anzulegen, starten Sie erneut mit --allow-change %3=recreate.</translation>
+    </message>
+    <message>
+        <source>Get all volumes back</source>
+        <translation>Alle Volumes wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; cannot move to &apos;%3&apos;, because &apos;%2&apos; stays in AWS with its volumes. Apply the move before you remove &apos;%2&apos;.</source>
+        <translation>Der Speicher „%1“ kann nicht zu „%3“ wechseln, weil „%2“ samt Volumes in AWS bleibt. Wenden Sie den Wechsel an, bevor Sie „%2“ entfernen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is protected, so its volume cannot be replaced. First apply it with `protect: false`.</source>
+        <translation>Der Speicher „%1“ ist geschützt, daher kann sein Volume nicht ersetzt werden. Wenden Sie ihn zuerst mit `protect: false` an.</translation>
+    </message>
+    <message>
+        <source>Apply the removal or the replacement of instance &apos;%1&apos; before you restore &apos;%2&apos;.</source>
+        <translation>Wenden Sie das Entfernen oder Ersetzen der Instanz „%1“ an, bevor Sie „%2“ wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; could not mount a new volume for &apos;%2&apos;. First apply with live updates while it is running, or restore the snapshot with --as.</source>
+        <translation>Die Instanz „%1“ könnte kein neues Volume für „%2“ einhängen. Wenden Sie zuerst mit Live-Aktualisierungen an, während sie läuft, oder stellen Sie den Snapshot mit --as wieder her.</translation>
     </message>
 </context>
 <context>
@@ -4493,12 +4561,16 @@
         <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug kopieren Sie das Verzeichnis, führen in der Kopie `cs-image-system project new ID` aus und wenden sie in der neuen Region an. Kopieren Sie dann Ihre Daten und führen Sie hier `destroy` aus.</translation>
     </message>
     <message>
-        <source>This project was shut down with `destroy`. To create its resources again, run `bootstrap` if you had used it, and run again with --redeploy.</source>
-        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu zu erstellen, führen Sie `bootstrap` aus, falls Sie es verwendet hatten, und starten Sie erneut mit --redeploy.</translation>
-    </message>
-    <message>
         <source>Deploy it again</source>
         <translation>Erneut bereitstellen</translation>
+    </message>
+    <message>
+        <source>This project was shut down with `destroy`. To create its resources again, run `bootstrap` if you had used it, and run again with --redeploy. Add --restore-volumes to get the data of its volumes back.</source>
+        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu anzulegen, führen Sie `bootstrap` aus, falls Sie es verwendet hatten, und starten Sie erneut mit --redeploy. Mit --restore-volumes erhalten Sie die Daten der Volumes zurück.</translation>
+    </message>
+    <message>
+        <source>Redeploy with the data of all volumes</source>
+        <translation>Mit den Daten aller Volumes neu bereitstellen</translation>
     </message>
 </context>
 <context>
@@ -4648,6 +4720,33 @@
     <message>
         <source>storage &apos;%1&apos;</source>
         <translation>Speicher „%1“</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::RevocationText</name>
+    <message>
+        <source>the login of %1</source>
+        <translation>die Anmeldung von %1</translation>
+    </message>
+    <message>
+        <source>sudo for %1</source>
+        <translation>sudo für %1</translation>
+    </message>
+    <message>
+        <source>a key of %1</source>
+        <translation>Schlüssel von %1</translation>
+    </message>
+    <message>
+        <source>This configuration gives back %1, which %2 revoked on %3.</source>
+        <translation>Diese Konfiguration gibt zurück, was %2 am %3 entzogen hat: %1.</translation>
+    </message>
+    <message>
+        <source>Pull the configuration that was applied, or remove that access here too. To grant it again, run again with --restore-access %1.</source>
+        <translation>Holen Sie die angewendete Konfiguration oder entfernen Sie diesen Zugang auch hier. Um ihn wieder zu gewähren, starten Sie erneut mit --restore-access %1.</translation>
+    </message>
+    <message>
+        <source>Give %1 access again</source>
+        <translation>%1 wieder Zugang geben</translation>
     </message>
 </context>
 <context>
@@ -4810,6 +4909,29 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Every user of an instance with role %1 can read all secrets in Parameter Store, through %2. Run `cs-image-system bootstrap` in the checkout that created the role, or replace that policy with AmazonSSMManagedEC2InstanceDefaultPolicy.</source>
         <translation>Jeder Benutzer einer Instanz mit der Rolle %1 kann über %2 alle Geheimnisse im Parameter Store lesen. Führen Sie `cs-image-system bootstrap` in dem Checkout aus, der die Rolle erstellt hat, oder ersetzen Sie diese Richtlinie durch AmazonSSMManagedEC2InstanceDefaultPolicy.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::live::RefusalText</name>
+    <message>
+        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes, or apply another `machine_type`. Its storages are kept.</source>
+        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut oder wenden Sie einen anderen `machine_type` an. Ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Stop another instance, apply a smaller `machine_type`, or request a higher vCPU quota in Service Quotas. Then try again.</source>
+        <translation>Stoppen Sie eine andere Instanz, wenden Sie einen kleineren `machine_type` an oder beantragen Sie in Service Quotas ein höheres vCPU-Kontingent. Versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>AWS limits how often a volume can change. Try again in a few hours.</source>
+        <translation>AWS begrenzt, wie oft ein Volume geändert werden kann. Versuchen Sie es in einigen Stunden erneut.</translation>
+    </message>
+    <message>
+        <source>Choose a smaller `size`, or request a higher EBS quota in Service Quotas. Then try again.</source>
+        <translation>Wählen Sie eine kleinere `size` oder beantragen Sie in Service Quotas ein höheres EBS-Kontingent. Versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>AWS drops a new volume if you may not use its KMS key. Add the KMS statements of `iam-policy` to your permissions, or ask the key&apos;s owner. Then try again.</source>
+        <translation>AWS verwirft ein neues Volume, wenn Sie seinen KMS-Schlüssel nicht verwenden dürfen. Ergänzen Sie Ihre Berechtigungen um die KMS-Anweisungen aus `iam-policy` oder fragen Sie den Eigentümer des Schlüssels. Versuchen Sie es dann erneut.</translation>
     </message>
 </context>
 <context>
@@ -7384,6 +7506,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>A disabled user gets no account. Live updates also revoke it on running instances.</source>
         <translation>Ein deaktivierter Benutzer erhält kein Konto. Live-Aktualisierungen entziehen es auch auf laufenden Instanzen.</translation>
     </message>
+    <message>
+        <source>EBS only. If the storage has the volume with this ID, an apply takes a snapshot of it and replaces it by one from `snapshot_id`.</source>
+        <translation>Nur EBS. Hat der Speicher das Volume mit dieser ID, wird es beim Anwenden in einem Snapshot gesichert und durch eines aus `snapshot_id` ersetzt.</translation>
+    </message>
+    <message>
+        <source>Volume to replace</source>
+        <translation>Zu ersetzendes Volume</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -7633,6 +7763,26 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Release the public address of instance %1 (%2), ending its connections to the internet</source>
         <translation>Öffentliche Adresse der Instanz %1 (%2) freigeben; das beendet ihre Verbindungen ins Internet</translation>
     </message>
+    <message>
+        <source>Take %1 from instance %2 (%3), which stays stopped</source>
+        <translation>%1 von der Instanz %2 (%3) trennen, die gestoppt bleibt</translation>
+    </message>
+    <message>
+        <source>Detach %1 (%2) from %3 before it is attached to %4</source>
+        <translation>%1 (%2) von %3 trennen, bevor es an %4 angeschlossen wird</translation>
+    </message>
+    <message>
+        <source>The plan replaces %1, but not as storage &apos;%2&apos; requests. Run `state sync`, and then `snapshot restore` again.</source>
+        <translation>Der Plan ersetzt %1, aber nicht so, wie der Speicher „%2“ es verlangt. Führen Sie `state sync` und dann erneut `snapshot restore` aus.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is not replaced, because snapshot %2 does not exist. Choose one from `snapshot list %1`.</source>
+        <translation>Der Speicher „%1“ wird nicht ersetzt, weil der Snapshot %2 nicht existiert. Wählen Sie einen aus `snapshot list %1`.</translation>
+    </message>
+    <message>
+        <source>Unmount and detach %1 (%2) on %3, ending the processes that use it</source>
+        <translation>%1 (%2) auf %3 aushängen und trennen; die Prozesse, die es verwenden, werden beendet</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::LiveUpdate</name>
@@ -7676,14 +7826,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
 <context>
     <name>csis::operations::PlanChecks</name>
     <message>
-        <source>Run `cs-image-system state import` to keep it, or delete it.</source>
-        <translation>Führen Sie `cs-image-system state import` aus, um die Ressource zu behalten, oder löschen Sie sie.</translation>
-    </message>
-    <message>
-        <source>Terminate it.</source>
-        <translation>Terminieren Sie die Instanz.</translation>
-    </message>
-    <message>
         <source>DUPLICATE: %1 already has the tags of %2 &apos;%3&apos; but is in no state, probably after an interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.</source>
         <translation>DUPLICATE: %1 hat bereits die Tags von %2 &apos;%3&apos;, steht aber in keinem Zustand, vermutlich nach einem unterbrochenen Apply. %4 Wenn sie zu etwas anderem gehört, geben Sie --allow-change %5=duplicate an.</translation>
     </message>
@@ -7726,6 +7868,34 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. `snapshot list` shows when the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use `snapshot restore`.</source>
         <translation>Das höhere `keep_days` von Speicher „%1“ gilt nur für neue Snapshots. `snapshot list` zeigt, wann die vorhandenen ablaufen. Um einen zu behalten, kopieren Sie ihn mit `aws ec2 copy-snapshot` oder verwenden Sie `snapshot restore`.</translation>
+    </message>
+    <message>
+        <source>To keep it, run again with --adopt %1. To terminate it and launch another, use --discard %1.</source>
+        <translation>Um sie zu behalten, starten Sie erneut mit --adopt %1. Um sie zu beenden und eine neue zu starten, verwenden Sie --discard %1.</translation>
+    </message>
+    <message>
+        <source>To replace it after a snapshot, run again with --discard %1. If it holds data, run `cs-image-system state import` to keep it.</source>
+        <translation>Um es nach einem Snapshot zu ersetzen, starten Sie erneut mit --discard %1. Enthält es Daten, behalten Sie es mit `cs-image-system state import`.</translation>
+    </message>
+    <message>
+        <source>Run `cs-image-system state import` to keep it.</source>
+        <translation>Führen Sie `cs-image-system state import` aus, um es zu behalten.</translation>
+    </message>
+    <message>
+        <source>Keep %1</source>
+        <translation>%1 behalten</translation>
+    </message>
+    <message>
+        <source>Replace %1</source>
+        <translation>%1 ersetzen</translation>
+    </message>
+    <message>
+        <source>The plan gives back %1, which was revoked after the last apply.</source>
+        <translation>Der Plan gibt zurück, was nach dem letzten Anwenden entzogen wurde: %1.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2. Apply builder &apos;%3&apos; in the same run.</source>
+        <translation>Der Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie den Builder „%3“ im selben Lauf an.</translation>
     </message>
 </context>
 <context>
@@ -9257,12 +9427,16 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Alles oben Aufgeführte aus AWS (%1) löschen?</translation>
     </message>
     <message>
-        <source>Studio asks again if a later plan goes beyond this summary, or deletes data.</source>
-        <translation>Studio fragt erneut, wenn ein späterer Plan über diese Zusammenfassung hinausgeht oder Daten löscht.</translation>
-    </message>
-    <message>
         <source>Delete everything</source>
         <translation>Alles löschen</translation>
+    </message>
+    <message>
+        <source>Studio asks again if a later plan goes beyond this summary.</source>
+        <translation>Studio fragt erneut, wenn ein späterer Plan über diese Zusammenfassung hinausgeht.</translation>
+    </message>
+    <message>
+        <source>Revoke access</source>
+        <translation>Zugang entziehen</translation>
     </message>
 </context>
 <context>
@@ -10687,10 +10861,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Die Instanz %1 (%2) ist nicht aktuell: %3</translation>
     </message>
     <message>
-        <source>The plan was applied. Fix the cause, and apply again.</source>
-        <translation>Der Plan wurde angewendet. Beheben Sie die Ursache, und wenden Sie erneut an.</translation>
-    </message>
-    <message>
         <source>it is no longer declared</source>
         <translation>sie ist nicht mehr deklariert</translation>
     </message>
@@ -10761,10 +10931,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Snapshot %1 of storage &apos;%2&apos; (%3) is complete. It is kept until you delete it.</source>
         <translation>Der Snapshot %1 des Speichers „%2“ (%3) ist abgeschlossen. Er bleibt erhalten, bis Sie ihn löschen.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; exists already. A restore never overwrites one; choose another name.</source>
-        <translation>Der Speicher „%1“ existiert bereits. Eine Wiederherstellung überschreibt nie; wählen Sie einen anderen Namen.</translation>
     </message>
     <message>
         <source>Storage &apos;%1&apos; exists already. Declare another storage for %2.</source>
@@ -11347,10 +11513,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Der Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus dem Snapshot %2 vom %3 wieder her.</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; exists. To get earlier data back beside it, use `snapshot list` and `snapshot restore`.</source>
-        <translation>Der Speicher „%1“ existiert. Frühere Daten holen Sie mit `snapshot list` und `snapshot restore` in einen zweiten Speicher.</translation>
-    </message>
-    <message>
         <source>Restored &apos;%1&apos; in %2. Run `plan` to check that nothing changes.</source>
         <translation>„%1“ wurde in %2 wiederhergestellt. Prüfen Sie mit `plan`, dass sich nichts ändert.</translation>
     </message>
@@ -11729,6 +11891,236 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Its newest snapshot is %1.</source>
         <translation>Sein neuester Snapshot ist %1.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, and apply again.</source>
+        <translation>Beheben Sie die Ursache und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>its published declaration is incomplete</source>
+        <translation>ihre veröffentlichte Deklaration ist unvollständig</translation>
+    </message>
+    <message>
+        <source>it gave no report (%1)</source>
+        <translation>sie hat keinen Bericht geliefert (%1)</translation>
+    </message>
+    <message>
+        <source>the account of %1 could not be changed</source>
+        <translation>das Konto von %1 konnte nicht geändert werden</translation>
+    </message>
+    <message>
+        <source>it is stopped, and does not fetch its accounts at boot</source>
+        <translation>sie ist gestoppt und ruft ihre Konten beim Start nicht ab</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; exists already. Choose another name, or use --in-place.</source>
+        <translation>Der Speicher „%1“ existiert bereits. Wählen Sie einen anderen Namen oder verwenden Sie --in-place.</translation>
+    </message>
+    <message>
+        <source>%1 is a snapshot of a root volume. Restore it with --as NAME.</source>
+        <translation>%1 ist der Snapshot eines Root-Volumes. Stellen Sie ihn mit --as NAME wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; has no active volume to replace. Use `undelete storage %1 --snapshot %2`, or --as NAME.</source>
+        <translation>Der Speicher „%1“ hat kein aktives Volume, das ersetzt werden könnte. Verwenden Sie `undelete storage %1 --snapshot %2` oder --as NAME.</translation>
+    </message>
+    <message>
+        <source>The next apply takes a snapshot of storage &apos;%1&apos; (%2), and then replaces its data with %3, taken at %4.</source>
+        <translation>Das nächste Anwenden erstellt einen Snapshot des Speichers „%1“ (%2) und ersetzt dann seine Daten durch %3 vom %4.</translation>
+    </message>
+    <message>
+        <source>Until then, removing `snapshot_id` and `replaces_volume` from its entry takes this back.</source>
+        <translation>Bis dahin nehmen Sie das zurück, indem Sie `snapshot_id` und `replaces_volume` aus seinem Eintrag entfernen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; exists. To get earlier data back, use `snapshot list` and `snapshot restore ID`, with --in-place or --as NAME.</source>
+        <translation>Der Speicher „%1“ existiert. Frühere Daten erhalten Sie mit `snapshot list` und `snapshot restore ID`, mit --in-place oder --as NAME.</translation>
+    </message>
+    <message>
+        <source>%1 is stopped, and updates its mounts when it starts</source>
+        <translation>%1 ist gestoppt und aktualisiert ihre Einhängepunkte beim Start</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>Once you approve, this is revoked before anything else: %1.</source>
+        <translation>Nach Ihrer Freigabe wird zuerst dies entzogen: %1.</translation>
+    </message>
+    <message>
+        <source>warning: the backend has no record of the revocation yet: %1</source>
+        <translation>Warnung: Der Entzug ist im Backend noch nicht vermerkt: %1</translation>
+    </message>
+    <message>
+        <source>the errors in the configuration may concern its users</source>
+        <translation>die Fehler in der Konfiguration könnten ihre Benutzer betreffen</translation>
+    </message>
+    <message>
+        <source>the reviewed run did not have this revocation</source>
+        <translation>der geprüfte Lauf enthielt diesen Entzug nicht</translation>
+    </message>
+    <message>
+        <source>that takes a complete apply with live updates</source>
+        <translation>das erfordert ein vollständiges Anwenden mit Live-Aktualisierungen</translation>
+    </message>
+    <message>
+        <source>The rest cannot be applied. Revoke %1 anyway?</source>
+        <translation>Der Rest kann nicht angewendet werden. Trotzdem %1 entziehen?</translation>
+    </message>
+    <message>
+        <source>The revocation</source>
+        <translation>Der Entzug</translation>
+    </message>
+    <message>
+        <source>the answer was no</source>
+        <translation>die Antwort war Nein</translation>
+    </message>
+    <message>
+        <source>no commit of this checkout has that access, so pull, or confirm it in an `apply` without --yes</source>
+        <translation>kein Commit dieses Checkouts enthält diesen Zugang; holen Sie die Änderungen oder bestätigen Sie es in einem `apply` ohne --yes</translation>
+    </message>
+    <message>
+        <source>This checkout may not know every instance. Apply again after you have pulled.</source>
+        <translation>Dieser Checkout kennt vielleicht nicht jede Instanz. Holen Sie die Änderungen und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>warning: the revocation is not recorded: %1</source>
+        <translation>Warnung: Der Entzug ist nicht vermerkt: %1</translation>
+    </message>
+    <message>
+        <source>Revoked on %1: %2.</source>
+        <translation>Auf %1 entzogen: %2.</translation>
+    </message>
+    <message>
+        <source>Revoked on %1 (simulated): %2.</source>
+        <translation>Auf %1 entzogen (simuliert): %2.</translation>
+    </message>
+    <message>
+        <source>%1 is stopped. It revokes this when it starts: %2.</source>
+        <translation>%1 ist gestoppt. Beim Start wird dies entzogen: %2.</translation>
+    </message>
+    <message>
+        <source>Not yet revoked on %1: %2. Cause: %3.</source>
+        <translation>Auf %1 noch nicht entzogen: %2. Ursache: %3.</translation>
+    </message>
+    <message>
+        <source>meta-state is not up to date</source>
+        <translation>der Meta-State ist nicht aktuell</translation>
+    </message>
+    <message>
+        <source>%1 was launched with other `userdata` than &apos;%2&apos; has now. Run again with --discard %1.</source>
+        <translation>%1 wurde mit anderen `userdata` gestartet, als „%2“ jetzt hat. Starten Sie erneut mit --discard %1.</translation>
+    </message>
+    <message>
+        <source>A killed apply left %1 for instance &apos;%2&apos;.
+Type its name to keep it, or press Enter for other choices:</source>
+        <translation>Ein abgebrochener Lauf hat %1 für die Instanz „%2“ hinterlassen.
+Geben Sie ihren Namen ein, um sie zu behalten, oder drücken Sie die Eingabetaste für andere Möglichkeiten:</translation>
+    </message>
+    <message>
+        <source>A killed apply left %1 for storage &apos;%2&apos;.
+Type its name to replace it after a snapshot, or press Enter for other choices:</source>
+        <translation>Ein abgebrochener Lauf hat %1 für den Speicher „%2“ hinterlassen.
+Geben Sie seinen Namen ein, um ihn nach einem Snapshot zu ersetzen, oder drücken Sie die Eingabetaste für andere Möglichkeiten:</translation>
+    </message>
+    <message>
+        <source>--adopt is for an instance that --discard does not name. To keep a storage, run `state import`.</source>
+        <translation>--adopt gilt für eine Instanz, die --discard nicht nennt. Einen Speicher behalten Sie mit `state import`.</translation>
+    </message>
+    <message>
+        <source>%1, which a killed apply left for %2, is replaced.</source>
+        <translation>%1, von einem abgebrochenen Lauf für %2 hinterlassen, wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>%1, which a killed apply left, becomes %2.</source>
+        <translation>%1, von einem abgebrochenen Lauf hinterlassen, wird zu %2.</translation>
+    </message>
+    <message>
+        <source>warning: these are not left over from a killed apply, so they stay as they are: %1</source>
+        <translation>Warnung: Diese stammen nicht aus einem abgebrochenen Lauf und bleiben daher unverändert: %1</translation>
+    </message>
+    <message>
+        <source>The state of %1 is locked (%2).</source>
+        <translation>Der State von %1 ist gesperrt (%2).</translation>
+    </message>
+    <message>
+        <source>Wait for that run. If it was killed, run again with --release-lock %1.</source>
+        <translation>Warten Sie auf diesen Lauf. Wurde er abgebrochen, starten Sie erneut mit --release-lock %1.</translation>
+    </message>
+    <message>
+        <source>That run was killed: release its lock</source>
+        <translation>Der Lauf wurde abgebrochen: seine Sperre aufheben</translation>
+    </message>
+    <message>
+        <source>If that is the run which was killed here, type release:</source>
+        <translation>Ist das der Lauf, der hier abgebrochen wurde, geben Sie release ein:</translation>
+    </message>
+    <message>
+        <source>%1: released the lock %2.</source>
+        <translation>%1: Die Sperre %2 wurde aufgehoben.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is stopped, and would still try to mount &apos;%2&apos; when it boots. Run `start %1`, and apply again.</source>
+        <translation>Die Instanz „%1“ ist gestoppt und würde beim Start noch versuchen, „%2“ einzuhängen. Führen Sie `start %1` aus und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>Start %1</source>
+        <translation>%1 starten</translation>
+    </message>
+    <message>
+        <source>no volume is still attached</source>
+        <translation>kein Volume ist mehr angeschlossen</translation>
+    </message>
+    <message>
+        <source>That failed: %1</source>
+        <translation>Das ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>%1: going on without %2</source>
+        <translation>%1: Es geht ohne %2 weiter</translation>
+    </message>
+    <message>
+        <source>Type the user&apos;s name to grant it again, or press Enter for other choices:</source>
+        <translation>Geben Sie den Benutzernamen ein, um den Zugang wieder zu gewähren, oder drücken Sie die Eingabetaste für andere Möglichkeiten:</translation>
+    </message>
+    <message>
+        <source>These volumes have a final snapshot: %1.
+Type yes to restore them all, or press Enter for other choices:</source>
+        <translation>Diese Volumes haben einen letzten Snapshot: %1.
+Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetaste für andere Möglichkeiten:</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is restored from snapshot %2, which is kept.</source>
+        <translation>Der Speicher „%1“ wird aus dem Snapshot %2 wiederhergestellt, der erhalten bleibt.</translation>
+    </message>
+    <message>
+        <source>NOT REVIEWED: the configuration or what is deployed has changed since the review. Plan again and review that plan.</source>
+        <translation>NOT REVIEWED: Die Konfiguration oder die Bereitstellung hat sich seit der Prüfung geändert. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
+    </message>
+    <message>
+        <source>NOT REVIEWED: the plan goes beyond the reviewed changes of %1. Plan again and review that plan.</source>
+        <translation>NOT REVIEWED: Der Plan geht über die geprüften Änderungen von %1 hinaus. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
+    </message>
+    <message>
+        <source>not part of this pass</source>
+        <translation>gehört nicht zu diesem Durchgang</translation>
+    </message>
+    <message>
+        <source>done in an earlier pass</source>
+        <translation>in einem früheren Durchgang erledigt</translation>
+    </message>
+    <message>
+        <source>--keep and --id are for storages and instances. A user&apos;s files are always kept.</source>
+        <translation>--keep und --id gelten für Speicher und Instanzen. Die Dateien eines Benutzers bleiben immer erhalten.</translation>
+    </message>
+    <message>
+        <source>Removed user &apos;%1&apos; in %2.</source>
+        <translation>Der Benutzer „%1“ wurde in %2 entfernt.</translation>
+    </message>
+    <message>
+        <source>They keep their access until you run `%1`. Their files are kept.</source>
+        <translation>Der Zugang bleibt bestehen, bis Sie `%1` ausführen. Die Dateien bleiben erhalten.</translation>
     </message>
 </context>
 <context>
