@@ -1697,7 +1697,7 @@
     </message>
     <message>
         <source>runtime &apos;%1&apos;: nothing was checked, because not even the account&apos;s identity could be read; sign in, or leave out --account</source>
-        <translation>Laufzeitumgebung „%1“: Nichts wurde geprüft, weil nicht einmal die Identität des Kontos lesbar war; melden Sie sich an oder lassen Sie --account weg</translation>
+        <translation>Runtime „%1“: Nichts wurde geprüft, weil nicht einmal die Identität des Kontos lesbar war; melden Sie sich an oder lassen Sie --account weg</translation>
     </message>
     <message>
         <source>A later plan asks again if it goes beyond this summary.</source>
@@ -12006,7 +12006,7 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     </message>
     <message>
         <source>meta-state is not up to date</source>
-        <translation>der Meta-State ist nicht aktuell</translation>
+        <translation>der Meta-Zustand ist nicht aktuell</translation>
     </message>
     <message>
         <source>%1 was launched with other `userdata` than &apos;%2&apos; has now. Run again with --discard %1.</source>
@@ -12042,7 +12042,7 @@ Geben Sie seinen Namen ein, um ihn nach einem Snapshot zu ersetzen, oder drücke
     </message>
     <message>
         <source>The state of %1 is locked (%2).</source>
-        <translation>Der State von %1 ist gesperrt (%2).</translation>
+        <translation>Der Zustand von %1 ist gesperrt (%2).</translation>
     </message>
     <message>
         <source>Wait for that run. If it was killed, run again with --release-lock %1.</source>
@@ -13941,6 +13941,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>What it creates appears here when it has finished.</source>
         <translation>Was er anlegt, erscheint hier, sobald er beendet ist.</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Zurücksetzen…</translation>
     </message>
 </context>
 <context>
@@ -16186,6 +16190,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>First add a storage on the Edit page.</source>
         <translation>Fügen Sie zuerst auf der Seite „Bearbeiten“ einen Speicher hinzu.</translation>
+    </message>
+    <message>
+        <source>Roll back %1</source>
+        <translation>%1 zurücksetzen</translation>
+    </message>
+    <message>
+        <source>The next apply takes a snapshot of the current data, and then replaces it with that of the chosen snapshot. This ends the programs that use the storage.</source>
+        <translation>Das nächste Anwenden sichert die aktuellen Daten in einem Snapshot und ersetzt sie dann durch die des gewählten Snapshots. Programme, die den Speicher verwenden, werden dabei beendet.</translation>
+    </message>
+    <message>
+        <source>Request rollback</source>
+        <translation>Zurücksetzen anfordern</translation>
     </message>
 </context>
 <context>

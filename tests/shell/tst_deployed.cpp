@@ -215,6 +215,19 @@ private Q_SLOTS:
         CSIS_SHOWS(studio.window(), u"The next apply restores the snapshot."_s);
     }
 
+    void aVolumeIsRolledBackInPlace()
+    {
+        Studio studio;
+        open(studio);
+        selectDeployed(studio, u"results"_s);
+        click(studio.window(), u"Roll back…"_s);
+        keepPictures(dialog(studio), u"roll-back"_s);
+        click(*dialog(studio), u"Request rollback"_s);
+        QTRY_COMPARE(dialog(studio)->exitCode(), 0);
+        QVERIFY(
+            studio.read(u"commands.txt"_s).endsWith("snapshot restore --in-place --target cloud snap-2\n"));
+    }
+
     void importOffersTheStoragesThatAreNotDeployed()
     {
         Studio studio;

@@ -150,6 +150,7 @@ QWidget *DeployedView::makeActionBar()
     bar->addSeparator();
     add(u"duplicate"_s, tr("Snapshot…"), &RowCommands::snapshot);
     add(u"undo"_s, tr("Restore a snapshot…"), &RowCommands::restore);
+    add(u"runs"_s, tr("Roll back…"), &RowCommands::rollBack);
     add(u"add"_s, tr("Import a storage…"), &RowCommands::importStorage);
     bar->addSeparator();
     auto *more = new QToolButton;

@@ -196,6 +196,20 @@ Result<CommandRequest> RowCommands::restore() const
                           .savesFirst = true};
 }
 
+Result<CommandRequest> RowCommands::rollBack() const
+{
+    return restore().transform([this](CommandRequest request) {
+        request.title = tr("Roll back %1").arg(m_rows.first().item.name);
+        request.explanation =
+            tr("The next apply takes a snapshot of the current data, and then replaces it with that of the "
+               "chosen snapshot. This ends the programs that use the storage.");
+        request.arguments.append(u"--in-place"_s);
+        request.confirmation = tr("Request rollback");
+        request.fields.removeLast();
+        return request;
+    });
+}
+
 Result<CommandRequest> RowCommands::importStorage() const
 {
     CommandField storage{tr("Storage"), u"--storage"_s};

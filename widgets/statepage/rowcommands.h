@@ -27,6 +27,7 @@ public:
     Result<CommandRequest> forwardPort() const;
     Result<CommandRequest> snapshot() const;
     Result<CommandRequest> restore() const;
+    Result<CommandRequest> rollBack() const;
     /// Does not depend on the selection.
     Result<CommandRequest> importStorage() const;
     /// The less common commands for one selected row.
