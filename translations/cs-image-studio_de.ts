@@ -4748,6 +4748,10 @@
         <source>Give %1 access again</source>
         <translation>%1 wieder Zugang geben</translation>
     </message>
+    <message>
+        <source>somebody</source>
+        <translation>jemand</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::UnseenReviewer</name>
@@ -12121,6 +12125,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>They keep their access until you run `%1`. Their files are kept.</source>
         <translation>Der Zugang bleibt bestehen, bis Sie `%1` ausführen. Die Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>The instance &apos;%1&apos; (%2) is already terminated, so no snapshot is taken.</source>
+        <translation>Die Instanz „%1“ (%2) ist bereits beendet, daher wird kein Snapshot erstellt.</translation>
     </message>
 </context>
 <context>

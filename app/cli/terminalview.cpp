@@ -190,8 +190,11 @@ void TerminalView::showChange(const events::Change &change)
     QStringList notes{change.declaredBy, change.explanation};
     if (!change.previousAddress.isEmpty())
         notes.append(tr("moved from %1").arg(change.previousAddress));
-    for (const gate::Loss &loss : change.losses)
-        notes.append(loss.why.isEmpty() ? loss.text : loss.why);
+    for (const gate::Loss &loss : change.losses) {
+        // An outage rule compares old and new values, which says little about a resource that is re-created.
+        if (!(creates && destroys) || loss.lossClass != gate::LossClass::Outage)
+            notes.append(loss.why.isEmpty() ? loss.text : loss.why);
+    }
     for (const QString &note : std::as_const(notes)) {
         if (!note.isEmpty())
             line(u"        "_s + note);

@@ -168,8 +168,8 @@ QString describeRevocations(const QList<meta::Revocation> &revocations)
 {
     const meta::Revocation last = std::ranges::max(revocations, {}, &meta::Revocation::at);
     return RevocationText::tr("This configuration gives back %1, which %2 revoked on %3.")
-        .arg(describeGrants(aws::Grants(revocations.begin(), revocations.end())), last.who,
-             last.at.section(u'T', 0, 0));
+        .arg(describeGrants(aws::Grants(revocations.begin(), revocations.end())),
+             last.who.isEmpty() ? RevocationText::tr("somebody") : last.who, last.at.section(u'T', 0, 0));
 }
 
 QString restorationAdvice(const QString &user)

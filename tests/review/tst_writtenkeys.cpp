@@ -217,7 +217,7 @@ private Q_SLOTS:
         VERIFY_HAS(QString::fromUtf8(fileBytes(lab.path())), "# for trials");
     }
 
-    void aVolumeThatIsGoneGetsNoSnapshot()
+    void whatIsGoneGetsNoSnapshot()
     {
         const SimulatedProject lab(labProject().replace("storages:\n", "storages:\n  - {name: spare}\n"));
         QCOMPARE(conclusionOf(lab.apply()), inEffect);
@@ -228,6 +228,12 @@ private Q_SLOTS:
         const QString printed = lab.apply().err;
         VERIFY_HAS(printed, "is already gone, so no snapshot is taken. It has no snapshot.");
         QVERIFY(!printed.contains("snapshot is kept"_L1));
+
+        SimulatedAccount().put(u"aws_instance"_s,
+                               SimulatedAccount().named(u"aws_instance"_s, u"web"_s).value(u"id").toString(),
+                               {});
+        QCOMPARE(lab.command("remove web").exit, 0);
+        VERIFY_HAS(lab.apply().err, "is already terminated, so no snapshot is taken.");
     }
 };
 

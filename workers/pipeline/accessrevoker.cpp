@@ -222,8 +222,8 @@ QByteArray AccessRevoker::withRevocations() const
             // An earlier record may belong to access that a partial apply has given back since.
             QList<meta::Revocation> &revoked = roots[loss.root].revoked;
             revoked.removeIf([&](const meta::Grant &earlier) { return earlier == grant; });
-            revoked.append({grant, m_run.id, recordTime(), qEnvironmentVariable("USER", u"unknown"_s),
-                            m_run.commit, roots[loss.root].restored.value(grant.user)});
+            revoked.append({grant, m_run.id, recordTime(), qEnvironmentVariable("USER"), m_run.commit,
+                            roots[loss.root].restored.value(grant.user)});
         }
     }
     return meta::encodeApplied(roots, m_run.tree.meta.files.value(meta::file::applied));

@@ -11,6 +11,7 @@
 #include "core/operations/planchecks.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapsurvey.h"
+#include "workers/cloud/requests.h"
 #include "workers/instances/snapshots.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/applyrecorder.h"
@@ -139,9 +140,37 @@ StageResult checkProject(RunContext &context)
     return changes.isEmpty() ? StageResult::Done : context.blockFor(changes.first().block);
 }
 
+namespace {
+
+bool isTerminated(const RunContext &context, const lifecycle::RemovalDecision &removal)
+{
+    const auto root = std::ranges::find_if(context.emission.roots, [&](const lifecycle::Root &one) {
+        return one.sanctions.contains(aws::moduleAddress(removal.item));
+    });
+    if (root == context.emission.roots.end() || removal.id.isEmpty() ||
+        context.accounts.value(root->runtime).isEmpty())
+        return false;
+    const auto *runtime =
+        context.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root->runtime);
+    if (!runtime)
+        return false;
+    const auto found = process::aside([&] {
+        return context.clientOf(*runtime).and_then([&](const cloud::AwsClient &client) {
+            return cloud::describeInstances(client, cloud::ec2Filters({{u"instance-id"_s, removal.id}}));
+        });
+    });
+    return found &&
+           (found->isEmpty() || found->first()["instanceState"_L1]["name"_L1].text == "terminated"_L1);
+}
+
+} // namespace
+
 QString removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal)
 {
     const QString &name = removal.item.name;
+    if (removal.item.kind == aws::instancesKind && isTerminated(context, removal))
+        return tr("The instance '%1' (%2) is already terminated, so no snapshot is taken.")
+            .arg(name, removal.id);
     if (removal.item.kind != "storages"_L1 ||
         !process::aside([&] { return isVolumeLost(context.tree, name); }).value_or(false))
         return lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal);
