@@ -153,7 +153,7 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
         gated.effects += transition.effects;
         if (expiresOnlyNewVersions(storage))
             result.allowed.append({moduleAddress(storage.ref()), u"new-expiry"_s, u"storage %1 has kept no old versions so far"_s.arg(storage.name)});
-        if (storage.isRestoredInPlace && !scope.leftovers.contains(storage.ref()))
+        if (storage.isRestoredInPlace && scope.leftovers.value(storage.ref()).id.isEmpty())
             addRestoreInPlace(gated, scope, root.view.place, storage.ref());
         if (const QString volume = scope.leftovers.value(storage.ref()).id; !volume.isEmpty()) {
             const QString reason = u"a killed apply left %1"_s.arg(volume);
@@ -161,6 +161,8 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
             gated.replacements.append({moduleAddress(storage.ref()) + u".aws_ebs_volume.this"_s, reason, {}});
             gated.effects += {{terraform::EffectKind::CheckDetached, storage.name, {}}, {terraform::EffectKind::FinalSnapshot, storage.name, {}}};
         }
+        if (const auto leftover = scope.leftovers.constFind(storage.ref()); leftover != scope.leftovers.cend())
+            changes.import(moduleAddress(storage.ref()), leftover->parts, u"an unfinished apply left it"_s, storage.key(u"name"_s));
         addStateChanges(changes, root.view, storage);
     }
     changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));

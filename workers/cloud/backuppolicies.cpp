@@ -7,13 +7,16 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QUrl>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cloud {
+namespace {
 
-Result<QList<FailedBackupPolicy>> failedBackupPolicies(const AwsClient &client)
+Result<QList<BackupPolicy>> policiesWhere(const AwsClient &client, const QString &key,
+                                          const QStringList &values)
 {
     const auto get = [&](const QString &operation, const QString &path) {
         return client.call({.service = u"dlm"_s, .name = operation, .path = path})
@@ -27,9 +30,9 @@ Result<QList<FailedBackupPolicy>> failedBackupPolicies(const AwsClient &client)
     const Result<QJsonObject> listed = get(u"GetLifecyclePolicies"_s, u"policies"_s);
     if (!listed)
         return std::unexpected(listed.error());
-    QList<FailedBackupPolicy> failed;
+    QList<BackupPolicy> found;
     for (const QJsonValue summary : listed->value("Policies"_L1).toArray()) {
-        if (summary["State"_L1] != "ERROR"_L1)
+        if (!values.contains(summary[key].toString()))
             continue;
         const QString id = summary["PolicyId"_L1].toString();
         const Result<QJsonObject> read =
@@ -39,10 +42,37 @@ Result<QList<FailedBackupPolicy>> failedBackupPolicies(const AwsClient &client)
         const QJsonValue policy = read->value("Policy"_L1);
         for (const QJsonValue tag : policy["PolicyDetails"_L1]["TargetTags"_L1].toArray()) {
             if (tag["Key"_L1] == "csis_backup"_L1)
-                failed.append({id, tag["Value"_L1].toString(), policy["StatusMessage"_L1].toString()});
+                found.append({id, tag["Value"_L1].toString(), policy["StatusMessage"_L1].toString()});
         }
     }
-    return failed;
+    return found;
+}
+
+} // namespace
+
+Result<QList<BackupPolicy>> failedBackupPolicies(const AwsClient &client)
+{
+    return policiesWhere(client, u"State"_s, {u"ERROR"_s});
+}
+
+Result<QMap<QString, QString>> backupPoliciesOf(const AwsClient &client, const QString &role,
+                                                const QStringList &storages)
+{
+    // The module of a volume writes the description and the target.
+    static const QRegularExpression other(u"[^0-9A-Za-z_-]"_s);
+    QStringList descriptions;
+    for (QString name : storages)
+        descriptions.append(u"Backups of "_s + name.replace(other, u"_"_s));
+    return policiesWhere(client, u"Description"_s, descriptions)
+        .transform([&](const QList<BackupPolicy> &policies) {
+            QMap<QString, QString> ids;
+            for (const BackupPolicy &policy : policies) {
+                if (const QString name = policy.target.section(u'/', 1);
+                    policy.target.section(u'/', 0, 0) == role && storages.contains(name))
+                    ids.insert(name, policy.id);
+            }
+            return ids;
+        });
 }
 
 } // namespace csis::cloud

@@ -6,15 +6,18 @@
 
 namespace csis::cloud {
 
-/// A policy of Data Lifecycle Manager in the state ERROR, in which it neither takes nor deletes snapshots.
-struct FailedBackupPolicy
+/// A policy of Data Lifecycle Manager.
+struct BackupPolicy
 {
     QString id;
     QString target; ///< the value of its volume's tag `csis_backup`
-    QString cause;
+    QString cause;  ///< of its failure
 };
 
-/// Those of the whole region that back up a volume of any project.
-Result<QList<FailedBackupPolicy>> failedBackupPolicies(const AwsClient &client);
+/// Those of any project in the region that are in the state ERROR, and so neither take nor delete snapshots.
+Result<QList<BackupPolicy>> failedBackupPolicies(const AwsClient &client);
+/// The IDs of the policies that exist for these storages, by name. The role identifies the project.
+Result<QMap<QString, QString>> backupPoliciesOf(const AwsClient &client, const QString &role,
+                                                const QStringList &storages);
 
 } // namespace csis::cloud

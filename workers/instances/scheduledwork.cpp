@@ -68,7 +68,7 @@ Result<void> addFailedPolicies(QStringList &problems, const cloud::AwsClient &cl
 {
     if (work.storageByTag.isEmpty())
         return {};
-    return cloud::failedBackupPolicies(client).transform([&](const QList<cloud::FailedBackupPolicy> &failed) {
+    return cloud::failedBackupPolicies(client).transform([&](const QList<cloud::BackupPolicy> &failed) {
         for (const auto &[id, target, cause] : failed) {
             if (work.storageByTag.contains(target))
                 problems.append(tr("The backup policy %1 of storage '%2' is in error (%3), so it takes and "

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/leftoverreview.h"
 
+#include "core/aws/serviceroles.h"
 #include "core/aws/volumemoves.h"
 #include "core/lifecycle/instanceupdates.h"
+#include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/statequery.h"
 #include "workers/process/aside.h"
@@ -153,6 +155,36 @@ StageResult takeOverLeftovers(RunContext &run)
         run.note(tr("warning: these are not left over from a killed apply, so they stay as they are: %1")
                      .arg(named.join(u", "_s)));
     return StageResult::Done;
+}
+
+// A policy holds no data, so this needs no question of its own. A second one would take every backup twice.
+void takeOverBackupPolicies(RunContext &run)
+{
+    const QString part = u"aws_dlm_lifecycle_policy.this[0]"_s;
+    const meta::Resources resources(run.tree.meta);
+    for (const lifecycle::Root &root : std::as_const(run.emission.roots)) {
+        const auto *runtime =
+            run.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
+        if (!runtime || run.accounts.value(root.runtime).isEmpty() ||
+            !terraform::estateAt(root.location).isEmpty() ||
+            !run.emitted->builderAs<model::EbsBuilder>(config::BuilderClass::Storage, root.name))
+            continue;
+        QStringList names;
+        for (const model::Storage &storage : run.emitted->storages) {
+            if (storage.type == root.name && storage.backup && storage.state == "active"_L1 &&
+                !resources.find(storage.kind, storage.name).parts.contains(part))
+                names.append(storage.name);
+        }
+        if (names.isEmpty())
+            continue;
+        const QString role = aws::serviceRoleName(run.emitted->settings, *runtime, aws::backupsPurpose);
+        const auto ids = process::aside([&] {
+            return run.clientOf(*runtime).and_then(
+                [&](const cloud::AwsClient &client) { return cloud::backupPoliciesOf(client, role, names); });
+        });
+        for (const QString &name : ids ? ids->keys() : QStringList())
+            run.leftovers[{aws::storagesKind, name}].parts.insert(part, ids->value(name));
+    }
 }
 
 } // namespace csis::runs

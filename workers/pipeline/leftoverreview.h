@@ -9,5 +9,7 @@ namespace csis::runs {
 /// Fills `run.leftovers` with the resources of a killed apply that --adopt or --discard names. On a terminal,
 /// it asks about the others. Any that remain block their plan as duplicates.
 StageResult takeOverLeftovers(RunContext &run);
+/// Adds the backup policies that exist although meta-state lacks them, as parts of a leftover without an ID.
+void takeOverBackupPolicies(RunContext &run);
 
 } // namespace csis::runs

@@ -161,6 +161,7 @@ QList<Stage> ProjectRun::stages()
         {"evidence",   true,                         removals(&RemovalReview::findProofs)},
         {"names",      r.asksForNames,               removals(&RemovalReview::askForNames)},
         {"leftovers",  plans && !r.isShutdown,       of(takeOverLeftovers)},
+        {"backups",    plans && !r.isShutdown,       of(takeOverBackupPolicies)},
         {"generation", true,                         files(&Generation::prepare)},
         {"files",      true,                         files(&Generation::write)},
         {"programs",   plans || !r.noTool,           files(&Generation::checkTools)},
