@@ -340,6 +340,8 @@ def serve(options, say):
 
     seed = read_seed(options.seed)
     os.environ.setdefault("MOTO_EC2_LOAD_DEFAULT_AMIS", "false")
+    # moto creates boto3 clients, which would otherwise look for the user's credentials, also at the metadata address.
+    os.environ.update(AWS_ACCESS_KEY_ID="sandbox", AWS_SECRET_ACCESS_KEY="sandbox", AWS_EC2_METADATA_DISABLED="true")
     os.environ["MOTO_ACCOUNT_ID"] = str(seed["account_id"])
     try:
         from werkzeug.serving import WSGIRequestHandler, make_server

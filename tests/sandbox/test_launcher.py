@@ -7,11 +7,14 @@ import json
 import os
 import pathlib
 import re
+import select
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
 import time
+from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "modules"))
 from harness import LAUNCHER, SEED, check, check_equal, find_python, main, request, sandbox  # noqa: E402
@@ -203,9 +206,21 @@ def refuses(python, folder):
         check(message in done.stderr and "Traceback" not in done.stderr, f"the message for the seed {text}: {done.stderr}")
 
 
+def looks_for_no_credentials(python, folder):
+    """`sandbox start` passes on no AWS variables. A loopback socket stands in for the metadata service."""
+    with socket.create_server(("127.0.0.1", 0)) as metadata:
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("AWS_") and "proxy" not in name.lower()}
+        environment |= {"HOME": str(folder), "AWS_EC2_METADATA_SERVICE_ENDPOINT": f"http://127.0.0.1:{metadata.getsockname()[1]}"}
+        with mock.patch.dict(os.environ, environment, clear=True), sandbox(python, folder, SEED) as ready:
+            scope = "AWS4-HMAC-SHA256 Credential=x/20260101/us-east-2/elasticfilesystem/aws4_request, SignedHeaders=host, Signature=0"
+            status, text = request(f"{ready['endpoint']}/2015-02-01/file-systems", None, "GET", {"Authorization": scope})
+        check(status == 200, text)
+        check(not select.select([metadata], [], [], 0)[0], "the emulator asked the metadata service for credentials")
+
+
 def test():
     python = find_python()
-    for part in (serves_as_proxy, rejects_like_aws, seeded, survives_a_crash_and_a_changed_project, ends, refuses):
+    for part in (serves_as_proxy, rejects_like_aws, seeded, survives_a_crash_and_a_changed_project, ends, refuses, looks_for_no_credentials):
         if sys.argv[1:] and part.__name__ not in sys.argv:
             continue
         with tempfile.TemporaryDirectory(prefix="csis-sandbox-") as folder:
