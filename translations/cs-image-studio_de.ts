@@ -3479,6 +3479,10 @@
         <source>What is left</source>
         <translation>Was offen ist</translation>
     </message>
+    <message>
+        <source>Only the revocation can be applied</source>
+        <translation>Nur der Entzug kann angewendet werden</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::StatelessOptions</name>

@@ -117,6 +117,8 @@ QString ReviewText::headline(Review::Status status)
 
 QString ReviewText::headline(const Review &review)
 {
+    if (review.asksToRevoke())
+        return tr("Only the revocation can be applied");
     if (review.isOutdated && review.status == Review::Status::AwaitingApproval)
         return tr("Plan is outdated");
     if (review.leavesChanges())
