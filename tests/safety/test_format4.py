@@ -65,4 +65,6 @@ class Format4(ProjectTest):
         approval = self.root / "approval.json"
         with self.edited("csis.yaml", "600 GiB", "500 GiB"):
             self.plan("--out", str(approval))
-        self.assertEqual(json.loads(approval.read_text()), json.loads((DATA / "approval.json").read_text()))
+        written = json.loads(approval.read_text())
+        del written["forecasts"]  # for what cannot be planned yet, which that version did not approve
+        self.assertEqual(written, json.loads((DATA / "approval.json").read_text()))
