@@ -114,7 +114,7 @@ private Q_SLOTS:
         const SimulatedRun run = m_lab->apply();
         QCOMPARE(run.exit, 1);
         VERIFY_HAS(conclusionOf(run),
-                   "Storage data – size: 500 → 600. This run did not finish applying disks.");
+                   "Storage data – size: 500 → 600. That failed: api error VolumeModificationRateExceeded");
         SimulatedAccount().refuse(volume, {});
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
     }
@@ -128,8 +128,7 @@ private Q_SLOTS:
         VERIFY_HAS(conclusion,
                    "backup.keep_days: 14 → 3, which lowers its protection. The gate blocked that.");
         VERIFY_HAS(conclusion, "--allow-change");
-        VERIFY_HAS(conclusion,
-                   "web is stopped, and must run to unmount. To finish, run `start web` and apply.");
+        VERIFY_HAS(conclusion, "This run did not finish applying machines.");
     }
 
     void encryptedValuesAreComparedAndNeverShown()

@@ -176,7 +176,7 @@ class Volumes(Everyday):
         self.cli("stop", "web", "--yes")
         self.assertIn("could mistake the restored storage", self.apply(code=1).text)
         self.cli("start", "web")
-        self.apply("instance-image")
+        self.apply()  # the blocked run created nothing
         copy = self.volume("copy")
         self.assertEqual((copy["SnapshotId"], copy["Size"], copy["State"]), (snapshot["id"], 25, "in-use"))
 
