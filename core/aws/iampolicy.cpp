@@ -280,7 +280,9 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     return scope;
 }
 
-QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
+namespace {
+
+QList<QJsonObject> writePolicies(const PolicyScope &scope, bool withBootstrap, bool withKeys)
 {
     PolicyWriter writer(scope);
     writer.addReading();
@@ -289,7 +291,7 @@ QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
     if (scope.hasInstances)
         writer.addInstances();
     writer.addStorages();
-    if (scope.hasInstances || scope.hasVolumes)
+    if (withKeys && (scope.hasInstances || scope.hasVolumes))
         writer.addVolumeKeys();
     if (scope.bakes)
         writer.addBakes();
@@ -302,6 +304,17 @@ QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
     PolicyWriter bootstrap(scope);
     bootstrap.addBootstrap();
     return everyday + bootstrap.policies();
+}
+
+} // namespace
+
+QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
+{
+    // Few accounts need the keys, and scripts rely on the number of policies.
+    const auto keysFit = [&](bool bootstrap) {
+        return writePolicies(scope, bootstrap, true).size() == writePolicies(scope, bootstrap, false).size();
+    };
+    return writePolicies(scope, withBootstrap, keysFit(false) && keysFit(true));
 }
 
 } // namespace csis::aws
