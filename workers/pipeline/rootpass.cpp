@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/rootpass.h"
 
+#include "core/aws/addresses.h"
 #include "core/base/tofustate.h"
 #include "core/events/applyprogress.h"
+#include "core/meta/resources.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
