@@ -39,7 +39,7 @@ QList<meta::Revocation> recordedRevocations(const meta::MetaState &meta);
 /// Those that the configuration would undo.
 QList<meta::Revocation> undoneRevocations(const config::Configuration &configuration,
                                           const meta::MetaState &meta);
-/// Stands for a revocation among sightings and proofs.
+/// Identifies a revocation among sightings and proofs.
 model::ItemRef itemOfRevocation(const meta::Revocation &revocation);
 
 /// Like a deletion, giving access back takes the user's name or one of `options.proofs`.

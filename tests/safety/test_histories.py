@@ -227,7 +227,7 @@ class User:
 
 
 class UnluckyUser(User):
-    """AWS refuses their requests, and their runs are killed. An action of AWS stands for a kill after that action."""
+    """AWS refuses their requests, and their runs are killed. A trouble that names an AWS action is a kill after it."""
 
     TROUBLES = (
         ("add", "launch capacity"),

@@ -129,7 +129,7 @@ private:
     lifecycle::SharedRecords m_records;
 };
 
-/// The same sequences, in which an entry stands for a person without access. Removing it gives access back.
+/// The same sequences, in which an entry represents a person without access. Removing it gives access back.
 class RestorationModel : public test::SimulatedTeam
 {
 public:

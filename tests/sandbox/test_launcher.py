@@ -207,7 +207,7 @@ def refuses(python, folder):
 
 
 def looks_for_no_credentials(python, folder):
-    """`sandbox start` passes on no AWS variables. A loopback socket stands in for the metadata service."""
+    """`sandbox start` passes on no AWS variables. A loopback socket simulates the metadata service."""
     with socket.create_server(("127.0.0.1", 0)) as metadata:
         environment = {name: value for name, value in os.environ.items() if not name.startswith("AWS_") and "proxy" not in name.lower()}
         environment |= {"HOME": str(folder), "AWS_EC2_METADATA_SERVICE_ENDPOINT": f"http://127.0.0.1:{metadata.getsockname()[1]}"}
