@@ -25,9 +25,9 @@ public:
 
     void addReading()
     {
-        allowInRegion("Read", m_scope.hasFileSystems
-                                  ? "ec2:Describe* elasticfilesystem:Describe* elasticfilesystem:List*"
-                                  : "ec2:Describe*");
+        allowInRegion("Read", m_scope.hasFileSystems ? "ec2:Describe* ec2:GetEbsDefaultKmsKeyId "
+                                                       "elasticfilesystem:Describe* elasticfilesystem:List*"
+                                                     : "ec2:Describe* ec2:GetEbsDefaultKmsKeyId");
         allow("ReadRoles",
               "iam:GetInstanceProfile iam:GetRole iam:GetRolePolicy iam:ListAttachedRolePolicies",
               rolesAndProfiles());
@@ -40,7 +40,6 @@ public:
     // These matter only if the account's default key for EBS is customer managed.
     void addVolumeKeys()
     {
-        allowInRegion("ReadVolumeKey", "ec2:GetEbsDefaultKmsKeyId");
         QJsonObject viaEc2{
             {u"StringLike"_s, QJsonObject{{u"kms:ViaService"_s, u"ec2.%1.*"_s.arg(m_scope.region)}}}};
         allow("UseVolumeKey",

@@ -33,8 +33,9 @@ QString adviceAfter(const QString &error)
     if (error.contains("InvalidKMSKey"_L1) ||
         (error.contains("EBS Volume"_L1) && error.contains("couldn't find resource"_L1)))
         return RefusalText::tr(
-            "AWS drops a new volume if you may not use its KMS key. Add the KMS statements "
-            "of `iam-policy` to your permissions, or ask the key's owner. Then try again.");
+            "AWS drops a new volume if you may not use its KMS key. Ask the key's owner for kms:CreateGrant, "
+            "kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt*. Then try "
+            "again.");
     return {};
 }
 

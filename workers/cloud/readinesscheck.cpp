@@ -231,8 +231,8 @@ private:
         if (const QString key = answer ? (*answer)["kmsKeyId"_L1].text : QString();
             !key.isEmpty() && !key.endsWith("alias/aws/ebs"_L1))
             add(ShortfallKind::Key,
-                tr("New volumes are encrypted with the key %1. If it is customer managed, you need the KMS "
-                   "statements of `iam-policy`, or AWS drops each volume after accepting it.")
+                tr("New volumes are encrypted with the key %1. If it is customer managed, you need "
+                   "permission to use it, or AWS drops each volume after accepting it.")
                     .arg(key),
                 true);
     }
