@@ -39,7 +39,9 @@ function(csis_test name)
   if(TARGET ${program})
     list(APPEND T_NEEDS ${program})
   endif()
-  if(NOT T_TIMEOUT)
+  if(NOT T_TIMEOUT AND "slow" IN_LIST T_LABELS) # they share the cores with the long tests
+    set(T_TIMEOUT 600)
+  elseif(NOT T_TIMEOUT)
     set(T_TIMEOUT 120)
   endif()
 
