@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/publickeys.h"
 
+#include "core/meta/resources.h"
 #include "core/rules/findings.h"
 #include "core/rules/mending.h"
 #include "core/terraform/sources.h"
@@ -84,6 +85,32 @@ void checkUsersHaveKeys(const Subject &subject, Findings &findings)
             findings.add(
                 user.ref(), u"name"_s,
                 u"user '%1' has no SSH key and cannot log in; add one under `public_keys`"_s.arg(user.name));
+    }
+}
+
+// An unknown key is only a warning, but here the next apply would take it for a revocation.
+void checkMisspelledKeys(const Subject &subject, Findings &findings)
+{
+    const auto hasKeys = [&](const model::User &user) {
+        return std::ranges::any_of(subject.configuration.instances, [&](const model::Instance &one) {
+            return !meta::Resources(subject.meta)
+                        .find(one.kind, one.name)
+                        .contents.accounts.value(user.name)
+                        .keys.isEmpty();
+        });
+    };
+    for (const model::User &user : subject.configuration.users) {
+        if (user.node.entry(u"public_keys") || !user.isEnabled)
+            continue;
+        for (const yaml::Entry &entry : user.node.entries()) {
+            const QString &key = entry.key.text();
+            if (!model::userKind().field(key) && model::userKind().keysLike(key).contains("public_keys"_L1) &&
+                hasKeys(user))
+                findings.add(
+                    user, entry.key,
+                    u"'%1' would lose every SSH key, because `%2` is not read; write `public_keys`"_s.arg(
+                        user.name, key));
+        }
     }
 }
 
@@ -175,6 +202,7 @@ QList<Rule> publicKeyRules()
 {
     return {
         {u"user.damaged-key"_s, Severity::Warning, checkKeysAreComplete},
+        {u"user.misspelled-keys"_s, Severity::Error, checkMisspelledKeys},
         {u"user.no-key"_s, Severity::Warning, checkUsersHaveKeys},
     };
 }

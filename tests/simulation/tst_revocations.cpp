@@ -183,7 +183,7 @@ private Q_SLOTS:
         const QByteArray original = fileBytes(project.path());
         const QByteArray declaration = published("gpu");
         for (const auto &[before, after] : {std::pair("users: [member]", "users: [membr]"),
-                                            {"member, public_keys", "member, uid: x, public_key"}}) {
+                                            {"member, public_keys", "member, public_key"}}) {
             project.edit(before, after);
             CSIS_ENDS_WITH(applyUnattended(project), 1);
             QCOMPARE(published("gpu"), declaration);
