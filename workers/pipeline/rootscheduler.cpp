@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/rootscheduler.h"
 
+#include "core/aws/addresses.h"
 #include "core/lifecycle/intent.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/pipeline/reviewfile.h"
@@ -75,26 +76,54 @@ void RootScheduler::planAll()
 
 void RootScheduler::applyAll()
 {
-    const Runs storages = plan(rootsOf("storage"_L1));
-    Batch ready;
-    Batch waiting;
-    for (const PlannedRoot *planned : rootsOf("instance-image"_L1))
-        (needsStorages(*planned, storages) ? waiting : ready).append(planned);
-    const Runs instances = plan(ready);
+    const Runs storages = prepare(rootsOf("storage"_L1));
+    Batch waiting = rootsOf("instance-image"_L1);
+    Runs instances = planBeside(storages, waiting);
+    instances += plan(takeIndependent(waiting, storages));
     const Runs deletions = applyStorages(storages);
     applyInstances(instances + plan(waiting));
     finish(deletions, !m_context.stepFailed && !m_context.declined);
 }
 
-bool RootScheduler::needsStorages(const PlannedRoot &planned, const Runs &storages) const
+RootScheduler::Batch RootScheduler::takeIndependent(Batch &waiting, const Runs &storages) const
+{
+    Batch ready;
+    for (const PlannedRoot *planned : std::exchange(waiting, {}))
+        (needsStorages(*planned->root, storages) ? waiting : ready).append(planned);
+    return ready;
+}
+
+// Plans and gates the storages. If none is expected to change, instances are planned at the same time. Such a
+// plan is discarded unseen if the storages prove that wrong, and its root module goes on waiting.
+RootScheduler::Runs RootScheduler::planBeside(const Runs &storages, Batch &waiting)
+{
+    const bool expectsChange =
+        std::ranges::contains(m_context.forecast.items, aws::storagesKind, &events::PendingItem::kind);
+    Runs early = prepare(expectsChange ? Batch() : takeIndependent(waiting, storages));
+    const Outcomes plans = runTogether(storages + early, lifecycle::StepKind::Plan);
+    review(storages, plans);
+    for (ProjectRoot *run : std::exchange(early, {})) {
+        if (!plans.contains(run) || (!mustStop() && !needsStorages(run->root(), storages))) {
+            early.append(run);
+            continue;
+        }
+        waiting.append(&*std::ranges::find(m_roots, &run->root(), &PlannedRoot::root));
+        m_context.runner->skip(waiting.last()->deferred.parent, tr("waits for the storages"));
+        m_runs.remove_if([run](const ProjectRoot &one) { return &one == run; });
+    }
+    review(early, plans);
+    return early;
+}
+
+bool RootScheduler::needsStorages(const lifecycle::Root &root, const Runs &storages) const
 {
     const auto changes = [&](const model::StorageMapping &mount) {
         return std::ranges::any_of(
             storages, [&](const ProjectRoot *run) { return run->changesOutputOf(mount.storage); });
     };
-    return !lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, *planned.root).isEmpty() ||
+    return !lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root).isEmpty() ||
            std::ranges::any_of(m_context.emitted->instances, [&](const model::Instance &instance) {
-               return instance.type == planned.root->name && std::ranges::any_of(instance.storages, changes);
+               return instance.type == root.name && std::ranges::any_of(instance.storages, changes);
            });
 }
 
@@ -187,7 +216,7 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
     return true;
 }
 
-RootScheduler::Runs RootScheduler::plan(const Batch &batch)
+RootScheduler::Runs RootScheduler::prepare(const Batch &batch)
 {
     Runs runs;
     // One init at a time: they share the provider cache.
@@ -201,10 +230,27 @@ RootScheduler::Runs RootScheduler::plan(const Batch &batch)
         runs.last()->leaveOut(lackingStorages(*planned->root));
         runs.last()->prepare();
     }
-    for (const lifecycle::StepKind kind :
-         {lifecycle::StepKind::Plan, lifecycle::StepKind::Gate, lifecycle::StepKind::ListEffects})
-        runTogether(runs, kind);
     return runs;
+}
+
+RootScheduler::Runs RootScheduler::plan(const Batch &batch)
+{
+    const Runs runs = prepare(batch);
+    review(runs, runTogether(runs, lifecycle::StepKind::Plan));
+    return runs;
+}
+
+void RootScheduler::review(const Runs &runs, const Outcomes &plans)
+{
+    const auto finishSteps = [&](const Outcomes &outcomes) {
+        for (ProjectRoot *run : runs) {
+            if (outcomes.contains(run))
+                run->finishStep(outcomes[run]);
+        }
+    };
+    finishSteps(plans);
+    finishSteps(runTogether(runs, lifecycle::StepKind::Gate));
+    finishSteps(runTogether(runs, lifecycle::StepKind::ListEffects));
 }
 
 void RootScheduler::finish(const Runs &runs, bool mayApply)
@@ -219,7 +265,7 @@ void RootScheduler::finish(const Runs &runs, bool mayApply)
     }
 }
 
-void RootScheduler::runTogether(const Runs &runs, lifecycle::StepKind kind)
+RootScheduler::Outcomes RootScheduler::runTogether(const Runs &runs, lifecycle::StepKind kind)
 {
     QList<RootRun *> active;
     QList<PlannedStep> steps;
@@ -229,9 +275,10 @@ void RootScheduler::runTogether(const Runs &runs, lifecycle::StepKind kind)
             steps.append(*step);
         }
     }
-    const QList<process::Outcome> outcomes = m_context.runner->runAll(steps);
-    for (qsizetype i = 0; i < active.size(); ++i)
-        active[i]->finishStep(outcomes[i]);
+    Outcomes outcomes;
+    for (const process::Outcome &outcome : m_context.runner->runAll(steps))
+        outcomes.insert(active.takeFirst(), outcome);
+    return outcomes;
 }
 
 } // namespace csis::runs

@@ -26,17 +26,22 @@ public:
 private:
     using Batch = QList<const PlannedRoot *>;
     using Runs = QList<ProjectRoot *>;
+    using Outcomes = QHash<const RootRun *, process::Outcome>;
 
     Batch rootsOf(QLatin1StringView lifecycle) const;
     void planAll();
     void applyAll();
     Runs applyStorages(const Runs &storages);
     void applyInstances(const Runs &instances);
-    bool needsStorages(const PlannedRoot &planned, const Runs &storages) const;
+    Batch takeIndependent(Batch &waiting, const Runs &storages) const;
+    Runs planBeside(const Runs &storages, Batch &waiting);
+    bool needsStorages(const lifecycle::Root &root, const Runs &storages) const;
     QStringList lackingStorages(const lifecycle::Root &root) const;
     bool mustWait(const PlannedRoot &planned);
+    Runs prepare(const Batch &batch);
     Runs plan(const Batch &batch);
-    void runTogether(const Runs &runs, lifecycle::StepKind kind);
+    void review(const Runs &runs, const Outcomes &plans);
+    Outcomes runTogether(const Runs &runs, lifecycle::StepKind kind);
     void finish(const Runs &runs, bool mayApply);
     bool mustStop() const;
 
