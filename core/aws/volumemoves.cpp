@@ -61,12 +61,18 @@ bool updatesMountsAtBoot(const config::Configuration &configuration, const meta:
     return configuration.settings.config.liveUpdates && contents.hasReconciler && contents.fetchesAccounts;
 }
 
-bool couldMistakeAtBoot(const model::Storage &storage, const meta::MetaState &meta, const QString &instance)
+bool couldMistakeAtBoot(const config::Configuration &configuration, const model::Storage &storage,
+                        const meta::MetaState &meta, const QString &instance)
 {
-    // A volume that took the place of its original has none.
-    return !storage.snapshotId.isEmpty() && storage.replacesVolume.isEmpty() &&
-           !std::ranges::contains(meta.launchParams.value(instance).mounts, storage.name,
-                                  &meta::LaunchMount::storage);
+    const QList<meta::LaunchMount> mounts = meta.launchParams.value(instance).mounts;
+    const auto isCopy = [&](const meta::LaunchMount &mount) {
+        const model::Storage *other = configuration.storage(mount.storage);
+        return other && !other->snapshotId.isEmpty() && other->replacesVolume.isEmpty();
+    };
+    // A volume that took the place of its original can only be mistaken for another copy.
+    return !storage.snapshotId.isEmpty() &&
+           !std::ranges::contains(mounts, storage.name, &meta::LaunchMount::storage) &&
+           (storage.replacesVolume.isEmpty() || std::ranges::any_of(mounts, isCopy));
 }
 
 terraform::Step unmountStep(const Scope &scope, const Place &place, const QString &instance,

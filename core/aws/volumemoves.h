@@ -29,7 +29,8 @@ bool updatesMountsAtBoot(const config::Configuration &configuration, const meta:
                          const QString &instance);
 
 /// Whether a stopped instance could take a restored volume for its original, whose UUID it has.
-bool couldMistakeAtBoot(const model::Storage &storage, const meta::MetaState &meta, const QString &instance);
+bool couldMistakeAtBoot(const config::Configuration &configuration, const model::Storage &storage,
+                        const meta::MetaState &meta, const QString &instance);
 
 /// The step that unmounts a storage and leaves its receipt in `place`.
 terraform::Step unmountStep(const Scope &scope, const Place &place, const QString &instance,

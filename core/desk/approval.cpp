@@ -55,7 +55,7 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
 
 bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &planned)
 {
-    if (planned.isExposed || planned.blocked)
+    if (planned.isExposed || planned.isAdopted || planned.blocked)
         return false;
     if (!planned.destroysData && planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())
         return true;

@@ -118,6 +118,8 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
     if (planned.action == ReviewAction::Replace && planned.item.kind == "instances"_L1 &&
         planned.destroysData)
         phrases.append(terminatedFirst());
+    if (planned.isAdopted)
+        phrases.append(tr("what already exists in AWS is adopted"));
     if (planned.isExposed)
         phrases.append(tr("it becomes less protected"));
     line.text = phrases.join(planned.action == ReviewAction::Create ? u", "_s : u"; "_s);

@@ -84,7 +84,8 @@ void GateReview::addConsequences(ItemChanges &item, const events::Change &change
     for (const gate::Loss &loss : change.losses) {
         item.blocked |= loss.lossClass >= gate::LossClass::Exposure && loss.sanctionedBy.isEmpty();
         item.destroysData |= loss.lossClass == gate::LossClass::Loss;
-        item.isExposed |= loss.lossClass == gate::LossClass::Exposure;
+        (loss.rule == "import"_L1 ? item.isAdopted : item.isExposed) |=
+            loss.lossClass == gate::LossClass::Exposure;
         item.widensAccess |= loss.lossClass == gate::LossClass::Exposure && isStateless;
         // An outage rule compares old and new values, which says little about a resource that is re-created.
         if (action != ReviewAction::Replace || loss.lossClass != gate::LossClass::Outage)

@@ -43,6 +43,7 @@ struct ItemChanges
     bool applied = false;
     cost::Difference cost = {};
     QList<events::EffectKind> effects = {};
+    bool isAdopted = false; ///< it exists in AWS, and enters the state
     bool isExposed = false; ///< the gate found that it widens access, even if that is allowed
 
     qsizetype finishedResources() const

@@ -297,6 +297,11 @@ QJsonObject toJson(const Remaining &remaining)
     return writeObject(remaining);
 }
 
+QString reportedName(PendingItem::Action action)
+{
+    return write(action).toString();
+}
+
 QString reportedName(EffectKind kind)
 {
     return write(kind).toString();

@@ -27,6 +27,7 @@ QList<SideEffect> sideEffectsFrom(const QJsonValue &array);
 
 /// As events and approvals spell it.
 QString reportedName(EffectKind kind);
+QString reportedName(PendingItem::Action action);
 /// "ok", "failed", "refused" or "stopped".
 QString verdictName(RunVerdict verdict);
 /// The line that answers a question.

@@ -93,6 +93,7 @@ private Q_SLOTS:
             {"an unknown price", [](Review &now) { now.items[0].cost.hasUnknown = true; }},
             {"a replacement", [](Review &now) { now.items[0].resources[0].action = ReviewAction::Replace; }},
             {"lost data", [](Review &now) { now.items[0].destroysData = true; }},
+            {"an import", [](Review &now) { now.items[0].isAdopted = true; }},
             {"wider access", [](Review &now) { now.items[0].isExposed = true; }},
             {"a side effect", [](Review &now) { now.items[0].effects = {events::EffectKind::Unmount}; }},
             {"a new warning", [](Review &now) { now.warnings = {u"over budget"_s}; }},

@@ -4,6 +4,7 @@
 #include "core/secrets/opener.h"
 #include "tests/review/texts.h"
 #include "tests/simulation/account.h"
+#include "tests/simulation/lab.h"
 #include "tests/support/countingrandom.h"
 
 using namespace Qt::StringLiterals;
@@ -129,6 +130,27 @@ private Q_SLOTS:
                    "backup.keep_days: 14 → 3, which lowers its protection. The gate blocked that.");
         VERIFY_HAS(conclusion, "--allow-change");
         VERIFY_HAS(conclusion, "This run did not finish applying machines.");
+    }
+
+    void withoutLiveUpdatesAnUnmountNeedsARunningInstance()
+    {
+        m_lab.reset();
+        const SimulatedProject project(
+            labProject().replace("packages: [git], ", "").replace("idle_stop: 1h, ", "") +
+            "config: {live_updates: false}\n");
+        CSIS_ENDS_WITH(project.apply(), 0);
+        CSIS_ENDS_WITH(project.command("stop gpu --yes"), 0);
+        project.edit("[data, shared]", "[shared]");
+        VERIFY_HAS(project.apply().err, "when it boots. Run `start gpu`, and apply again.");
+        const Printed status = project.command("status");
+        VERIFY_HAS(QString(status.out + status.err),
+                   "gpu is stopped, and must run to unmount. To finish, run `start gpu` and apply.");
+        CSIS_ENDS_WITH(
+            project.command("unmount storage --instance gpu --storage data --confirm --mount-point /mnt/data "
+                            "--workdir generated/instance-image/machines/instance-generation"),
+            0);
+        CSIS_ENDS_WITH(project.apply(), 0);
+        QCOMPARE(holderOf("data"), QString());
     }
 
     void encryptedValuesAreComparedAndNeverShown()

@@ -3,6 +3,9 @@
 // One apply orders its own steps, and a failure stays with its item. OpenTofu and AWS are simulated.
 #include "tests/simulation/lab.h"
 
+#include <QDirIterator>
+#include <QJsonDocument>
+
 using namespace csis;
 using namespace csis::test;
 using namespace Qt::StringLiterals;
@@ -126,6 +129,22 @@ private Q_SLOTS:
         QVERIFY(!project.command("validate").err.contains("snapshot_id"_L1));
     }
 
+    void aStoppedInstanceGetsNoSecondCopyOfAVolume()
+    {
+        const SimulatedProject project(labProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        CSIS_ENDS_WITH(project.command("snapshot create data"), 0);
+        CSIS_ENDS_WITH(project.command("snapshot restore snap-00000000000000001 --as copy"), 0);
+        CSIS_ENDS_WITH(project.command("snapshot restore snap-00000000000000001 --in-place"), 0);
+        project.edit("[shared]", "[shared, copy]");
+        CSIS_ENDS_WITH(project.apply(), 0);
+        CSIS_ENDS_WITH(project.command("stop web --yes"), 0);
+        project.edit("[data, shared]", "[shared]");
+        project.edit("[shared, copy]", "[shared, copy, data]");
+        VERIFY_HAS(project.apply().err, "start web");
+        QCOMPARE(holderOf("data"), instanceId("gpu"));
+    }
+
     void aFailedRestoreKeepsTheDataAndIsFinishedLater()
     {
         const SimulatedProject project(labProject());
@@ -170,6 +189,26 @@ private Q_SLOTS:
         SimulatedAccount().set(u"aws_instance"_s, instanceId("gpu"), u"instance_type"_s, u"g5.xlarge"_s);
         CSIS_ENDS_WITH(apply(), 0);
         QVERIFY(!holderOf("next-home").isEmpty());
+    }
+
+    void instancesArePlannedAgainIfTheStoragesChangeUnexpectedly()
+    {
+        const SimulatedProject project(labProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        QDirIterator states(QFileInfo(project.path()).path(), {u"*disks*.tfstate"_s},
+                            QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
+        while (states.hasNext()) {
+            QJsonObject state = QJsonDocument::fromJson(fileBytes(states.next())).object();
+            state[u"outputs"] = QJsonObject();
+            QVERIFY(writeBytes(states.filePath(), QJsonDocument(state).toJson()));
+        }
+        project.edit("packages: [git]", "packages: [vim]");
+        const SimulatedRun run = project.apply();
+        CSIS_ENDS_WITH(run, 0);
+        QVERIFY2(std::ranges::contains(run.sent<events::StepFinished>(), u"waits for the storages"_s,
+                                       &events::StepFinished::skipped),
+                 ending(run.err).constData());
+        QCOMPARE(conclusionOf(run), inEffect);
     }
 
     void aBlockedInstanceIsFoundBeforeTheQuestion()

@@ -244,6 +244,7 @@ CommandCatalog::Requests CommandCatalog::recoveryRequests() const
              tr("Delete"), {requiredField(tr("Snapshots"), u"name"_s)})}};
     all[u"undelete"_s].applyPrompt = tr("It is declared again. The next apply brings it back.");
     all[u"snapshot-restore"_s].applyPrompt = tr("The next apply restores the snapshot.");
+    all[u"snapshot-restore"_s].withheld = {u"--in-place"_s}; // that is "Roll back"
     all[u"snapshot-delete"_s].isIrreversible = true;
     return all;
 }

@@ -125,7 +125,7 @@ Result<QList<events::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan
         }
         for (const QString &name : change.attaches) {
             if (const model::Storage *storage = m_configuration->storage(name);
-                storage && aws::couldMistakeAtBoot(*storage, m_tree.meta, instance.name))
+                storage && aws::couldMistakeAtBoot(*m_configuration, *storage, m_tree.meta, instance.name))
                 return failure(u"side-effect.unsafe"_s, mistakenVolumeMessage(instance.name, name));
         }
     }

@@ -5,51 +5,32 @@
 #include "core/aws/reconciler.h"
 #include "core/operations/liveupdate.h"
 #include "core/operations/verification.h"
+#include "workers/cloud/accountparameters.h"
 #include "workers/cloud/machinesession.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/runs/say.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
 
-Result<QJsonDocument> askSsm(const cloud::AwsClient &client, const QString &action,
-                             const QJsonObject &request)
+Result<void> publishWithout(const cloud::AccountParameters &parameters, const aws::Grants &grants)
 {
-    return client.call(u"ssm"_s, u"AmazonSSM."_s + action, QJsonDocument(request).toJson())
-        .transform([](const QByteArray &body) { return QJsonDocument::fromJson(body); });
-}
-
-Result<void> publishWithout(const cloud::AwsClient &client, const QString &prefix, const aws::Grants &grants)
-{
-    const auto nameOf = [&](qsizetype index) -> QString { return prefix + QString::number(index); };
     QStringList parts;
-    while (parts.isEmpty() || parts.size() < parts.first().section(u' ', 0, 0).toInt()) {
-        const auto part = askSsm(client, u"GetParameter"_s, {{u"Name"_s, nameOf(parts.size())}});
+    for (const Result<QString> &part : parameters.read()) {
         if (!part)
             return std::unexpected(part.error());
-        parts.append((*part)["Parameter"_L1]["Value"_L1].toString());
+        parts.append(*part);
     }
     const std::optional<QString> published = aws::joinedParts(parts);
     if (!published)
         return failure(u"live.failed"_s, tr("its published declaration is incomplete"));
     const QStringList reduced = aws::publishedParts(aws::withoutGrants(*published, grants));
-    for (qsizetype i = 0; i < reduced.size() && reduced != parts; ++i) {
-        // A stop must not leave parts that do not belong together.
-        const auto written = askSsm(client.stoppedBy({}), u"PutParameter"_s,
-                                    {{u"Name"_s, nameOf(i)},
-                                     {u"Value"_s, reduced[i]},
-                                     {u"Type"_s, u"String"_s},
-                                     {u"Overwrite"_s, true}});
-        if (!written)
-            return std::unexpected(written.error());
-    }
-    return {};
+    return reduced == parts ? Result<void>() : parameters.write(reduced);
 }
 
 RevocationResult readRevocationReport(const live::Invocation &answer, const aws::Grants &grants)
@@ -118,8 +99,7 @@ RevocationResult deliverRevocation(const cloud::AwsClient &client, const lifecyc
 {
     using enum RevocationResult::State;
     const QString &id = loss.contents.instance;
-    const Result<void> published =
-        publishWithout(client, u"/csis/%1/accounts/%2/"_s.arg(profile, id), loss.grants);
+    const Result<void> published = publishWithout({client, profile, id}, loss.grants);
     const auto found = cloud::describeInstances(client, cloud::ec2Filters({{u"instance-id"_s, id}}));
     const QString state = found ? found->value(0)["instanceState"_L1]["name"_L1].text : u"unknown"_s;
     if (state.isEmpty() || state == "terminated"_L1)

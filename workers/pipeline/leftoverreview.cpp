@@ -5,13 +5,12 @@
 #include "core/aws/serviceroles.h"
 #include "core/aws/volumemoves.h"
 #include "core/lifecycle/instanceupdates.h"
+#include "workers/cloud/accountparameters.h"
 #include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/statequery.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
-
-#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -58,17 +57,12 @@ void addAttachedParts(aws::Leftover &leftover, const live::Element &instance, co
 // These are named after the instance. If one cannot be read, its creation fails and says so.
 void addNamedParts(aws::Leftover &leftover, const cloud::AwsClient &client, const aws::InstanceView &view)
 {
-    for (int index = 0, count = view.fetchesAccounts() ? 1 : 0; index < count; ++index) {
-        const QJsonObject request{
-            {u"Name"_s, u"/csis/%1/accounts/%2/%3"_s.arg(view.profile, leftover.id, QString::number(index))}};
-        if (const auto part =
-                client.call(u"ssm"_s, u"AmazonSSM.GetParameter"_s, QJsonDocument(request).toJson())) {
-            count = QJsonDocument::fromJson(*part)["Parameter"_L1]["Value"_L1]
-                        .toString()
-                        .section(u' ', 0, 0)
-                        .toInt();
+    const auto parts = view.fetchesAccounts()
+                           ? cloud::AccountParameters(client, view.profile, leftover.id).read()
+                           : QList<Result<QString>>();
+    for (qsizetype index = 0; index < parts.size(); ++index) {
+        if (parts[index])
             leftover.parts.insert(uR"(aws_ssm_parameter.accounts["%1"])"_s.arg(index), {});
-        }
     }
     for (const QString &action : {u"start"_s, u"stop"_s}) {
         const QString name = u"csis-%1-%2"_s.arg(leftover.id, action);
@@ -182,6 +176,9 @@ void takeOverBackupPolicies(RunContext &run)
             return run.clientOf(*runtime).and_then(
                 [&](const cloud::AwsClient &client) { return cloud::backupPoliciesOf(client, role, names); });
         });
+        if (!ids && !run.stopped())
+            run.note(tr("Not checked: whether %1 has a backup policy already. Cause: %2")
+                         .arg(names.join(u", "_s), ids.error().message));
         for (const QString &name : ids ? ids->keys() : QStringList())
             run.leftovers[{aws::storagesKind, name}].parts.insert(part, ids->value(name));
     }

@@ -101,7 +101,7 @@ QString reasonToStart(const RunContext &context, const lifecycle::Root &root, co
         return {};
     for (const model::StorageMapping &mapping : instance.storages) {
         const model::Storage *storage = context.emitted->storage(mapping.storage);
-        if (storage && aws::couldMistakeAtBoot(*storage, meta, instance.name))
+        if (storage && aws::couldMistakeAtBoot(*context.emitted, *storage, meta, instance.name))
             return mistakenVolumeMessage(instance.name, storage->name);
     }
     for (const lifecycle::Step &step : root.deferred) {

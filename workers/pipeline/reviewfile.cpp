@@ -6,6 +6,7 @@
 #include "core/base/text.h"
 #include "core/desk/approval.h"
 #include "core/desk/gatereview.h"
+#include "core/events/codec.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
@@ -42,7 +43,7 @@ QString forecastDigest(const RunContext &context, const QString &root)
     for (const events::PendingItem &item : context.forecast.items) {
         if (item.root != root)
             continue;
-        words << item.name << QString::number(int(item.action))
+        words << item.name << events::reportedName(item.action)
               << aws::resourceId(context.tree.meta, item.ref());
         for (const SettingChange &change : item.settings)
             words << change.owner << change.key << change.before << change.after;
