@@ -3,7 +3,7 @@
 #include "app/studio/sharingcontroller.h"
 
 #include "core/desk/changesummary.h"
-#include "widgets/editpage/mergewindow.h"
+#include "widgets/editpage/mergedialog.h"
 #include "widgets/shell/sharedialog.h"
 
 #include <QDir>
@@ -225,10 +225,10 @@ void SharingController::askToResolve(QList<desk::MergeConflict> conflicts)
                                                       "Nothing is merged until you choose what to keep.")
                                                        .arg(open->file));
     const qsizetype index = open - conflicts.begin();
-    auto *window = new shell::MergeWindow(open->file, open->base, QString::fromUtf8(open->mine).remove(u'\r'),
-                                          open->theirs, m_window, shell::MergeWindow::Other::Colleague);
+    auto *window = new shell::MergeDialog(open->file, open->base, open->mine, open->theirs, m_window,
+                                          shell::MergeDialog::Other::Colleague);
     m_workspace->closeWithProject(window);
-    connect(window, &shell::MergeWindow::taken, this, [this, conflicts, index](QString text) mutable {
+    connect(window, &shell::MergeDialog::taken, this, [this, conflicts, index](QString text) mutable {
         desk::MergeConflict &conflict = conflicts[index];
         conflict.resolution =
             (conflict.mine.contains("\r\n") ? text.replace(u'\n', u"\r\n"_s) : text).toUtf8();

@@ -13,3 +13,4 @@ csis_test(config_template_stages SOURCES tst_template_stages.cpp templatetrees.h
 csis_test(config_template_help SOURCES tst_template_help.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)
 csis_test(config_templates_jinja SOURCES tst_templates_jinja.cpp USES csis_core_template)
 csis_test(config_templates_jinja_record PYTHON jinja/record.py --check)
+csis_test(config_text_merge SOURCES tst_textmerge.cpp USES csis_core_config)

@@ -9,7 +9,7 @@
 #include "widgets/shell/mainwindow.h"
 #include "widgets/workspace/palette.h"
 #include "widgets/workspace/refresher.h"
-#include "widgets/editpage/mergewindow.h"
+#include "widgets/editpage/mergedialog.h"
 #include "widgets/statepage/stateview.h"
 #include "widgets/workspace/views.h"
 
@@ -162,9 +162,9 @@ private Q_SLOTS:
     {
         MainWindow window;
         window.workspace()->setProject(u"/some/quickstart"_s, {});
-        window.workspace()->closeWithProject(new MergeWindow(u"cfg/a.yml"_s, "a\n", u"b\n"_s, "c\n", &window));
+        window.workspace()->closeWithProject(new MergeDialog(u"cfg/a.yml"_s, "a\n", "b\n", "c\n", &window));
         window.workspace()->setProject({}, {});
-        QVERIFY(window.findChildren<MergeWindow *>().isEmpty());
+        QVERIFY(window.findChildren<MergeDialog *>().isEmpty());
     }
 
     // What plans saw of the world is said beside the records.

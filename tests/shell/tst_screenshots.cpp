@@ -17,7 +17,7 @@
 #include "widgets/workspace/editortabs.h"
 #include "widgets/operations/editsheet.h"
 #include "widgets/editpage/findview.h"
-#include "widgets/editpage/mergewindow.h"
+#include "widgets/editpage/mergedialog.h"
 #include "widgets/editpage/references.h"
 #include "widgets/statepage/stateview.h"
 
@@ -221,7 +221,7 @@ private Q_SLOTS:
         walkPicture(*sheet, u"sheet-rename"_s + suffix);
         sheet->reject();
         const QString file = window.tabs()->currentFile();
-        auto *merge = new shell::MergeWindow(file, studio.session().bytes(file), QString::fromUtf8(studio.session().bytes(file)).replace(u"name:"_s, u"name: my"_s),
+        auto *merge = new shell::MergeDialog(file, studio.session().bytes(file), studio.session().bytes(file).replace("name:", "name: my"),
                                  QByteArray(studio.session().bytes(file)).replace("name:", "name: their") + "# theirs\n", &window);
         merge->show();
         walkPicture(*merge, u"merge"_s + suffix);

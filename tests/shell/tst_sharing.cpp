@@ -63,16 +63,38 @@ private Q_SLOTS:
         studio.window().workspace()->action(u"file.clone"_s)->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(studio.session().isOpen() && studio.settle(), 30'000);
 
-        push("300");
-        writeProject(u"team"_s, "200");
+        push("300\n  - name: theirs\nusers: [{name: joined}]");
+        writeProject(u"team"_s, "200\n  - name: mine");
         activate(studio.window());
         runFromPalette(studio, u"Get changes"_s);
         QTRY_VERIFY_WITH_TIMEOUT(studio.window().findChild<QDialog *>(u"compare-window"_s), 30'000);
         const auto *merge = studio.window().findChild<QDialog *>(u"compare-window"_s);
-        click(*merge, u"All theirs"_s);
+        QCOMPARE(merge->findChildren<QComboBox *>().size(), 1);
+        click(*merge, u"Mine in every conflict"_s);
+        CSIS_SHOWS(*merge, u"joined"_s);
         click(*merge, u"Use this text"_s);
         QTRY_VERIFY_WITH_TIMEOUT(visibleText(studio.window()).contains(u"Got 1 change"_s), 30'000);
-        QVERIFY(fileBytes(m_home.filePath(u"team/csis.yaml"_s)).endsWith("size: 300\n"));
+        QVERIFY(fileBytes(m_home.filePath(u"team/csis.yaml"_s))
+                    .endsWith("size: 200\n  - name: mine\n  - name: theirs\nusers: [{name: joined}]\n"));
+    }
+
+    void aRepositoryWithAReadmeIsJoined()
+    {
+        git(u"init --bare --initial-branch=trunk new.git"_s);
+        git(u"init --initial-branch=trunk hosting"_s);
+        QVERIFY(writeBytes(m_home.filePath(u"hosting/README.md"_s), "# New\n"));
+        git(u"-C hosting add ."_s);
+        git(u"-C hosting commit -m Initial"_s);
+        git(u"-C hosting push ../new.git trunk"_s);
+        writeProject(u"own"_s, "10");
+        const desk::GitSharing own(m_home.filePath(u"own"_s), {});
+        desk::ShareRequest request{.message = u"Share"_s, .remote = m_home.filePath(u"team.git"_s)};
+        QCOMPARE(own.share(request).error_or(Error()).id, u"share.other-project"_s);
+        request.remote = m_home.filePath(u"new.git"_s);
+        QCOMPARE(own.share(request).error_or(Error()).message, QString());
+        git(u"clone new.git joined"_s);
+        QCOMPARE(fileBytes(m_home.filePath(u"joined/README.md"_s)), "# New\n");
+        QVERIFY(fileBytes(m_home.filePath(u"joined/csis.yaml"_s)).endsWith("size: 10\n"));
     }
 };
 

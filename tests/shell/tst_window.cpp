@@ -17,7 +17,7 @@
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/effect/effect.h"
-#include "widgets/editpage/mergewindow.h"
+#include "widgets/editpage/mergedialog.h"
 #include "workers/live/windowstate.h"
 
 #include <QApplication>
@@ -264,12 +264,12 @@ private Q_SLOTS:
 
         QTRY_VERIFY(barButton(bar, u"Compare"_s));
         QTest::mouseClick(barButton(bar, u"Compare"_s), Qt::LeftButton);
-        auto *compare = window.findChild<shell::MergeWindow *>();
+        auto *compare = window.findChild<shell::MergeDialog *>();
         QVERIFY(compare);
         // Yours has a line more at the top, the disk one at the end: nothing to choose.
-        QVERIFY(compare->useButton()->isEnabled());
-        QVERIFY(compare->result().startsWith(u"# mine\n"_s));
-        QVERIFY(compare->result().contains(u"# theirs"_s));
+        QVERIFY(barButton(compare, u"Use this text"_s)->isEnabled());
+        QVERIFY(compare->findChild<preview::CodeView *>()->code().startsWith("# " + file.toUtf8() + "\n# mine\n"));
+        QVERIFY(compare->findChild<preview::CodeView *>()->code().contains("# theirs"));
         compare->close();
 
         QTest::mouseClick(barButton(bar, u"Overwrite"_s), Qt::LeftButton);

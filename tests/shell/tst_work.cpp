@@ -15,7 +15,7 @@
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/editpage/helpview.h"
-#include "widgets/editpage/mergewindow.h"
+#include "widgets/editpage/mergedialog.h"
 #include "widgets/statepage/stateview.h"
 
 #include <QAbstractButton>
@@ -69,11 +69,6 @@ bool isRaised(shell::MainWindow &window, const QString &dock)
 int lineOf(Studio &studio, const QString &file, const QString &text)
 {
     return int(studio.window().tabs()->document(file)->text().section(text, 0, 0).count(u'\n'));
-}
-
-QTreeWidgetItem *place(shell::MergeWindow *window, int index)
-{
-    return window->places()->topLevelItem(index);
 }
 
 } // namespace
@@ -264,24 +259,18 @@ private Q_SLOTS:
         look::MessageBar *bar = window.tabs()->currentView()->messageBar();
         QTRY_VERIFY_WITH_TIMEOUT(barButton(bar, u"Compare"_s), 10'000);
         QTest::mouseClick(barButton(bar, u"Compare"_s), Qt::LeftButton);
-        auto *merge = window.findChild<shell::MergeWindow *>();
+        auto *merge = window.findChild<shell::MergeDialog *>();
         QVERIFY(merge);
-        QCOMPARE(merge->places()->topLevelItemCount(), 3);
-        QCOMPARE(place(merge, 0)->text(1), u"changed by you"_s);
-        QCOMPARE(place(merge, 1)->text(1), u"changed on both sides"_s);
-        QCOMPARE(place(merge, 2)->text(1), u"changed on disk"_s);
-        QVERIFY(!merge->useButton()->isEnabled());
-        QVERIFY(merge->headText().contains(u"choose a version"_s));
+        QCOMPARE(merge->findChildren<QComboBox *>().size(), 1);
+        QCOMPARE(merge->findChild<QComboBox *>()->accessibleName(), u"Version of storages › homes › lifecycle › ia_days"_s);
+        QVERIFY(!barButton(merge, u"Use this text"_s)->isEnabled());
         test::keepPictures(merge, u"merge"_s);
         // One window a file, of the newest text; it goes with the tree.
         QTest::mouseClick(barButton(bar, u"Compare"_s), Qt::LeftButton);
-        QCOMPARE(window.findChildren<shell::MergeWindow *>().size(), 1);
-        merge = window.findChild<shell::MergeWindow *>();
-        QCOMPARE(merge->places()->topLevelItemCount(), 3);
-        merge->places()->setCurrentItem(place(merge, 1));
-        QTest::keyClick(merge->places(), Qt::Key_D);
-        QVERIFY(merge->useButton()->isEnabled());
-        QTest::mouseClick(merge->useButton(), Qt::LeftButton);
+        QCOMPARE(window.findChildren<shell::MergeDialog *>().size(), 1);
+        merge = window.findChild<shell::MergeDialog *>();
+        QTest::keyClick(merge->findChild<QComboBox *>(), Qt::Key_T);
+        QTest::mouseClick(barButton(merge, u"Use this text"_s), Qt::LeftButton);
         const QByteArray wanted = QByteArray(disk).replace("Keep: \"no\"", "Keep: mine");
         QCOMPARE(window.tabs()->document(storages)->bytes(), wanted);
         QVERIFY(!bar->isVisible());

@@ -4,7 +4,7 @@
 
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
-#include "widgets/editpage/mergewindow.h"
+#include "widgets/editpage/mergedialog.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/workspace/editortabs.h"
 
@@ -102,14 +102,14 @@ void FilePrompts::compareWithDisk(const QString &file, const QByteArray &onDisk)
     m_workspace->tabs()->flush();
     const editor::EditorDocument *document = m_workspace->tabs()->document(file);
     const int revision = document->revision();
-    for (MergeWindow *older : m_workspace->window()->findChildren<MergeWindow *>()) { // one window per file
+    for (MergeDialog *older : m_workspace->window()->findChildren<MergeDialog *>()) { // one window per file
         if (older->file() == file)
             delete older;
     }
-    auto *window =
-        new MergeWindow(file, document->baseBytes(), document->text(), onDisk, m_workspace->window());
+    auto *window = new MergeDialog(file, document->baseBytes(), document->text().toUtf8(), onDisk,
+                                   m_workspace->window());
     m_workspace->closeWithProject(window);
-    connect(window, &MergeWindow::taken, this, [this, file, onDisk, revision](const QString &text) {
+    connect(window, &MergeDialog::taken, this, [this, file, onDisk, revision](const QString &text) {
         editor::EditorDocument *now = m_workspace->tabs()->document(file);
         if (now->revision() != revision) {
             m_workspace->showMessage(look::MessageBar::Kind::Warning,

@@ -167,6 +167,42 @@ SharingStatus GitSharing::status(bool fetches) const
     return status;
 }
 
+bool GitSharing::isUnrelated(const QString &branch) const
+{
+    return !branch.isEmpty() && !run({u"merge-base"_s, u"HEAD"_s, branch});
+}
+
+// A hosting service can start a repository with a README. That is joined, but another project is not.
+Result<void> GitSharing::checkJoinable(const QString &branch) const
+{
+    if (!isUnrelated(branch) ||
+        line({u"ls-tree"_s, branch, u"--"_s, u"csis.yaml"_s, u"cfg"_s, u"meta-state"_s}).isEmpty())
+        return {};
+    return failure(u"share.other-project"_s,
+                   tr("That repository has another project already. Use a new repository, or open that "
+                      "project with File > Open a shared project."));
+}
+
+// An address that cannot be used is not kept.
+Result<void> GitSharing::addRemote(const QString &address) const
+{
+    Result<void> done = run({u"remote"_s, u"add"_s, u"--"_s, u"origin"_s, address});
+    if (!done)
+        return done;
+    done = fetch();
+    QStringList branches =
+        line({u"for-each-ref"_s, u"--format=%(refname:lstrip=3)"_s, u"refs/remotes/origin"_s})
+            .split(u'\n', Qt::SkipEmptyParts);
+    branches.removeAll(u"HEAD"_s);
+    if (done && branches.size() == 1 && !run({u"rev-parse"_s, u"--verify"_s, u"-q"_s, u"HEAD"_s}))
+        done = run({u"symbolic-ref"_s, u"HEAD"_s, u"refs/heads/"_s + branches.first()});
+    done = done.and_then([this] { return checkJoinable(upstream()); });
+    return done ? done
+                : GitSharing(m_git.folder, {}, m_git.environment)
+                      .run({u"remote"_s, u"remove"_s, u"origin"_s})
+                      .and_then([&] { return done; });
+}
+
 Result<void> GitSharing::prepare(const ShareRequest &request) const
 {
     const SharingStatus before = status(false);
@@ -178,10 +214,8 @@ Result<void> GitSharing::prepare(const ShareRequest &request) const
         done = run({u"config"_s, u"--"_s, u"user.name"_s, request.authorName}).and_then([&] {
             return run({u"config"_s, u"--"_s, u"user.email"_s, request.authorEmail});
         });
-    if (done && before.remote.isEmpty() && !request.remote.isEmpty()) // a mistyped address is not kept
-        done = run({u"ls-remote"_s, u"--heads"_s, u"--"_s, request.remote}).and_then([&] {
-            return run({u"remote"_s, u"add"_s, u"--"_s, u"origin"_s, request.remote});
-        });
+    if (done && before.remote.isEmpty() && !request.remote.isEmpty())
+        done = addRemote(request.remote);
     return done;
 }
 
@@ -202,6 +236,8 @@ Result<void> GitSharing::share(const ShareRequest &request) const
     if (!done || remote.isEmpty())
         return done;
     done = fetch();
+    if (done && isUnrelated(upstream()))
+        done = receive({}, false).transform([](const Received &) {});
     if (done && status(false).behind > 0)
         return failure(u"share.behind"_s, tr("Your changes are committed, but not shared yet, because a "
                                              "colleague has shared newer ones. Get those first."));
@@ -282,14 +318,16 @@ Result<GitSharing::Received> GitSharing::receive(const QList<MergeConflict> &res
     if (!before.hasIdentity)
         return failure(u"share.identity"_s, tr("Your own changes have to be committed first, and git does "
                                                "not know your name yet. Choose Share changes."));
-    Result<void> done = commit(u"Save local changes before a merge"_s);
+    Result<void> done =
+        checkJoinable(theirs).and_then([this] { return commit(u"Save local changes before a merge"_s); });
     // Aborting a merge can lose uncommitted changes, and the commit covers only the project's directory.
     if (done && !line({u"status"_s, u"--porcelain"_s, u"--untracked-files=no"_s, u"--"_s, u":/"_s}).isEmpty())
         done = failure(u"share.busy"_s,
                        tr("The repository has uncommitted changes outside this project. Commit them first."));
     if (!done)
         return std::unexpected(done.error());
-    done = unstoppable.run({u"merge"_s, u"-q"_s, u"--no-edit"_s, u"--ff"_s, u"--no-autostash"_s, theirs});
+    done = unstoppable.run({u"merge"_s, u"-q"_s, u"--no-edit"_s, u"--ff"_s, u"--no-autostash"_s,
+                            u"--allow-unrelated-histories"_s, theirs});
     if (!done && unstoppable.run({u"rev-parse"_s, u"--verify"_s, u"-q"_s, u"MERGE_HEAD"_s})) {
         done = unstoppable.resolve(resolved, sharesMetaState, received);
         if (!done || !received.conflicts.isEmpty()) {

@@ -44,6 +44,9 @@ private:
     QString upstream() const;
     Result<void> checkIdle() const;
     Result<void> fetch() const;
+    bool isUnrelated(const QString &branch) const;
+    Result<void> checkJoinable(const QString &branch) const;
+    Result<void> addRemote(const QString &address) const;
     Result<void> prepare(const ShareRequest &request) const;
     Result<void> commit(const QString &message) const;
     Result<void> resolve(const QList<MergeConflict> &resolved, bool sharesMetaState,

@@ -3,7 +3,7 @@
 #include "workers/live/session.h"
 
 #include "core/base/text.h"
-#include "core/base/threeway.h"
+#include "core/config/textmerge.h"
 #include "workers/files/systemrandom.h"
 #include "workers/live/sessionjob.h"
 
@@ -13,17 +13,10 @@ namespace csis::live {
 
 namespace {
 
-// Latin-1 maps bytes to characters one to one, so the merge preserves any encoding.
 std::optional<QByteArray> mergeWithoutConflict(const QByteArray &base, const QByteArray &mine, const QByteArray &disk)
 {
-    const auto lines = [](const QByteArray &bytes) { return QString::fromLatin1(bytes).split(u'\n'); };
-    QStringList merged;
-    for (const ThreeWayBlock &block : threeWay(lines(base), lines(mine), lines(disk))) {
-        if (block.kind == ThreeWayBlock::Kind::Conflict)
-            return std::nullopt;
-        merged += block.kind == ThreeWayBlock::Kind::Theirs ? block.theirs : block.mine;
-    }
-    return merged.join(u'\n').toLatin1();
+    const config::MergedText merged = config::mergeTexts(base, mine, disk);
+    return merged.conflicts.isEmpty() ? std::optional(merged.bytes) : std::nullopt;
 }
 
 } // namespace
