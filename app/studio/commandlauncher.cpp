@@ -16,6 +16,9 @@ CommandLauncher::CommandLauncher(shell::MainWindow *window, SaveGuard *saving,
     : m_window(window), m_workspace(window->workspace()), m_saving(saving), m_project(std::move(project))
 {
     connect(m_workspace, &shell::Workspace::commandAsked, this, &CommandLauncher::launch);
+    // Its "Try again" is for the other target.
+    connect(m_workspace, &shell::Workspace::targetChanged, m_workspace->message(shell::Topic::Command),
+            &look::MessageBar::dismiss);
 }
 
 void CommandLauncher::launch(const shell::CommandRequest &request)
@@ -44,7 +47,7 @@ void CommandLauncher::launch(const shell::CommandRequest &request)
 void CommandLauncher::readDeclarations(const shell::CommandRequest &request)
 {
     auto *command = new BackgroundCommand;
-    command->setParent(this);
+    command->setParent(m_workspace->project());
     const auto output = std::make_shared<QByteArray>();
     connect(command, &BackgroundCommand::output, this,
             [output](const QByteArray &bytes) { *output += bytes; });
@@ -95,6 +98,7 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
         target = m_workspace->target();
     QWidget *parent = QApplication::activeModalWidget();
     auto *dialog = new CommandDialog(request, target, parent ? parent : m_window);
+    m_workspace->closeWithProject(dialog);
     dialog->open();
     if (!request.items.isEmpty() || request.run) {
         connect(dialog, &CommandDialog::confirmed, this, [this, dialog, request, invocation] {
@@ -127,7 +131,7 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
     connect(command, &CommandController::finished, this, [this, prompt = request.applyPrompt](int exitCode) {
         Q_EMIT finished();
         if (exitCode == 0 && !prompt.isEmpty())
-            m_window->resources()->offerPlan(prompt);
+            m_workspace->showStatus(prompt);
     });
     if (request.confirmation.isEmpty())
         start();
@@ -162,13 +166,13 @@ void CommandLauncher::runInRows(const shell::CommandRequest &request, const Invo
                     connect(
                         again, &QAction::triggered, this,
                         [this, request, invocation] {
-                            m_workspace->messages()->dismiss();
+                            m_workspace->message(shell::Topic::Command)->dismiss();
                             runInRows(request, invocation);
                         },
                         Qt::QueuedConnection);
-                    m_workspace->messages()->showMessage(look::MessageBar::Kind::Error,
-                                                         u"%1: %2"_s.arg(request.title, cause),
-                                                         isShown ? QList{again} : QList<QAction *>());
+                    m_workspace->message(shell::Topic::Command)
+                        ->showMessage(look::MessageBar::Kind::Error, u"%1: %2"_s.arg(request.title, cause),
+                                      isShown ? QList{again} : QList<QAction *>());
                 }
                 Q_EMIT finished();
             });

@@ -18,6 +18,7 @@
 #include "workers/live/examples.h"
 #include "workers/live/windowstate.h"
 
+#include <QApplication>
 #include <QDir>
 #include <QFileDialog>
 #include <QSaveFile>
@@ -106,7 +107,7 @@ void Controller::connectSession()
 {
     using live::Session;
     connect(&m_session, &Session::opened, this, [this](const QString &root) {
-        m_window.workspace()->setProject(root, m_session.files());
+        m_window.workspace()->setProject(root, m_session.files(), std::exchange(m_overlays, {}));
         live::WindowState state = windowState();
         if (m_window.preferencesUi()->preferences().rememberTrees)
             state.addRecentTree(root);
@@ -116,7 +117,20 @@ void Controller::connectSession()
         m_surveyed = false;
     });
     connect(&m_session, &Session::openFailed, this,
-            [this](const QString &message) { m_window.workspace()->showMessage(look::MessageBar::Kind::Error, message); });
+            [this](const QString &message) { m_window.workspace()->showMessage(look::MessageBar::Kind::Error, message, {m_window.actions()->action(u"file.new"_s)}); });
+    const shell::FilePrompts *prompts = m_window.editPage()->prompts();
+    connect(&m_session, &Session::folderMissing, prompts, &shell::FilePrompts::folderMissing);
+    connect(prompts, &shell::FilePrompts::locateAsked, this, [this] {
+        if (const QString folder = m_window.askFolder(tr("Where is the project now?")); !folder.isEmpty())
+            m_session.relocate(QDir(folder).absolutePath());
+    });
+    connect(&m_session, &Session::relocated, this, [this](const QString &problem) {
+        if (!problem.isEmpty())
+            return m_window.workspace()->showMessage(look::MessageBar::Kind::Error, problem);
+        m_window.workspace()->message(shell::Topic::Folder)->dismiss();
+        m_window.workspace()->message(shell::Topic::Reply)->dismiss();
+        m_window.workspace()->setRoot(m_treeRoot = m_session.root());
+    });
     connect(&m_session, &Session::closed, this, [this] {
         m_window.workspace()->setProject({}, {});
         treeIsClosed(std::exchange(m_treeRoot, {}));
@@ -232,7 +246,7 @@ void Controller::showWizard()
         leaveProject([this, directory] {
             open(directory);
             connect(&m_session, &live::Session::opened, this, [workspace = m_window.workspace()] {
-                workspace->messages()->showMessage(look::MessageBar::Kind::Ok, tr("The project is ready. Add what your team needs, and then plan and apply it."),
+                workspace->message(shell::Topic::Guide)->showMessage(look::MessageBar::Kind::Ok, tr("The project is ready. Add what your team needs, and then plan and apply it."),
                                                    {workspace->action(u"project.add-users"_s), workspace->action(u"project.add-instances"_s), workspace->action(u"project.add-storages"_s)});
             }, Qt::SingleShotConnection);
         });
@@ -265,17 +279,13 @@ void Controller::connectRunsPage()
 {
     using shell::RunOptionsButton;
     RunOptionsButton *options = m_window.runsPage()->options();
-    options->setOverlays(m_overlays);
-    const auto selectSources = [this, options] {
-        m_overlays = options->overlays();
-        m_session.setSources(isSandbox(), m_overlays);
-    };
-    connect(options, &RunOptionsButton::overlaysChanged, this, selectSources);
+    const auto selectSources = [this] { m_session.setSources(isSandbox(), overlays()); };
+    connect(m_window.workspace(), &shell::Workspace::overlaysChanged, this, selectSources);
     connect(m_window.workspace(), &shell::Workspace::targetChanged, this, selectSources);
-    connect(options, &RunOptionsButton::overlayFileAsked, this, [this, options] {
+    connect(options, &RunOptionsButton::overlayFileAsked, this, [this] {
         const QString path = QFileDialog::getOpenFileName(&m_window, tr("Add overlay"), m_session.root(), tr("YAML files (*.yaml *.yml)"));
         if (!path.isEmpty())
-            options->setOverlays(m_overlays + QStringList{QDir(m_session.root()).relativeFilePath(path)});
+            m_window.workspace()->setOverlays(overlays() + QStringList{QDir(m_session.root()).relativeFilePath(path)});
     });
 }
 
@@ -319,6 +329,11 @@ void Controller::showTerraformFolder()
     shown->activateWindow();
 }
 
+QStringList Controller::overlays() const
+{
+    return m_overlays + m_window.workspace()->project()->overlays;
+}
+
 bool Controller::isSandbox() const
 {
     return m_window.workspace()->target() == run::Target::Sandbox;
@@ -332,7 +347,7 @@ QString Controller::commandLine() const
 Invocation Controller::projectInvocation() const
 {
     QStringList arguments{u"--root-dir"_s, m_session.root()};
-    for (const QString &overlay : m_overlays)
+    for (const QString &overlay : overlays())
         arguments << u"--overlay"_s << overlay;
     return {commandLine(), arguments, m_session.root(), m_window.preferencesUi()->preferences()};
 }
@@ -350,7 +365,8 @@ void Controller::leaveProject(const std::function<void()> &leave)
         m_window.workspace()->showMessage(look::MessageBar::Kind::Warning, tr("A run is active. Stop it, or wait for it to finish, before you leave this project."));
         return;
     }
-    m_window.workspace()->commitEdits();
+    if (!m_window.workspace()->commitEdits())
+        return;
     const QStringList unsaved = m_session.modifiedFiles();
     const shell::CloseAnswer answer = unsaved.isEmpty() ? shell::CloseAnswer::Discard : m_window.askClose({unsaved, false});
     if (answer == shell::CloseAnswer::Discard) {
@@ -393,15 +409,24 @@ void Controller::keepLayout()
 void Controller::closeAfterRun(bool save, bool stopsRun)
 {
     const auto close = [this] { m_window.closeNow(); };
-    m_runs.afterRun(stopsRun, [this, save, close] { save ? m_saving.saveThen(close) : close(); });
+    m_runs.afterRun(stopsRun, [this, save, stopsRun, close] {
+        shell::Workspace *workspace = m_window.workspace();
+        workspace->message(shell::Topic::Closing)->dismiss();
+        if (!stopsRun && m_window.runsPage()->current()->state().exitCode != 0)
+            workspace->showMessage(look::MessageBar::Kind::Warning, tr("Studio stays open, because the run did not succeed."));
+        else if (!workspace->commitEdits() || QApplication::activeModalWidget())
+            workspace->showMessage(look::MessageBar::Kind::Info, tr("Studio stays open, because a dialog was open when the run finished."));
+        else
+            save ? m_saving.saveThen(close) : close();
+    });
     if (stopsRun || !m_runs.isActive())
         return;
     auto *stay = new QAction(tr("Stay open"), this);
     connect(stay, &QAction::triggered, this, [this] {
         m_runs.cancelAfterRun();
-        m_window.workspace()->messages()->dismiss();
+        m_window.workspace()->message(shell::Topic::Closing)->dismiss();
     });
-    m_window.workspace()->messages()->showMessage(look::MessageBar::Kind::Info, tr("Studio saves and closes when the run has finished."), {stay}, false);
+    m_window.workspace()->message(shell::Topic::Closing)->showMessage(look::MessageBar::Kind::Info, tr("Studio saves and closes when the run has finished."), {stay}, false);
 }
 
 } // namespace csis::studio

@@ -30,7 +30,7 @@ class Controller : public QObject
 {
     Q_OBJECT
 public:
-    /// With a tree, it is read and judged while the window is made. `overlays` are files laid over every tree that is
+    /// With a tree, it is read and judged while the window is made. `overlays` are files laid over the first tree that is
     /// opened, as `--overlay` of the command line. `settings`: the folder for preferences and window state; empty: the
     /// user's own.
     explicit Controller(const QString &tree = {}, const QStringList &overlays = {}, const QString &settings = {}, QObject *parent = nullptr);
@@ -71,6 +71,7 @@ private:
     void chooseKeyFile(QObject *owner, const std::function<void(const QString &)> &then);
     /// Calls `leave` once the user has saved or discarded the project's unsaved files.
     void leaveProject(const std::function<void()> &leave);
+    QStringList overlays() const;
     bool isSandbox() const;
     QString commandLine() const;
     /// With the options that select the project and its overlays, and no command.
@@ -90,7 +91,7 @@ private:
     void usePrices(const cost::PriceBook &prices);
     bool openEarly(const QString &tree);
 
-    QStringList m_overlays;
+    QStringList m_overlays; ///< until the first project takes them
     desk::PreferenceStore m_store;
     QString m_stateFile;
     desk::Desk m_desk;

@@ -56,20 +56,20 @@ void Controller::connectDesk()
     });
     connect(m_window.preferencesUi(), &shell::PreferencesUi::surveyAsked, this, &Controller::survey);
     connect(m_window.resources(), &shell::ResourceOperations::recordsAsked, this, [this](shell::Operation operation, const QString &name, const QString &build) {
-        m_desk.changeRecords(m_session.root(), m_overlays, isSandbox(), name, build, operation == shell::Operation::Forget);
+        m_desk.changeRecords(m_session.root(), overlays(), isSandbox(), name, build, operation == shell::Operation::Forget);
     });
     connect(&m_desk, &Desk::recordsChanged, this, [this](const QString &root, const QStringList &lines, const QString &error) {
         if (root == m_session.root())
             m_window.resources()->recordsChanged(lines, error);
     });
     connect(m_window.actions()->action(u"tools.account"_s), &QAction::triggered, this, [this] {
-        m_window.workspace()->showMessage(look::MessageBar::Kind::Info, tr("Checking the account…"));
+        m_window.workspace()->showStatus(tr("Checking the account…"));
         m_desk.askAccounts(m_session.root(), configuration(), m_window.preferencesUi()->preferences(), isSandbox());
     });
     connect(&m_desk, &Desk::accountsAsked, this, [this](const QString &root, const std::shared_ptr<const live::AccountLook> &look) {
         if (root != m_session.root())
             return;
-        m_window.workspace()->showMessage(look::MessageBar::Kind::Ok, tr("The account check has finished. See Problems for the results."));
+        m_window.workspace()->showStatus(tr("The account check has finished. See Problems for the results."));
         m_session.setAccount(look);
         m_accountTimer.start();
     });

@@ -159,8 +159,10 @@ void RunController::runsListed(const QString &root, const QList<desk::PastRun> &
     m_attached = active->id;
     m_page->current()->begin(run::choiceOf(*active), true);
     m_desk->followRun(root, active->id);
-    m_window->workspace()->showMessage(look::MessageBar::Kind::Info,
-                                       tr("Following a run that was started outside this window."));
+    m_window->workspace()
+        ->message(shell::Topic::Run)
+        ->showMessage(look::MessageBar::Kind::Info,
+                      tr("Following a run that was started outside this window."));
 }
 
 void RunController::showPastRun(const QString &id)

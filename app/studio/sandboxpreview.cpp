@@ -42,7 +42,7 @@ void SandboxPreview::compare()
     const rules::VerdictPtr verdict = m_window->workspace()->verdict();
     if (!verdict || !verdict->emitted || std::exchange(m_comparing, true))
         return;
-    const auto work = [verdict, overlays = m_window->runsPage()->options()->overlays(),
+    const auto work = [verdict, overlays = m_window->workspace()->project()->overlays,
                        shown = m_window->editPage()->preview()->model()->shown()] {
         return preview::comparison(desk::compareSandboxFiles(*verdict, overlays), shown);
     };

@@ -10,6 +10,7 @@ SaveGuard::SaveGuard(live::Session *session) : m_session(session)
     const auto drop = [this] { m_waiting.clear(); };
     connect(session, &Session::conflict, this, drop);
     connect(session, &Session::saveFailed, this, drop);
+    connect(session, &Session::folderMissing, this, drop);
     connect(session, &Session::closed, this, drop);
     // Queued, so that the window has learned of the save before the work goes on.
     connect(session, &Session::saved, this, &SaveGuard::continueIfSaved, Qt::QueuedConnection);

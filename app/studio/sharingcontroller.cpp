@@ -82,7 +82,7 @@ void SharingController::showProgress(const QString &text)
 {
     auto *stop = new QAction(tr("Cancel"), this);
     connect(stop, &QAction::triggered, this, &SharingController::cancel);
-    m_workspace->messages()->showMessage(MessageKind::Info, text, {stop}, false);
+    m_workspace->message(shell::Topic::Sharing)->showMessage(MessageKind::Info, text, {stop}, false);
 }
 
 void SharingController::refresh(bool fetches)
@@ -124,7 +124,7 @@ QString SharingController::proposedMessage() const
 void SharingController::showDialog(const desk::SharingStatus &status)
 {
     if (!status.remote.isEmpty() && !status.hasUnshared()) {
-        m_workspace->showMessage(MessageKind::Ok, tr("Everything is shared already."));
+        m_workspace->showStatus(tr("Everything is shared already."));
         return;
     }
     auto *dialog = new shell::ShareDialog(status, proposedMessage(), m_window);
@@ -156,8 +156,7 @@ void SharingController::showDialog(const desk::SharingStatus &status)
                         refreshSoon();
                         if (shared) {
                             m_fetchProblem.clear();
-                            m_workspace->showMessage(
-                                MessageKind::Ok,
+                            m_workspace->showStatus(
                                 isLocal ? tr("Your changes are committed. To share them, add a repository.")
                                         : tr("Your changes are shared."));
                         }
@@ -191,6 +190,7 @@ void SharingController::receive(const QList<desk::MergeConflict> &resolved)
             return git.receive(resolved, isShared);
         },
         [this](const Result<Received> &received) {
+            m_workspace->message(shell::Topic::Sharing)->dismiss();
             Q_EMIT m_workspace->rescanAsked();
             if (!received) {
                 m_workspace->showMessage(MessageKind::Error, received.error().message);
@@ -201,15 +201,15 @@ void SharingController::receive(const QList<desk::MergeConflict> &resolved)
             if (!received->conflicts.isEmpty())
                 askToResolve(received->conflicts);
             else if (received->needsSync)
-                m_workspace->messages()->showMessage(MessageKind::Warning,
-                                                     tr("The changes are merged. You have both applied, so "
-                                                        "update the meta-state with the Cloud target."),
-                                                     {m_workspace->action(u"state.sync"_s)});
+                m_workspace->message(shell::Topic::Sharing)
+                    ->showMessage(MessageKind::Warning,
+                                  tr("The changes are merged. You have both applied, so "
+                                     "update the meta-state with the Cloud target."),
+                                  {m_workspace->action(u"state.sync"_s)});
             else
-                m_workspace->showMessage(MessageKind::Ok,
-                                         received->commits == 0
-                                             ? tr("There are no new changes.")
-                                             : tr("Got %n change(s).", nullptr, received->commits));
+                m_workspace->showStatus(received->commits == 0
+                                            ? tr("There are no new changes.")
+                                            : tr("Got %n change(s).", nullptr, received->commits));
         });
 }
 
@@ -221,9 +221,6 @@ void SharingController::askToResolve(QList<desk::MergeConflict> conflicts)
         afterSaving([this, conflicts] { receive(conflicts); });
         return;
     }
-    m_workspace->showMessage(MessageKind::Warning, tr("You and a colleague changed the same lines in %1. "
-                                                      "Nothing is merged until you choose what to keep.")
-                                                       .arg(open->file));
     const qsizetype index = open - conflicts.begin();
     auto *window = new shell::MergeDialog(open->file, open->base, open->mine, open->theirs, m_window,
                                           shell::MergeDialog::Other::Colleague);
@@ -234,6 +231,7 @@ void SharingController::askToResolve(QList<desk::MergeConflict> conflicts)
             (conflict.mine.contains("\r\n") ? text.replace(u'\n', u"\r\n"_s) : text).toUtf8();
         askToResolve(conflicts);
     });
+    connect(window, &QDialog::rejected, this, [this] { m_workspace->showStatus(tr("Nothing was merged.")); });
     window->show();
 }
 
@@ -253,6 +251,7 @@ void SharingController::clone()
     inBackground(
         root, [remote](const desk::GitSharing &git) { return git.clone(remote); },
         [this, root](const Result<void> &cloned) {
+            m_workspace->message(shell::Topic::Sharing)->dismiss();
             if (cloned)
                 Q_EMIT m_window->openAsked(root);
             else

@@ -205,7 +205,7 @@ private Q_SLOTS:
         QTest::keyClicks(name, u"taken"_s);
         click(*dialog(studio), u"Declare storage"_s);
         QTRY_COMPARE(dialog(studio)->exitCode(), 2);
-        QVERIFY(studio.window().workspace()->messages()->isHidden());
+        QVERIFY(studio.window().workspace()->messages()->text().isEmpty());
         name->selectAll();
         QTest::keyClicks(name, u"monday"_s);
         click(*dialog(studio), u"Declare storage"_s);

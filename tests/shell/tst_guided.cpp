@@ -132,10 +132,7 @@ private Q_SLOTS:
         apply(sheet);
         QVERIFY(!textOf(studio, instances).contains(u"name: results"_s));
         QVERIFY(textOf(studio, instances).contains(u"      - name: homes\n        mount_point: /mnt/homes\n"_s));
-        // The next step is one press away.
-        const look::MessageBar *bar = studio.window().workspace()->messages();
-        QVERIFY2(bar->text().endsWith(u"The next apply detaches the storage from analysis."_s), qPrintable(bar->text()));
-        QVERIFY(bar->findChild<QToolButton *>());
+        QVERIFY(studio.window().statusLine()->statusText().contains(u"The next apply detaches the storage from analysis."_s));
         QVERIFY(studio.settle());
         QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
     }
@@ -192,7 +189,7 @@ private Q_SLOTS:
         QVERIFY2(sheet->notesText().contains(u"module.instance_analysis.aws_instance.this"_s), qPrintable(sheet->notesText()));
         apply(sheet);
         QTRY_VERIFY(studio.read(u"meta-state/pins.yaml"_s).contains("pending_replacements:\n  analysis: ami-2"));
-        QTRY_VERIFY(studio.window().workspace()->messages()->text().startsWith(u"instance analysis: pin moved ami-1 -> ami-2."_s));
+        QTRY_VERIFY(studio.window().statusLine()->statusText().contains(u"instance analysis: pin moved ami-1 -> ami-2."_s));
         QTRY_VERIFY(studio.session().verdict()->meta.pins.pendingReplacements.contains(u"analysis"_s));
 
         chosen(studio, u"instances"_s, u"gone"_s);

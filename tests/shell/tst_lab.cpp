@@ -94,8 +94,6 @@ class TestLab : public QObject
     void plan()
     {
         press(window(), Qt::Key_F5, Qt::ControlModifier);
-        if (!m_studio->session().modifiedFiles().isEmpty())
-            click(window(), u"Save all and run"_s);
         QTRY_VERIFY(window().runsPage()->current()->state().isActive());
         awaitReview(*m_studio, Status::AwaitingApproval);
     }

@@ -179,7 +179,6 @@ private Q_SLOTS:
         QVERIFY(studio.session().modifiedFiles().isEmpty());
         setField(studio, u"machine_type"_s, u"t3.micro"_s); // without Enter
         press(studio.window(), Qt::Key_F5);
-        click(studio.window(), u"Save all and run"_s);
         QTRY_VERIFY(studio.read(u"used"_s).contains("t3.micro"));
     }
 

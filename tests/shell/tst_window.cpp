@@ -351,10 +351,6 @@ private Q_SLOTS:
         QTest::keyClick(editorOf(studio), Qt::Key_Return);
         QVERIFY(studio.settle());
         QTest::keyClick(&window, Qt::Key_F5);
-        QVERIFY(!studio.controller().runner()->isRunning());
-        QVERIFY(window.workspace()->messages()->isVisible());
-        QTRY_VERIFY(barButton(window.workspace()->messages(), u"Save all and run"_s));
-        QTest::mouseClick(barButton(window.workspace()->messages(), u"Save all and run"_s), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 10'000);
         QVERIFY(studio.read(file).startsWith("# more\n"));
     }

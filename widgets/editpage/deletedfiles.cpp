@@ -38,6 +38,8 @@ void DeletedFiles::compare()
             view->messageBar()->dismiss();
         return now->tree.files.contains(file);
     });
+    if (m_reported.isEmpty())
+        m_workspace->message(Topic::DeletedFile)->dismiss();
 }
 
 void DeletedFiles::report(const QString &file, const rules::Verdict &before)
@@ -66,7 +68,6 @@ void DeletedFiles::report(const QString &file, const rules::Verdict &before)
     const QByteArray bytes = before.tree.files.value(file);
     auto *restore = new QAction(tr("Restore the file"), this);
     connect(restore, &QAction::triggered, this, [this, tabs, file, bytes] {
-        m_workspace->messages()->dismiss();
         Q_EMIT tabs->edited(file, bytes);
         Q_EMIT m_workspace->saveAsked(file, false);
         Q_EMIT m_workspace->rescanAsked();
@@ -76,12 +77,13 @@ void DeletedFiles::report(const QString &file, const rules::Verdict &before)
                              : tr("%1 was deleted from the disk. It declared these deployed items: %2.")
                                    .arg(file, lost.join(u", "_s));
     const editor::EditorView *view = tabs->view(file);
+    m_reported.insert(file);
     if (view) {
-        m_reported.insert(file);
         view->messageBar()->showMessage(look::MessageBar::Kind::Warning, text, {restore}, false);
     }
     if (!lost.isEmpty() && !(view && view->isVisible()))
-        m_workspace->messages()->showMessage(look::MessageBar::Kind::Warning, text, {restore});
+        m_workspace->message(Topic::DeletedFile)
+            ->showMessage(look::MessageBar::Kind::Warning, text, {restore});
 }
 
 } // namespace csis::shell

@@ -469,10 +469,8 @@ void EditPage::replaceInTree(const desk::SearchQuestion &question, const QString
         m_workspace->showMessage(look::MessageBar::Kind::Warning,
                                  tr("Nothing was edited: the file has changed or is read-only."));
     else
-        m_workspace->showMessage(
-            look::MessageBar::Kind::Info,
-            tr("Replaced in %1: %n place(s). Nothing is saved yet.", nullptr, int(places))
-                .arg(tr("%n file(s)", nullptr, int(edits->size()))));
+        m_workspace->showStatus(tr("Replaced in %1: %n place(s).", nullptr, int(places))
+                                    .arg(tr("%n file(s)", nullptr, int(edits->size()))));
 }
 
 } // namespace csis::shell

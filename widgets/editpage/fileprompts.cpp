@@ -20,13 +20,23 @@ FilePrompts::FilePrompts(Workspace *workspace) : QObject(workspace), m_workspace
     connect(m_workspace->tabs(), &EditorTabs::closeAsked, this, [this](const QString &file) {
         editor::EditorView *shown = m_workspace->tabs()->view(file);
         auto *save = new QAction(tr("Save"), shown);
-        connect(save, &QAction::triggered, this,
-                [this, file] { Q_EMIT m_workspace->saveAsked(file, false); });
+        const auto close = [tabs = m_workspace->tabs(), shown] {
+            if (tabs->indexOf(shown) >= 0)
+                Q_EMIT tabs->tabCloseRequested(tabs->indexOf(shown));
+        };
+        connect(save, &QAction::triggered, this, [this, file, shown, close] {
+            connect(shown->messageBar(), &look::MessageBar::dismissed, shown, close,
+                    Qt::SingleShotConnection);
+            Q_EMIT m_workspace->saveAsked(file, false);
+        });
         auto *discard = new QAction(tr("Discard"), shown);
-        connect(discard, &QAction::triggered, this, [this, file] { Q_EMIT m_workspace->reloadAsked(file); });
-        shown->messageBar()->showMessage(
-            look::MessageBar::Kind::Warning,
-            tr("This file is not saved. Save it or discard the changes, then close it."), {save, discard});
+        connect(discard, &QAction::triggered, this, [this, file, close] {
+            Q_EMIT m_workspace->reloadAsked(file);
+            close();
+        });
+        shown->messageBar()->showMessage(look::MessageBar::Kind::Warning,
+                                         tr("This file is not saved. Save it before closing?"),
+                                         {save, discard});
     });
     connect(m_workspace->tabs(), &EditorTabs::leftBehind, this, [this](const QStringList &files) {
         m_workspace->showMessage(look::MessageBar::Kind::Warning,
@@ -45,6 +55,7 @@ void FilePrompts::recoveryConflict(const QString &file, const QByteArray &base)
 void FilePrompts::fileSaved(const QString &file, const QByteArray &bytes)
 {
     m_workspace->tabs()->fileSaved(file, bytes);
+    m_workspace->message(Topic::Folder)->dismiss();
     if (const editor::EditorView *shown = m_workspace->tabs()->view(file))
         shown->messageBar()->dismiss();
     m_workspace->log()->note(tr("%1 saved %2").arg(QTime::currentTime().toString(u"HH:mm:ss"_s), file));
@@ -128,24 +139,37 @@ void FilePrompts::compareWithDisk(const QString &file, const QByteArray &onDisk)
     window->show();
 }
 
+void FilePrompts::folderMissing()
+{
+    auto *locate = new QAction(tr("Locate…"), m_workspace->project());
+    connect(locate, &QAction::triggered, this, &FilePrompts::locateAsked);
+    m_workspace->message(Topic::Folder)
+        ->showMessage(
+            look::MessageBar::Kind::Error,
+            tr("The folder %1 was moved or deleted, so nothing can be saved. Your edits are still here.")
+                .arg(m_workspace->root()),
+            {locate}, false);
+}
+
 void FilePrompts::offerRecovered(const QStringList &files)
 {
     auto *restore = new QAction(tr("Restore"), this);
     restore->setObjectName(u"restore"_s);
     auto *discard = new QAction(tr("Discard"), this);
     connect(restore, &QAction::triggered, this, [this, files] {
-        m_workspace->messages()->dismiss();
+        m_workspace->message(Topic::Recovery)->dismiss();
         Q_EMIT recoverAsked(true);
         for (const QString &file : files)
             m_workspace->tabs()->openFile(file);
     });
     connect(discard, &QAction::triggered, this, [this] {
-        m_workspace->messages()->dismiss();
+        m_workspace->message(Topic::Recovery)->dismiss();
         Q_EMIT recoverAsked(false);
     });
-    m_workspace->messages()->showMessage(
-        look::MessageBar::Kind::Warning,
-        tr("The last session ended without saving: %1.").arg(files.join(u", "_s)), {restore, discard}, false);
+    m_workspace->message(Topic::Recovery)
+        ->showMessage(look::MessageBar::Kind::Warning,
+                      tr("The last session ended without saving: %1.").arg(files.join(u", "_s)),
+                      {restore, discard}, false);
 }
 
 } // namespace csis::shell

@@ -16,6 +16,7 @@ public:
     explicit FilePrompts(Workspace *workspace);
     void fileSaved(const QString &file, const QByteArray &bytes);
     void fileNotSaved(const QString &file, const QString &message);
+    void folderMissing();
     void fileChangedOnDisk(const QString &file);
     void fileConflict(const QString &file, const QByteArray &onDisk);
     void offerRecovered(const QStringList &files);
@@ -23,6 +24,7 @@ public:
     void recoveryConflict(const QString &file, const QByteArray &base);
 Q_SIGNALS:
     void recoverAsked(bool restore);
+    void locateAsked();
 
 private:
     void diskBar(const QString &file, const QByteArray &onDisk, const QString &text);

@@ -102,9 +102,8 @@ void FormBinding::applyIntent(const forms::Intent &intent)
         typed->setModified(false);
     // A name is more than a value: references, the uid and the deployed resource have to follow it.
     if (intent.key == "name"_L1 && intent.path == m_form->content().path) {
-        QMetaObject::invokeMethod(
-            this, [this, item = m_item, name = intent.value] { Q_EMIT renameAsked(item, name); },
-            Qt::QueuedConnection);
+        m_workspace->askWhenValidated(
+            [this, item = m_item, name = intent.value] { Q_EMIT renameAsked(item, name); });
         m_form->setContent(forms::FormContent(m_form->content()));
         return;
     }

@@ -91,7 +91,7 @@ ItemForm::~ItemForm()
 
 void ItemForm::setContent(const FormContent &content)
 {
-    const bool other = content.kind != d->content.kind || content.path != d->content.path
+    const bool other = content.kind != d->content.kind || content.title != d->content.title
         || content.file != d->content.file;
     d->content = content;
     if (!content.kind || !content.item.isMapping()) {

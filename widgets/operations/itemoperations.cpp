@@ -275,11 +275,10 @@ void ItemOperations::startAdd(const QString &kind)
     const QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), kind);
     const schema::Kind *described = model::listKind(kind, model::builderTypes(kind).value(0));
     if (files.isEmpty() && config::isSingleFile(*m_workspace->configuration())) {
-        m_workspace->messages()->showMessage(
-            look::MessageBar::Kind::Info,
-            tr("A single-file project has only users, storages and instances. To add "
-               "more, convert it first."),
-            {m_workspace->action(u"command.write-defaults"_s)});
+        m_workspace->showMessage(look::MessageBar::Kind::Info,
+                                 tr("A single-file project has only users, storages and instances. To add "
+                                    "more, convert it first."),
+                                 {m_workspace->action(u"command.write-defaults"_s)});
         return;
     }
     if (!described || files.isEmpty()) {

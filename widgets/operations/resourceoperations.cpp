@@ -201,12 +201,6 @@ void ResourceOperations::confirmUnmount(const QString &instance, const QString &
          tr("It is unmounted")});
 }
 
-void ResourceOperations::offerPlan(const QString &text)
-{
-    m_workspace->messages()->showMessage(look::MessageBar::Kind::Ok, text,
-                                         {m_workspace->action(u"run.apply"_s)});
-}
-
 void ResourceOperations::guideDetach(const QString &instance)
 {
     const model::Instance *declared = m_workspace->verdict()->loaded.configuration->instance(instance);
@@ -229,7 +223,7 @@ void ResourceOperations::guideDetach(const QString &instance)
                              tr("detach %1 from %2").arg(name, instance), tr("Detach %1").arg(name));
         };
     });
-    thenOfferPlan(sheet, tr("The next apply detaches the storage from %1.").arg(instance));
+    openWithNews(sheet, tr("The next apply detaches the storage from %1.").arg(instance));
 }
 
 void ResourceOperations::guideStorage(Operation operation, const model::ItemRef &thing)
@@ -266,8 +260,8 @@ void ResourceOperations::guideStorage(Operation operation, const model::ItemRef 
                              archives ? tr("Archive") : tr("Restore"));
         };
     });
-    thenOfferPlan(sheet, first ? tr("The next apply detaches %1.").arg(name)
-                               : tr("The next apply changes the state of %1.").arg(name));
+    openWithNews(sheet, first ? tr("The next apply detaches %1.").arg(name)
+                              : tr("The next apply changes the state of %1.").arg(name));
 }
 
 void ResourceOperations::guideRecords(Operation operation, const QString &name)
@@ -309,13 +303,13 @@ void ResourceOperations::guideRecords(Operation operation, const QString &name)
     sheet->open();
 }
 
-void ResourceOperations::thenOfferPlan(EditSheet *sheet, const QString &text)
+void ResourceOperations::openWithNews(EditSheet *sheet, const QString &text)
 {
     sheet->setCarryOut([this, text](const EditSheet::Outcome &made) {
         if (!m_workspace->applyEdits(*made.edits, made.undoText, made.text))
             return tr("Nothing was edited: the file has changed or is read-only. Check the updated preview "
                       "and try again.");
-        offerPlan(text);
+        m_workspace->showStatus(text);
         return QString();
     });
     sheet->open();
@@ -326,7 +320,7 @@ void ResourceOperations::recordsChanged(const QStringList &lines, const QString 
     if (!error.isEmpty())
         m_workspace->showMessage(look::MessageBar::Kind::Error, error);
     else
-        offerPlan(lines.join(u' ') + u'.');
+        m_workspace->showStatus(lines.join(u' ') + u'.');
     Q_EMIT m_workspace->rescanAsked();
 }
 

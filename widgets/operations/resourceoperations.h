@@ -24,8 +24,6 @@ public:
     void confirmUnmount(const QString &instance, const QString &storage);
     /// The operations on `item`, for menus and the palette.
     QList<PaletteEntry> entries(const model::ItemRef &item);
-    /// Shows `text` with a button that plans and applies.
-    void offerPlan(const QString &text);
     /// Reports the result of recordsAsked().
     void recordsChanged(const QStringList &lines, const QString &error);
 Q_SIGNALS:
@@ -36,7 +34,7 @@ private:
     void guideStorage(Operation operation, const model::ItemRef &thing);
     void guideRecords(Operation operation, const QString &name);
     void guideReplacement(Operation operation, const QString &name);
-    void thenOfferPlan(EditSheet *sheet, const QString &text);
+    void openWithNews(EditSheet *sheet, const QString &text);
 
     Workspace *m_workspace;
 };

@@ -21,19 +21,12 @@ RunOptionsButton::RunOptionsButton(Workspace *workspace)
                               [this] { Q_EMIT overlayFileAsked(); });
     setMenu(new QMenu(this));
     connect(menu(), &QMenu::aboutToShow, this, &RunOptionsButton::fillMenu);
+    connect(workspace, &Workspace::overlaysChanged, this, &RunOptionsButton::updateLabel);
     connect(workspace, &Workspace::projectChanged, this, [this] {
         m_runtime.clear();
         m_commit->setChecked(false);
         updateLabel();
     });
-}
-
-void RunOptionsButton::setOverlays(const QStringList &overlays)
-{
-    m_overlays = overlays;
-    m_overlays.removeDuplicates();
-    updateLabel();
-    Q_EMIT overlaysChanged();
 }
 
 QStringList RunOptionsButton::arguments() const
@@ -68,11 +61,11 @@ void RunOptionsButton::fillMenu()
                       updateLabel();
                   });
     menu()->addSeparator();
-    for (const QString &overlay : std::as_const(m_overlays))
+    for (const QString &overlay : std::as_const(m_workspace->project()->overlays))
         addChoice(tr("Overlay %1").arg(overlay), true, [this, overlay] {
-            QStringList rest = m_overlays;
+            QStringList rest = m_workspace->project()->overlays;
             rest.removeAll(overlay);
-            setOverlays(rest);
+            m_workspace->setOverlays(rest);
         });
     menu()->addAction(m_workspace->action(u"run.overlay"_s));
 }
@@ -80,7 +73,7 @@ void RunOptionsButton::fillMenu()
 void RunOptionsButton::updateLabel()
 {
     QStringList active{m_commit->isChecked() ? tr("commit") : QString(), m_runtime,
-                       m_overlays.isEmpty() ? QString() : tr("overlay")};
+                       m_workspace->project()->overlays.isEmpty() ? QString() : tr("overlay")};
     active.removeAll(QString());
     setText(active.isEmpty() ? tr("Options") : tr("Options: %1").arg(active.join(u", "_s)));
 }

@@ -15,12 +15,9 @@ class RunOptionsButton : public QPushButton
     Q_OBJECT
 public:
     explicit RunOptionsButton(Workspace *workspace);
-    const QStringList &overlays() const { return m_overlays; }
-    void setOverlays(const QStringList &overlays);
     /// The flags for commit and runtime scope.
     QStringList arguments() const;
 Q_SIGNALS:
-    void overlaysChanged();
     void overlayFileAsked();
 
 private:
@@ -29,7 +26,6 @@ private:
 
     Workspace *m_workspace;
     QAction *m_commit;
-    QStringList m_overlays;
     QString m_runtime; ///< empty: all runtimes
 };
 

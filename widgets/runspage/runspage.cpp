@@ -171,7 +171,7 @@ void RunsPage::connectCurrentRun()
     });
     connect(m_runView, &run::RunView::saveLogAsked, m_workspace, &Workspace::saveBytesAsked);
     connect(m_review->approval(), &run::ApprovalBar::approved, this, [this](const desk::Review &shown) {
-        m_workspace->messages()->dismiss();
+        m_workspace->message(Topic::Run)->dismiss();
         const std::optional<events::Ask> asked = m_follower->state().asked;
         if (asked && shown.nameQuestion) {
             Q_EMIT answerGiven(*asked, true);
@@ -183,7 +183,7 @@ void RunsPage::connectCurrentRun()
     });
     connect(m_review->approval(), &run::ApprovalBar::declined, this, [this] {
         m_declined = true;
-        m_workspace->messages()->dismiss();
+        m_workspace->message(Topic::Run)->dismiss();
         answerIfDecided();
     });
     connect(m_review->approval(), &run::ApprovalBar::planAgainAsked, this, &RunsPage::planAgain);
@@ -227,7 +227,7 @@ void RunsPage::connectHistory()
 
 void RunsPage::setHistory(const QList<desk::PastRun> &runs)
 {
-    m_history = runs;
+    m_workspace->project()->runs = runs;
     showHistory();
     if (runs.isEmpty())
         m_runView->setFollower(m_follower);
@@ -242,7 +242,7 @@ void RunsPage::setHistory(const QList<desk::PastRun> &runs)
 void RunsPage::showHistory()
 {
     const run::RunState &state = m_follower->state();
-    QList<desk::PastRun> runs = m_history;
+    QList<desk::PastRun> runs = m_workspace->project()->runs;
     m_listedRun = state.isActive() ? state.id : QString();
     if (state.started && !m_listedRun.isEmpty() &&
         !std::ranges::contains(runs, state.id, &desk::PastRun::id)) {
@@ -273,13 +273,14 @@ void RunsPage::stop()
     }
     auto *force = new QAction(tr("Force stop"), this);
     connect(force, &QAction::triggered, this, [this, id = m_follower->state().id] {
-        m_workspace->messages()->dismiss();
+        m_workspace->message(Topic::Run)->dismiss();
         if (m_follower->state().isActive() && m_follower->state().id == id)
             Q_EMIT stopAsked();
     });
-    m_workspace->messages()->showMessage(
-        look::MessageBar::Kind::Warning,
-        tr("The run is already stopping. Forcing it can lose state and leave it locked."), {force});
+    m_workspace->message(Topic::Run)
+        ->showMessage(look::MessageBar::Kind::Warning,
+                      tr("The run is already stopping. Forcing it can lose state and leave it locked."),
+                      {force});
 }
 
 void RunsPage::planAgain()
@@ -295,38 +296,12 @@ void RunsPage::setTarget(run::Target target)
     m_runView->setChoice(choice);
 }
 
-void RunsPage::start(const run::RunChoice &choice)
+void RunsPage::start(run::RunChoice choice)
 {
-    m_workspace->commitEdits();
-    if (m_follower->state().isActive() || m_workspace->root().isEmpty())
+    if (!m_workspace->commitEdits() || m_follower->state().isActive() || m_workspace->root().isEmpty())
         return;
-    if (m_workspace->unsaved().isEmpty()) {
-        launch(choice);
-        return;
-    }
-    auto *save = new QAction(tr("Save all and run"), this);
-    save->setObjectName(u"save-and-run"_s);
-    connect(save, &QAction::triggered, this, [this, choice, target = m_workspace->target()] {
-        m_workspace->commitEdits();
-        // The user may have selected another target while the prompt was shown.
-        run::RunChoice now = m_runView->choice();
-        now.mode = choice.mode;
-        now.kind = choice.kind;
-        now.isShutdown = choice.isShutdown;
-        if (choice.isShutdown || choice.kind != events::RunKind::Project)
-            now.arguments = choice.arguments;
-        launch(target == m_workspace->target() ? choice : now);
-    });
-    m_workspace->messages()->showMessage(
-        look::MessageBar::Kind::Warning,
-        tr("A run uses the saved files. Not saved: %1").arg(m_workspace->unsaved().join(u", "_s)), {save});
-}
-
-void RunsPage::launch(run::RunChoice choice)
-{
-    m_workspace->messages()->dismiss();
-    if (m_follower->state().isActive())
-        return;
+    for (const Topic topic : {Topic::Reply, Topic::Run, Topic::Guide})
+        m_workspace->message(topic)->dismiss();
     m_runView->setChoice(choice);
     m_requested = choice;
     m_approval.reset();
@@ -345,6 +320,7 @@ void RunsPage::launch(run::RunChoice choice)
 void RunsPage::showCurrentRun()
 {
     Q_EMIT pageNeeded();
+    m_workspace->message(Topic::Run)->dismiss();
     m_runView->setFollower(m_follower);
     m_runView->history()->setShown(m_follower->state().id);
     m_runView->tabs()->setCurrentWidget(m_review);
@@ -403,15 +379,16 @@ void RunsPage::reportResult()
                 {block.item}, {tr("apply failed"), LiveStatus::Activity::Phase::Failed, block.title});
     }
     if (m_follower->choice().isShutdown && m_follower->state().exitCode == 0)
-        m_workspace->messages()->showMessage(
-            Ok, tr("The project is shut down. State lists what is still billed."),
-            {m_workspace->action(u"view.state"_s)});
+        m_workspace->message(Topic::Run)
+            ->showMessage(Ok, tr("The project is shut down. State lists what is still billed."),
+                          {m_workspace->action(u"view.state"_s)});
     else if (failed && !review.sandbox && review.accounts.isEmpty() && review.gates.isEmpty() &&
              std::ranges::all_of(review.blocks, &QList<desk::Remedy>::isEmpty, &desk::RunBlock::remedies))
-        m_workspace->messages()->showMessage(
-            Error,
-            tr("The run ended before it reached the AWS account. If your session has expired, sign in."),
-            {m_workspace->action(u"command.sign-in"_s), m_workspace->action(u"run.review"_s)});
+        m_workspace->message(Topic::Run)
+            ->showMessage(
+                Error,
+                tr("The run ended before it reached the AWS account. If your session has expired, sign in."),
+                {m_workspace->action(u"command.sign-in"_s), m_workspace->action(u"run.review"_s)});
     else
         notify(failed ? Error : Info, tr("Run result: %1.").arg(desk::ReviewText::headline(review.status)));
 }
@@ -476,17 +453,16 @@ void RunsPage::confirmMigration(const QString &root)
                                           "change, and you review the plan first.")
                                      : tr("This backs up the state of %1 and copies it to the new backend. "
                                           "The move is recorded only if a plan there shows no changes.");
-    m_workspace->messages()->showMessage(look::MessageBar::Kind::Warning, text.arg(roots.join(u", "_s)),
-                                         {migrate});
+    m_workspace->showMessage(look::MessageBar::Kind::Warning, text.arg(roots.join(u", "_s)), {migrate});
 }
 
 // Switching pages here would send the keys of a user who is typing to the approval bar.
 void RunsPage::notify(look::MessageBar::Kind kind, const QString &text)
 {
     if (!m_review->isVisible() || m_runView->follower() != m_follower)
-        m_workspace->messages()->showMessage(kind, text, {m_workspace->action(u"run.review"_s)});
-    else if (m_workspace->messages()->kind() == look::MessageBar::Kind::Ok)
-        m_workspace->messages()->dismiss();
+        m_workspace->message(Topic::Run)->showMessage(kind, text, {m_workspace->action(u"run.review"_s)});
+    else
+        m_workspace->message(Topic::Run)->dismiss();
 }
 
 bool RunsPage::isOutdated() const

@@ -49,8 +49,7 @@ private:
     void makeActions();
     void connectCurrentRun();
     void connectHistory();
-    void start(const run::RunChoice &choice);
-    void launch(run::RunChoice choice);
+    void start(run::RunChoice choice);
     void stop();
     void planAgain();
     void showHistory();
@@ -79,9 +78,8 @@ private:
     bool m_declined = false;
     bool m_plansAgain = false; ///< once the declined run has ended
     run::StopClicks m_stopClicks;
-    QList<desk::PastRun> m_history; ///< as last read from disk
-    QString m_listedRun;            ///< the active run, if showHistory() has listed it
-    QString m_configurationDigest;  ///< at the start of the current run
+    QString m_listedRun;           ///< the active run, if showHistory() has listed it
+    QString m_configurationDigest; ///< at the start of the current run
     bool m_shownOutdated = false;
 };
 

@@ -207,7 +207,7 @@ void MainWindow::connectPages()
     connect(m_welcome, &Welcome::treeChosen, this, &MainWindow::openAsked);
     connect(m_welcome, &Welcome::newAsked, m_workspace->action(u"file.new"_s), &QAction::trigger);
     for (const auto signal :
-         {&Workspace::projectChanged, &Workspace::targetChanged, &Workspace::unsavedChanged})
+         {&Workspace::projectChanged, &Workspace::rootChanged, &Workspace::targetChanged, &Workspace::unsavedChanged})
         connect(m_workspace, signal, this, &MainWindow::refreshTitle);
     connect(m_workspace, &Workspace::editorNeeded, this, [this] { showPage(m_editPage); });
     connect(m_runsPage, &RunsPage::pageNeeded, this, [this] { showPage(m_runsPage); });
@@ -372,7 +372,10 @@ void MainWindow::changeEvent(QEvent *event)
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    m_workspace->commitEdits();
+    if (!m_workspace->commitEdits() && !m_closing) {
+        event->ignore();
+        return;
+    }
     const bool running = m_runsPage->current()->state().isActive() && !m_runsPage->current()->isAttached();
     if (!m_closing && (!m_workspace->unsaved().isEmpty() || running)) {
         const CloseAnswer answer = askClose({m_workspace->unsaved(), running});

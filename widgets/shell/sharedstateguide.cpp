@@ -35,11 +35,12 @@ SharedStateGuide::SharedStateGuide(Workspace *workspace, ItemOperations *items)
     connect(workspace, &Workspace::verdictChanged, this, [this] {
         if (!m_workspace->isCurrent() || !std::exchange(m_awaitsValidation, false) || offerMigration())
             return;
-        m_workspace->messages()->showMessage(
-            look::MessageBar::Kind::Ok,
-            tr("The state will be kept in S3. With the Cloud target, prepare the account to create the "
-               "bucket."),
-            {m_workspace->action(u"run.cloud"_s), m_workspace->action(u"tools.bootstrap"_s)});
+        m_workspace->message(Topic::Guide)
+            ->showMessage(
+                look::MessageBar::Kind::Ok,
+                tr("The state will be kept in S3. With the Cloud target, prepare the account to create the "
+                   "bucket."),
+                {m_workspace->action(u"run.cloud"_s), m_workspace->action(u"tools.bootstrap"_s)});
     });
 }
 
@@ -74,11 +75,12 @@ bool SharedStateGuide::offerMigration()
         migrate, &QAction::triggered, this,
         [this, root = moved->arguments.value(u"root"_s)] { Q_EMIT m_workspace->migrationAsked(root); },
         Qt::QueuedConnection);
-    m_workspace->messages()->showMessage(
-        look::MessageBar::Kind::Info,
-        tr("To finish the move, prepare the account unless the bucket exists, and then migrate the state. "
-           "The local state is kept as a backup."),
-        {m_workspace->action(u"tools.bootstrap"_s), migrate});
+    m_workspace->message(Topic::Guide)
+        ->showMessage(look::MessageBar::Kind::Info,
+                      tr("To finish the move, prepare the account unless the bucket exists, and then migrate "
+                         "the state. "
+                         "The local state is kept as a backup."),
+                      {m_workspace->action(u"tools.bootstrap"_s), migrate});
     return true;
 }
 
@@ -88,17 +90,18 @@ void SharedStateGuide::start()
         return;
     const auto project = m_workspace->configuration();
     if (isShared(*project)) {
-        m_workspace->showMessage(look::MessageBar::Kind::Ok, tr("This project's state is shared already."));
+        m_workspace->showStatus(tr("This project's state is shared already."));
     } else if (project->defaultsVersion > 0) {
         declareBucket();
     } else {
         auto *add = new QAction(tr("Add a state backend…"), this);
         connect(add, &QAction::triggered, this, [this] { m_items->startAdd(u"state_backends"_s); });
-        m_workspace->messages()->showMessage(
-            look::MessageBar::Kind::Info,
-            tr("Add a state backend of the type s3, and make it the default in place of the local one. Then "
-               "choose “Move to shared state” again."),
-            {add});
+        m_workspace->message(Topic::Guide)
+            ->showMessage(look::MessageBar::Kind::Info,
+                          tr("Add a state backend of the type s3, and make it the default in place of the "
+                             "local one. Then "
+                             "choose “Move to shared state” again."),
+                          {add});
     }
 }
 

@@ -8,6 +8,7 @@
 #include "widgets/workspace/editortabs.h"
 
 #include <algorithm>
+#include <QAccessible>
 #include <QTextDocument>
 
 using namespace Qt::StringLiterals;
@@ -30,6 +31,10 @@ StatusLine::StatusLine(Workspace *workspace) : m_workspace(workspace)
     m_place = label(tr("Cursor position"), false);
     m_text = label(tr("Encoding and line endings"), false);
     m_saved = label(tr("Save status"), false);
+    m_news->setTextFormat(Qt::PlainText);
+    m_news->setAccessibleName(tr("News"));
+    m_news->setForegroundRole(QPalette::Link);
+    addWidget(m_news, 1);
     m_validation = label(tr("Validation status"), true);
     m_running = label(tr("Run status"), true);
     m_sharing->setAutoRaise(true);
@@ -48,7 +53,15 @@ StatusLine::StatusLine(Workspace *workspace) : m_workspace(workspace)
         connect(workspace, signal, this, &StatusLine::refreshStatus);
     connect(m_workspace->tabs(), &EditorTabs::caretMoved, this, &StatusLine::refreshPlace);
     connect(m_workspace->tabs(), &EditorTabs::currentFileChanged, this, &StatusLine::refreshPlace);
-    connect(workspace, &Workspace::statusShown, m_validation, &QLabel::setText);
+    m_newsExpiry.setSingleShot(true);
+    connect(&m_newsExpiry, &QTimer::timeout, m_news, &QLabel::clear);
+    connect(workspace, &Workspace::projectChanged, m_news, &QLabel::clear);
+    connect(workspace, &Workspace::statusShown, this, [this](const QString &text) {
+        m_news->setText(text);
+        m_newsExpiry.start(std::chrono::seconds(20));
+        QAccessibleAnnouncementEvent announcement(m_news, text);
+        QAccessible::updateAccessibility(&announcement);
+    });
 }
 
 void StatusLine::setBusy(bool busy)
@@ -84,8 +97,8 @@ void StatusLine::setSharing(const desk::SharingStatus &status)
 
 QString StatusLine::statusText() const
 {
-    return QStringList{m_place->text(), m_text->text(), m_saved->text(), m_validation->text(),
-                       m_running->text()}
+    return QStringList{m_place->text(), m_text->text(),       m_saved->text(),
+                       m_news->text(),  m_validation->text(), m_running->text()}
         .join(u" · "_s);
 }
 
@@ -118,13 +131,8 @@ void StatusLine::refreshPlace()
 void StatusLine::refreshStatus()
 {
     refreshPlace();
-    if (m_workspace->root().isEmpty())
-        m_validation->clear();
-    else if (!m_workspace->verdict() || (m_busy && !m_workspace->isCurrent()))
-        m_validation->setText(tr("validating…"));
-    else
-        m_validation->setText(
-            tr("validated in %1 ms").arg(std::max(1, int(m_workspace->verdict()->milliseconds))));
+    const bool isWaiting = !m_workspace->verdict() || (m_busy && !m_workspace->isCurrent());
+    m_validation->setText(isWaiting && !m_workspace->root().isEmpty() ? tr("validating…") : QString());
 }
 
 } // namespace csis::shell

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/desk/sharingstatus.h"
+#include "widgets/look/elidedlabel.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QLabel>
@@ -35,6 +36,8 @@ private:
     QLabel *m_running = nullptr;
     QToolButton *m_sharing = new QToolButton;
     bool m_isBehind = false;
+    QLabel *m_news = new look::ElidedLabel(Qt::ElideRight);
+    QTimer m_newsExpiry;
     QTimer m_validationSoon;
     bool m_busy = false;
 };

@@ -41,7 +41,7 @@ struct CommandRequest
     QString confirmation = {}; ///< label of the button that starts it; if empty, it starts at once
     QList<CommandField> fields = {};
     bool interactive = false; ///< it needs a terminal
-    QString applyPrompt = {}; ///< if set, success shows this with an offer to plan and apply
+    QString applyPrompt = {}; ///< if set, success shows this in the status line
     /// The command, as in "snapshot delete", whose declaration gives the fields their types and adds a field
     /// for each other option. If this is empty, `fields` is complete.
     QString declaration = {};

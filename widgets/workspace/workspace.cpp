@@ -24,44 +24,58 @@ bool isInView(const QWidget *widget)
 
 Workspace::Workspace(QWidget *window)
     : QObject(window), m_window(window), m_actions(new Actions(window)), m_tabs(new EditorTabs(window)),
-      m_refresher(new Refresher(isInView, this)), m_messages(new look::MessageBar(window)),
+      m_refresher(new Refresher(isInView, this)), m_messages(new MessageArea(window)),
       m_log(new log::LogDocument(this))
 {
-    connect(m_tabs, &EditorTabs::edited, this, [this] { m_current = false; });
+    connect(m_tabs, &EditorTabs::edited, this, [this] {
+        m_project->isValidated = false;
+        message(Topic::Reply)->dismiss();
+    });
     connect(m_tabs, &EditorTabs::conversionAsked, this,
             [this] { action(u"command.write-defaults"_s)->trigger(); });
 }
 
-void Workspace::setProject(const QString &root, const QStringList &files)
+void Workspace::setProject(const QString &root, const QStringList &files, const QStringList &overlays)
 {
-    qDeleteAll(std::exchange(m_projectWindows, {}));
+    m_project = std::make_unique<OpenProject>();
     m_tabs->closeAll();
-    m_root = root;
-    m_files = files;
-    m_unsaved.clear();
-    m_verdict.reset();
-    m_views.reset();
-    m_current = false;
+    m_project->root = root;
+    m_project->files = files;
+    m_project->overlays = overlays;
     m_refresher->clear();
     m_live->clear();
-    m_messages->dismiss();
+    m_messages->clear();
     for (QAction *one : m_actions->all())
         one->setEnabled(!root.isEmpty() || one->property("always").toBool());
     Q_EMIT projectChanged();
 }
 
+void Workspace::setRoot(const QString &root)
+{
+    m_project->root = root;
+    Q_EMIT rootChanged();
+}
+
+void Workspace::setOverlays(const QStringList &overlays)
+{
+    m_project->overlays = overlays;
+    m_project->overlays.removeDuplicates();
+    Q_EMIT overlaysChanged();
+}
+
 void Workspace::closeWithProject(QWidget *window)
 {
-    m_projectWindows.removeAll(nullptr);
-    m_projectWindows.append(window);
+    m_project->windows.removeAll(nullptr);
+    m_project->windows.append(window);
 }
 
 void Workspace::setTarget(run::Target target)
 {
     if (std::exchange(m_target, target) == target)
         return;
-    m_current = false;
+    m_project->isValidated = false;
     m_live->clear();
+    message(Topic::Reply)->dismiss();
     Q_EMIT targetChanged();
 }
 
@@ -85,9 +99,9 @@ void Workspace::setSources(const FileReader &bytes, const FileReader &disk)
 
 void Workspace::setModified(const QString &file, bool modified)
 {
-    m_unsaved.removeAll(file);
+    m_project->unsaved.removeAll(file);
     if (modified)
-        m_unsaved.append(file);
+        m_project->unsaved.append(file);
     m_tabs->setModified(file, modified);
     m_refresher->mark(u"unsaved"_s);
     Q_EMIT unsavedChanged();
@@ -95,19 +109,26 @@ void Workspace::setModified(const QString &file, bool modified)
 
 void Workspace::fileReloaded(const QString &file)
 {
-    m_current = false;
+    m_project->isValidated = false;
     m_tabs->reload(file);
 }
 
-void Workspace::showMessage(look::MessageBar::Kind kind, const QString &text)
+void Workspace::showMessage(look::MessageBar::Kind kind, const QString &text, const QList<QAction *> &actions)
 {
-    m_messages->showMessage(kind, text);
+    m_tabs->flush(); // an earlier edit must not end it
+    message(Topic::Reply)->showMessage(kind, text, actions);
+    m_log->note(u"%1 %2"_s.arg(QTime::currentTime().toString(u"HH:mm:ss"_s), text));
+}
+
+void Workspace::showStatus(const QString &text)
+{
+    Q_EMIT statusShown(text);
     m_log->note(u"%1 %2"_s.arg(QTime::currentTime().toString(u"HH:mm:ss"_s), text));
 }
 
 void Workspace::jump(const Location &where)
 {
-    if (!m_files.contains(where.file) && bytes(where.file).isEmpty())
+    if (!m_project->files.contains(where.file) && bytes(where.file).isEmpty())
         return;
     Q_EMIT editorNeeded();
     m_tabs->jump(where);
@@ -121,10 +142,14 @@ void Workspace::showItem(const model::ItemRef &item)
         showMessage(look::MessageBar::Kind::Info, tr("%1 is no longer declared.").arg(item.name));
 }
 
-void Workspace::commitEdits()
+bool Workspace::commitEdits()
 {
     Q_EMIT aboutToCommit();
     m_tabs->flush();
+    return m_project->comingQuestions == 0 &&
+           std::ranges::none_of(m_project->windows, [](const QPointer<QWidget> &one) {
+               return one && one->isVisible() && one->isModal();
+           });
 }
 
 bool Workspace::applyEdits(const QList<FileEdit> &edits, const QString &undoText, const FileReader &madeFor)
@@ -150,27 +175,53 @@ rules::VerdictPtr Workspace::validated()
 {
     // Positions from an older validation would edit the wrong text.
     m_tabs->flush();
-    return m_verdict && m_current && m_verdict->loaded.configuration ? m_verdict : nullptr;
+    return m_project->verdict && m_project->isValidated && m_project->verdict->loaded.configuration
+               ? m_project->verdict
+               : nullptr;
 }
 
 bool Workspace::requireValidated()
 {
     if (validated())
         return true;
-    showMessage(look::MessageBar::Kind::Info, tr("The text is still being validated; try again."));
+    showMessage(look::MessageBar::Kind::Info, m_project->isValidated
+                                                  ? tr("Fix the errors in the project first.")
+                                                  : tr("The text is still being validated; try again."));
     return false;
+}
+
+void Workspace::whenValidated(const std::function<void()> &work)
+{
+    m_tabs->flush();
+    if (m_project->isValidated)
+        work();
+    else
+        m_project->afterValidation.append(work);
+}
+
+void Workspace::askWhenValidated(const std::function<void()> &ask)
+{
+    ++m_project->comingQuestions;
+    const auto open = [this, ask] {
+        --m_project->comingQuestions;
+        ask();
+    };
+    // The caller may be in the middle of a change of focus.
+    QMetaObject::invokeMethod(project(), [this, open] { whenValidated(open); }, Qt::QueuedConnection);
 }
 
 void Workspace::setVerdict(const rules::VerdictPtr &verdict, bool current, const ViewsPtr &views)
 {
-    m_verdict = verdict;
-    m_views = views ? views : viewsOf(*verdict, m_files, m_views);
-    m_current = current;
+    m_project->verdict = verdict;
+    m_project->views = views ? views : viewsOf(*verdict, m_project->files, m_project->views);
+    m_project->isValidated = current;
     if (m_tabs->view(model::impliedFile) &&
         m_tabs->document(model::impliedFile)->bytes() != bytes(model::impliedFile))
         m_tabs->reload(model::impliedFile);
     m_refresher->markAll();
     Q_EMIT verdictChanged();
+    for (const std::function<void()> &work : std::exchange(m_project->afterValidation, {}))
+        whenValidated(work);
 }
 
 } // namespace csis::shell

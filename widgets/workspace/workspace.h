@@ -11,6 +11,8 @@
 #include "widgets/workspace/commandrequest.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/workspace/livestatus.h"
+#include "widgets/workspace/messagearea.h"
+#include "widgets/workspace/openproject.h"
 #include "widgets/workspace/refresher.h"
 #include "widgets/workspace/views.h"
 
@@ -38,17 +40,22 @@ public:
     QAction *action(const QString &id) const { return m_actions->action(id); }
     EditorTabs *tabs() const { return m_tabs; }
     Refresher *refresher() const { return m_refresher; }
-    look::MessageBar *messages() const { return m_messages; }
+    MessageArea *messages() const { return m_messages; }
+    look::MessageBar *message(Topic topic) const { return m_messages->bar(topic); }
     log::LogDocument *log() const { return m_log; }
     LiveStatus *live() const { return m_live; }
 
     /// An empty `root` closes the project.
-    void setProject(const QString &root, const QStringList &files);
-    const QString &root() const { return m_root; }
+    void setProject(const QString &root, const QStringList &files, const QStringList &overlays = {});
+    OpenProject *project() const { return m_project.get(); }
+    /// The open project has been found in another folder.
+    void setRoot(const QString &root);
+    void setOverlays(const QStringList &overlays);
+    const QString &root() const { return m_project->root; }
     /// Deletes `window` before the project closes.
     void closeWithProject(QWidget *window);
-    void setFiles(const QStringList &files) { m_files = files; }
-    const QStringList &files() const { return m_files; }
+    void setFiles(const QStringList &files) { m_project->files = files; }
+    const QStringList &files() const { return m_project->files; }
     void setTarget(run::Target target);
     run::Target target() const { return m_target; }
     /// The directory that holds the target's meta-state/ and generated/, relative to the project. Empty or
@@ -60,28 +67,35 @@ public:
     QByteArray bytes(const QString &file) const { return m_bytes ? m_bytes(file) : QByteArray(); }
     QByteArray diskBytes(const QString &file) const { return m_disk ? m_disk(file) : QByteArray(); }
     void setModified(const QString &file, bool modified);
-    const QStringList &unsaved() const { return m_unsaved; }
+    const QStringList &unsaved() const { return m_project->unsaved; }
     void fileReloaded(const QString &file);
     /// Writes text that is still being typed in the form to its document, and reports all pending edits.
-    void commitEdits();
+    /// Returns false if a dialog is open or about to open, whose input leaving the project would lose.
+    bool commitEdits();
     /// Applies all edits as one undo step, or none if a file no longer has the contents given by `madeFor`.
     bool applyEdits(const QList<FileEdit> &edits, const QString &undoText, const FileReader &madeFor);
 
     void setVerdict(const rules::VerdictPtr &verdict, bool current, const ViewsPtr &views = nullptr);
-    const rules::VerdictPtr &verdict() const { return m_verdict; }
-    const ViewsPtr &views() const { return m_views; }
+    const rules::VerdictPtr &verdict() const { return m_project->verdict; }
+    const ViewsPtr &views() const { return m_project->views; }
     config::ConfigurationPtr configuration() const
     {
-        return m_verdict ? m_verdict->loaded.configuration : nullptr;
+        return m_project->verdict ? m_project->verdict->loaded.configuration : nullptr;
     }
-    bool isCurrent() const { return m_current; }
+    bool isCurrent() const { return m_project->isValidated; }
     /// The validation result of the current text, or null while a newer text is being validated.
     rules::VerdictPtr validated();
     /// Like validated(), but tells the user if there is no result.
     bool requireValidated();
+    /// Calls `work` at once, or when the current text has been validated.
+    void whenValidated(const std::function<void()> &work);
+    /// The same for work that opens a dialog.
+    void askWhenValidated(const std::function<void()> &ask);
 
-    void showMessage(look::MessageBar::Kind kind, const QString &text);
-    void showStatus(const QString &text) { Q_EMIT statusShown(text); }
+    /// Replies to what the user has just tried.
+    void showMessage(look::MessageBar::Kind kind, const QString &text, const QList<QAction *> &actions = {});
+    /// News that needs no decision goes to the status line, so that the page does not move.
+    void showStatus(const QString &text);
     /// Opens a location on the Edit page.
     void jump(const csis::Location &where);
     void showItem(const csis::model::ItemRef &item);
@@ -91,6 +105,8 @@ public:
 
 Q_SIGNALS:
     void projectChanged();
+    void rootChanged();
+    void overlaysChanged();
     void targetChanged();
     void verdictChanged();
     void unsavedChanged();
@@ -116,19 +132,13 @@ private:
     Actions *m_actions;
     EditorTabs *m_tabs;
     Refresher *m_refresher;
-    look::MessageBar *m_messages;
+    MessageArea *m_messages;
     log::LogDocument *m_log;
     LiveStatus *m_live = new LiveStatus(this);
-    QList<QPointer<QWidget>> m_projectWindows;
     FileReader m_bytes;
     FileReader m_disk;
-    QString m_root;
-    QStringList m_files;
-    QStringList m_unsaved;
+    std::unique_ptr<OpenProject> m_project = std::make_unique<OpenProject>();
     run::Target m_target = run::Target::Sandbox;
-    rules::VerdictPtr m_verdict;
-    ViewsPtr m_views;
-    bool m_current = false;
 };
 
 /// False for hidden widgets, and for docks behind another tab, which Qt moves out of the window instead of

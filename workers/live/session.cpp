@@ -58,6 +58,15 @@ Session::Session(QObject *parent) : QObject(parent), m_treeDisk(new TreeDisk)
         m_firstComes = false;
         Q_EMIT openFailed(message);
     });
+    connect(m_treeDisk, &TreeDisk::folderMissing, this, &Session::folderMissing);
+    connect(m_treeDisk, &TreeDisk::relocated, this, [this](const QString &root, const QString &problem) {
+        if (problem.isEmpty()) {
+            m_root = root;
+            m_stored.reset();
+            m_journalTimer.start();
+        }
+        Q_EMIT relocated(problem);
+    });
     connect(m_treeDisk, &TreeDisk::saved, this, &Session::takeSaved);
     connect(m_treeDisk, &TreeDisk::recoveredFound, this, [this](const QList<Recovered> &found) {
         m_recovered = found;
@@ -103,6 +112,11 @@ void Session::open(const QString &root, const QStringList &overlays)
         m_first->tree.root = root;
     }
     QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::open, Qt::QueuedConnection, root, overlays);
+}
+
+void Session::relocate(const QString &root)
+{
+    QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::relocate, Qt::QueuedConnection, root);
 }
 
 void Session::close()

@@ -86,6 +86,8 @@ public:
     void judge();
     /// Looks at the disk again: after a run, when the window comes to the front.
     void rescan();
+    /// Goes on in another folder, with the unsaved texts. Ends in relocated().
+    void relocate(const QString &root);
     /// Reads a module that a generated root calls; `folder` is relative to the tree. Ends in moduleRead().
     void readModule(const QString &folder);
 
@@ -113,6 +115,9 @@ Q_SIGNALS:
     void opened(const QString &root);
     void openFailed(const QString &message);
     void closed();
+    /// A save found that the project's folder is gone.
+    void folderMissing();
+    void relocated(const QString &problem);
     void filesChanged();
     void busyChanged(bool busy);
     void verdictReady(const csis::rules::VerdictPtr &verdict);

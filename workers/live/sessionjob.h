@@ -3,6 +3,7 @@
 // What a session and its judging share. For these two files only.
 #pragma once
 
+#include "core/config/sandboxsources.h"
 #include "core/secrets/opener.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
@@ -14,7 +15,7 @@ namespace csis::live {
 
 inline bool isConfiguration(const QString &file)
 {
-    return !file.startsWith(QLatin1StringView("meta-state/"));
+    return !config::belongsToTarget(file);
 }
 
 // Taking a large value apart takes as long as a blink; whoever lets go of it last must not be held up by that.

@@ -138,10 +138,34 @@ QString TreeDisk::pathOf(const QString &file) const
     return QDir(m_sandbox && config::belongsToTarget(file) ? m_root + u'/' + lifecycle::sandboxFolder : m_root).filePath(file);
 }
 
+// With .csis, it was a project, and may have unsaved text to recover.
+Result<config::SourceTree> TreeDisk::readProject(const QString &root) const
+{
+    Result<config::SourceTree> tree = config::readTree(files::DiskFiles(), root, m_overlays);
+    if (tree && tree->files.isEmpty() && tree->unreadable.isEmpty() && !QFileInfo::exists(root + "/.csis"_L1))
+        return failure(u"project.missing"_s, tr("There is no project in %1. Choose the folder that has csis.yaml or cfg.").arg(root));
+    return tree;
+}
+
+void TreeDisk::relocate(const QString &root)
+{
+    const Result<config::SourceTree> tree = readProject(root);
+    Q_EMIT relocated(root, tree ? QString() : tree.error().message);
+    if (!tree)
+        return;
+    // The journal has moved too, and is written again.
+    m_lock.reset();
+    if (!m_journal.isEmpty())
+        QDir(root + std::exchange(m_journal, {}).sliced(m_root.size())).removeRecursively();
+    m_kept.clear();
+    m_root = root;
+    read(false);
+}
+
 void TreeDisk::read(bool first)
 {
     const files::DiskFiles disk;
-    Result<config::SourceTree> tree = config::readTree(disk, m_root, m_overlays);
+    Result<config::SourceTree> tree = first ? readProject(m_root) : config::readTree(disk, m_root, m_overlays);
     if (!tree) {
         if (first) {
             m_root.clear();
@@ -203,6 +227,10 @@ void TreeDisk::watch()
 
 void TreeDisk::save(const QString &file, const QByteArray &bytes, const QString &known, bool force)
 {
+    if (!QFileInfo::exists(m_root)) {
+        Q_EMIT folderMissing();
+        return;
+    }
     const QString path = pathOf(file);
     SaveResult result;
     // An older text in the journal must not be offered against the one that is saved here, wherever this ends.
@@ -234,7 +262,7 @@ bool TreeDisk::openJournal()
     if (!m_journal.isEmpty())
         return true;
     const QString folder = journalRoot(m_root) + u'/' + QUuid::createUuid().toString(QUuid::WithoutBraces);
-    if (!QDir().mkpath(folder))
+    if (!QFileInfo::exists(m_root) || !QDir().mkpath(folder))
         return false;
     // Everything below .csis/ is of this computer alone.
     const QString ignore = m_root + "/.csis/.gitignore"_L1;

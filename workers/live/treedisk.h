@@ -47,6 +47,7 @@ public Q_SLOTS:
     /// Reads a tree, removes what killed saves left in it and looks for what a killed session left.
     void open(const QString &root, const QStringList &overlays);
     void rescan();
+    void relocate(const QString &root);
     /// Selects whose meta-state appears as meta-state/, and the overlays. Takes effect with the next read.
     void setSources(bool sandbox, const QStringList &overlays);
     /// Sets the file contents that a file's unsaved text started from, for the journal.
@@ -66,12 +67,15 @@ public Q_SLOTS:
 Q_SIGNALS:
     void treeRead(const csis::config::SourceTree &tree, const csis::live::StoredFiles &stored, bool first);
     void openFailed(const QString &message);
+    void folderMissing();
+    void relocated(const QString &root, const QString &problem);
     void saved(const QString &file, const QByteArray &bytes, const csis::live::SaveResult &result);
     void recoveredFound(const QList<csis::live::Recovered> &found);
     void moduleRead(const QString &folder, const QMap<QString, QByteArray> &files);
 
 private:
     void read(bool first);
+    Result<config::SourceTree> readProject(const QString &root) const;
     void watch();
     void findRecovered();
     void keep(const QMap<QString, QByteArray> &buffers);
