@@ -134,12 +134,14 @@ void RunController::connectHistory()
             m_page->past()->childEnded(exitCode, byUser);
         }
     });
-    // The history is read from disk: when a run has created its folder, and when it has ended.
+    // The history is read from disk: when a run has created its folder, when it asks, and when it has ended.
     connect(m_page->current(), &run::RunFollower::changed, this, [this, workspace] {
         const QString id = m_page->current()->state().id;
         if (!id.isEmpty() && !workspace->root().isEmpty() && std::exchange(m_listed, id) != id)
             m_desk->listRuns(workspace->root());
     });
+    connect(m_page->current(), &run::RunFollower::asked, this,
+            [this, workspace] { m_desk->listRuns(workspace->root()); });
     connect(m_page->current(), &run::RunFollower::finished, this, [this, workspace] {
         if (workspace->root().isEmpty())
             return;

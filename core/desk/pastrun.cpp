@@ -39,6 +39,8 @@ struct PastRunReader {
         if (finished.duration)
             step.seconds = double(*finished.duration) / 1000;
     }
+    void take(const events::Forecast &forecast) { run.changes = forecast.items; }
+    void take(const events::Remaining &remaining) { run.remaining = remaining; }
     void take(const events::Plan &plan) { run.plans.insert(plan.root, plan.counts); }
     void take(const events::Gate &gate) { run.gates.insert(gate.root, gate::outcomeName(gate.verdict)); }
     void take(const events::RunFinished &finished)

@@ -42,6 +42,8 @@ struct PastRun {
     QList<PastStep> steps;
     QMap<QString, events::Counts> plans; ///< by root
     QMap<QString, QString> gates;  ///< root -> verdict
+    QList<events::PendingItem> changes = {}; ///< what it set out to do
+    std::optional<events::Remaining> remaining = {};
     bool going = false;            ///< its process still lives (said by who looks at the computer)
 };
 

@@ -95,17 +95,15 @@ private Q_SLOTS:
         shown.unsaved = {u"instances/web.yaml"_s};
         shown.pending = {{u"storages:data_vol"_s, u"size: 1 → 2"_s}};
         model.setContent(shown);
-        QCOMPARE(printed(model), u"Storages\n"
+        QCOMPARE(printed(model), u"Instances\n"
+                                 "  web, t3.small, from an overlay only\n"
+                                 "Storages\n"
                                  "  data_vol, aws-ebs, has pending changes\n"
                                  "  site, aws-ebs, 2 error(s), 1 warning(s)\n"
-                                 "Instances\n"
-                                 "  web, t3.small, not saved, from an overlay only\n"
                                  "Files\n"
                                  "  instances/web.yaml, not saved\n"
                                  "  storages/data.yaml, 2 error(s), 1 warning(s)"_s);
-        QCOMPARE(model.target(model.findPlace(u"storages/data.yaml"_s, 4)).item.name, u"site"_s);
         QCOMPARE(model.target(model.find({u"storages"_s, u"site"_s})).place.line, 3);
-        QVERIFY(!model.findPlace(u"storages/data.yaml"_s, 0).isValid());
     }
     void rowsSurviveANewContent()
     {
@@ -155,7 +153,7 @@ private Q_SLOTS:
         QTest::keyClick(filter, Qt::Key_Escape);
         QVERIFY(filter->text().isEmpty());
         QVERIFY(view.tree()->model()->rowCount() > 5);
-        view.follow(u"storages/data.yaml"_s, 2);
+        view.follow({u"storages"_s, u"data_vol"_s});
         QCOMPARE(view.tree()->currentIndex().data().toString(), u"data_vol"_s);
         QCOMPARE(jump.size(), 2);
     }
@@ -165,17 +163,14 @@ private Q_SLOTS:
         view.setContent(content({u"data_vol"_s}));
         view.resize(260, 420);
         view.show();
-        view.follow(u"storages/data.yaml"_s, 1);
-        QSignalSpy duplicate(&view, &OutlineView::duplicateAsked);
+        view.follow({u"storages"_s, u"data_vol"_s});
+        QSignalSpy opening(&view, &OutlineView::menuOpening);
         const QRect row = view.tree()->visualRect(view.tree()->currentIndex());
         Q_EMIT view.tree()->customContextMenuRequested(row.center());
         auto *menu = view.findChild<QMenu *>(u"outline-menu"_s);
         QVERIFY(menu);
-        for (QAction *action : menu->actions())
-            if (action->text() == u"Duplicate…"_s)
-                action->trigger();
         menu->close();
-        QCOMPARE(duplicate.size(), 1);
+        QCOMPARE(opening.value(0).value(1).value<Target>().item.name, u"data_vol"_s);
     }
     // Rows are made elsewhere, and a view may miss some of them.
     void rowsMadeElsewhere()
@@ -187,15 +182,15 @@ private Q_SLOTS:
         OutlineContent shown = content({u"a"_s, u"b"_s, u"c"_s});
         shown.diagnostics = {finding(Severity::Error, 3)};
         const outline::OutlineRowsPtr second = outline::outlineRows(shown, first);
-        QCOMPARE(second->changes[0].looks, QList<int>{1});
-        QCOMPARE(second->groups[0].at(0), first->groups[0].at(0)); // what stayed is shared
+        QCOMPARE(second->changes[1].looks, QList<int>{1});
+        QCOMPARE(second->groups[1].at(0), first->groups[1].at(0)); // what stayed is shared
         const outline::OutlineRowsPtr third = outline::outlineRows(content({u"a"_s, u"c"_s, u"d"_s}), second);
         QSignalSpy changes(&model, &QAbstractItemModel::dataChanged);
         model.setRows(second);
         QCOMPARE(changes.size(), 4); // b, its group, the file of b, its group
         model.setRows(outline::outlineRows({}, nullptr));
         model.setRows(third);
-        QVERIFY(printed(model).startsWith(u"Storages\n  a, aws-ebs\n  c, aws-ebs\n  d, aws-ebs\n"_s));
+        QVERIFY(printed(model).contains(u"Storages\n  a, aws-ebs\n  c, aws-ebs\n  d, aws-ebs\n"_s));
         const QPersistentModelIndex file(model.index(1, 0, model.index(int(outline::OutlineGroup::Files), 0)));
         model.setUnsaved({u"storages/data.yaml"_s});
         QVERIFY(file.data(Qt::AccessibleTextRole).toString().endsWith(u"not saved"_s));
@@ -236,7 +231,7 @@ private Q_SLOTS:
         view.setContent(shown);
         view.resize(280, 460);
         view.show();
-        view.follow(u"storages/data.yaml"_s, 1);
+        view.follow({u"storages"_s, u"data_vol"_s});
         const QString folder = test::buildDir() + u"/screenshots"_s;
         QDir().mkpath(folder);
         QVERIFY(view.grab().save(folder + (dark ? u"/outline-dark.png"_s : u"/outline-light.png"_s)));

@@ -143,7 +143,7 @@ private Q_SLOTS:
         QCOMPARE(view.countText(), u"2 file(s) · 1 changed"_s);
     }
 
-    void aLineLeadsToItsItemAndBack()
+    void aLineLeadsToItsItem()
     {
         PreviewView view;
         view.resize(500, 500);
@@ -160,32 +160,8 @@ private Q_SLOTS:
         view.code()->setTextCursor(QTextCursor(view.code()->document()->findBlockByNumber(0)));
         QTest::keyClick(view.code(), Qt::Key_Return);
         QCOMPARE(asked.size(), 1);
-        view.follow({u"storages"_s, u"b"_s}, {}, true);
-        QCOMPARE(view.code()->markedFirst(), 5);
-        QCOMPARE(view.code()->markedLast(), 7);
     }
 
-    /// An item leads to its own file, however many lines others make of it.
-    void anItemLeadsToItsOwnFile()
-    {
-        lifecycle::Emission made = emission();
-        const model::ItemRef own{u"storages"_s, u"own"_s};
-        lifecycle::EmittedFile user = made.files[0];
-        user.path = u"generated/instance-image/machines/main.tf"_s;
-        user.provenance = {{0, 0, {u"instances"_s, u"web"_s}, {}}, {1, 7, own, {}}};
-        lifecycle::EmittedFile call = made.files[0];
-        call.path = u"generated/storage/ebs/own.tf"_s;
-        call.provenance = {{0, 3, own, {}}};
-        lifecycle::EmittedFile other = made.files[0];
-        other.path = u"generated/storage/ebs/other.tf"_s;
-        other.provenance = {};
-        made.files = {user, call, other};
-        PreviewView view;
-        view.setEmission(made, nullptr);
-        view.showFile(other.path, -1);
-        view.follow(own, {}, true);
-        QCOMPARE(view.currentPath(), call.path);
-    }
     void aStoppedEmissionKeepsTheLastGoodOne()
     {
         PreviewView view;

@@ -8,6 +8,7 @@
 #include "widgets/editor/folding.h"
 #include "widgets/editor/gutter.h"
 #include "widgets/editor/highlighter.h"
+#include "widgets/editor/linemarks.h"
 #include "widgets/editor/problemmarks.h"
 #include "widgets/look/icons.h"
 
@@ -383,6 +384,8 @@ QString YamlEditor::hoverHtml(int line, int column) const
 {
     QStringList parts;
     const Look &look = Look::instance();
+    if (const QString marked = markTooltip(*this, line); !marked.isEmpty())
+        parts.append(marked);
     for (const Diagnostic &diagnostic : diagnosticsAt(line, column)) {
         const Role role = diagnostic.severity == Severity::Error ? Role::Error
             : diagnostic.severity == Severity::Warning           ? Role::Warning
@@ -415,7 +418,7 @@ bool YamlEditor::viewportEvent(QEvent *event)
     const auto *help = static_cast<QHelpEvent *>(event);
     const QTextCursor cursor = cursorForPosition(help->pos());
     const bool beside = help->pos().x() > cursorRect(cursor).right() + fontMetrics().averageCharWidth();
-    const QString html = beside ? QString() : hoverHtml(cursor.blockNumber(), cursor.positionInBlock());
+    const QString html = beside ? markTooltip(*this, cursor.blockNumber()) : hoverHtml(cursor.blockNumber(), cursor.positionInBlock());
     if (html.isEmpty())
         QToolTip::hideText();
     else
@@ -425,6 +428,8 @@ bool YamlEditor::viewportEvent(QEvent *event)
 
 void YamlEditor::contextMenuEvent(QContextMenuEvent *event)
 {
+    if (event->reason() == QContextMenuEvent::Mouse && !textCursor().hasSelection())
+        setTextCursor(cursorForPosition(event->pos()));
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto add = [&](const QString &icon, const QString &text, const QKeySequence &keys, bool enabled, auto call) {
@@ -437,6 +442,7 @@ void YamlEditor::contextMenuEvent(QContextMenuEvent *event)
     if (m_document) {
         add(u"undo"_s, m_document->undoText(), QKeySequence::Undo, m_document->canUndo(), [this] { m_document->undo(); });
         add(u"redo"_s, m_document->redoText(), QKeySequence::Redo, m_document->canRedo(), [this] { m_document->redo(); });
+        menu->addActions(actions());
         menu->addSeparator();
     }
     const bool selected = textCursor().hasSelection();

@@ -4,6 +4,7 @@
 
 #include "core/base/result.h"
 #include "widgets/editor/editorview.h"
+#include "widgets/editpage/changemarks.h"
 #include "widgets/editpage/contexthelp.h"
 #include "widgets/editpage/deletedfiles.h"
 #include "widgets/editpage/editoractions.h"
@@ -18,7 +19,7 @@
 #include <QKeySequence>
 #include <QMap>
 #include <QMenu>
-#include <QPointer>
+#include <QResizeEvent>
 #include <QSet>
 #include <QSplitter>
 #include <QTabWidget>
@@ -35,7 +36,8 @@ namespace {
 
 bool isOnDemand(const QString &dock)
 {
-    return dock == "search"_L1 || dock == "references"_L1 || dock == "help"_L1;
+    return dock == "search"_L1 || dock == "references"_L1 || dock == "help"_L1 || dock == "problems"_L1 ||
+           dock == "log"_L1;
 }
 
 } // namespace
@@ -51,10 +53,12 @@ EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperatio
     m_logPanel->setDocument(workspace->log(), tr("Studio messages"));
     new EditorActions(workspace);
     new ContextHelp(workspace, this);
+    new ChangeMarks(workspace);
+    m_hcl = new HclPanel(workspace);
     makeDocks();
     makeActions();
     connectViews();
-    connectOutline(resources);
+    connectOutline();
     connectRefresh(resources);
     m_defaultLayout = saveState();
 }
@@ -67,8 +71,8 @@ QDockWidget *EditPage::dock(const QString &id, const QString &title, QWidget *vi
     made->setAccessibleName(title);
     addDockWidget(area, made);
     m_docks.append(made);
-    // A tabbed dock needs no title bar.
-    if (area != Qt::LeftDockWidgetArea) {
+    // Only the docks that open on demand need a title bar, for closing them.
+    if (!isOnDemand(id)) {
         made->setTitleBarWidget(new QWidget(made));
         connect(made, &QDockWidget::topLevelChanged, made, [made](bool floating) {
             delete made->titleBarWidget();
@@ -87,7 +91,7 @@ QWidget *EditPage::makeEffectPanel()
     panel->addWidget(m_effect);
     panel->addWidget(m_planOnSave->view());
     panel->addWidget(m_costs);
-    panel->setSizes({190, 200, 300});
+    panel->setSizes({300, 150, 250});
     panel->setFocusProxy(m_effect);
     return panel;
 }
@@ -96,45 +100,53 @@ void EditPage::makeDocks()
 {
     resize(1212, 720); // the dock sizes below need a page of the usual size
     m_outline->setMinimumWidth(170);
-    setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
-    setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
+    setTabPosition(Qt::RightDockWidgetArea, QTabWidget::North);
+    // This is the order of their shortcuts.
     QDockWidget *outline = dock(u"outline"_s, tr("Outline"), m_outline, Qt::LeftDockWidgetArea);
-    QDockWidget *item = dock(u"item"_s, tr("Item"), m_form, Qt::RightDockWidgetArea);
-    QDockWidget *preview = dock(u"preview"_s, tr("Preview"), m_preview, Qt::BottomDockWidgetArea);
-    QDockWidget *effect = dock(u"effect"_s, tr("Effect"), makeEffectPanel(), Qt::RightDockWidgetArea);
-    tabifyDockWidget(item, effect);
-    connect(effect, &QDockWidget::visibilityChanged, m_planOnSave, &PlanOnSave::startIfDue,
-            Qt::QueuedConnection);
-    QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
-    m_docks.removeLast(); // appended last, so that it gets the last shortcut
-    tabifyDockWidget(effect, help);
+    QDockWidget *form = dock(u"item"_s, tr("Form"), m_form, Qt::RightDockWidgetArea);
+    QDockWidget *hcl = dock(u"preview"_s, tr("HCL"), m_hcl, Qt::RightDockWidgetArea);
+    QDockWidget *changes = dock(u"effect"_s, tr("Changes"), makeEffectPanel(), Qt::RightDockWidgetArea);
     QDockWidget *problems = dock(u"problems"_s, tr("Problems"), m_problems, Qt::BottomDockWidgetArea);
-    tabifyDockWidget(preview, problems);
-    QDockWidget *last = problems;
-
-    const struct
-    {
-        QString id;
-        QString title;
-        QWidget *view;
-    } lower[] = {{u"log"_s, tr("Log"), m_logPanel},
-                 {u"search"_s, tr("Find"), m_find},
-                 {u"references"_s, tr("References"), m_references}};
-
-    for (const auto &[id, title, view] : lower) {
-        QDockWidget *next = dock(id, title, view, Qt::BottomDockWidgetArea);
-        tabifyDockWidget(last, next);
-        last = next;
-    }
-    m_docks.append(help);
+    QDockWidget *log = dock(u"log"_s, tr("Log"), m_logPanel, Qt::BottomDockWidgetArea);
+    QDockWidget *find = dock(u"search"_s, tr("Find"), m_find, Qt::BottomDockWidgetArea);
+    QDockWidget *references = dock(u"references"_s, tr("References"), m_references, Qt::BottomDockWidgetArea);
+    QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
+    QDockWidget *history = dock(u"history"_s, tr("History"), m_history, Qt::RightDockWidgetArea);
+    QDockWidget *files = dock(u"files"_s, tr("All files"), m_preview, Qt::RightDockWidgetArea);
+    for (QDockWidget *next : {form, changes, history, files, help})
+        tabifyDockWidget(hcl, next);
+    for (QDockWidget *next : {log, find, references})
+        tabifyDockWidget(problems, next);
+    resizeDocks({outline, hcl}, {190, 505}, Qt::Horizontal);
+    resizeDocks({problems}, {200}, Qt::Vertical);
     for (QDockWidget *asked : std::as_const(m_docks)) {
         if (isOnDemand(asked->objectName()))
             asked->hide();
     }
-    item->raise();
-    preview->raise();
-    resizeDocks({outline, item}, {220, 380}, Qt::Horizontal);
-    resizeDocks({preview}, {290}, Qt::Vertical);
+    hcl->raise();
+    connect(changes, &QDockWidget::visibilityChanged, m_planOnSave, &PlanOnSave::startIfDue,
+            Qt::QueuedConnection);
+    connect(history, &QDockWidget::visibilityChanged, this,
+            [this] { m_workspace->refresher()->mark(u"history"_s); });
+    connect(files, &QDockWidget::visibilityChanged, this, [this](bool isVisible) {
+        if (!isVisible)
+            return;
+        refreshPreview();
+        m_preview->showFile(m_preview->base() == preview::Base::Sandbox
+                                ? m_workspace->targetDirectory() + m_hcl->path()
+                                : m_hcl->path());
+    });
+}
+
+// The YAML and the panel beside it share a change of width.
+void EditPage::resizeEvent(QResizeEvent *event)
+{
+    QMainWindow::resizeEvent(event);
+    for (QDockWidget *panel : std::as_const(m_docks)) {
+        if (event->oldSize().width() != width() && dockWidgetArea(panel) == Qt::RightDockWidgetArea &&
+            !panel->isHidden())
+            resizeDocks({panel}, {(width() - m_outline->width()) / 2 - look::spaceSmall}, Qt::Horizontal);
+    }
 }
 
 void EditPage::makeActions()
@@ -175,15 +187,16 @@ void EditPage::makeActions()
                                                         shown->editor()->caretLine(),
                                                         shown->editor()->caretColumn());
     });
+    const QHash<QString, QString> icons{
+        {u"item"_s, u"eye"_s}, {u"history"_s, u"runs"_s}, {u"files"_s, u"folder"_s}};
     int number = 1;
     for (QDockWidget *dock : std::as_const(m_docks)) {
         QList<QKeySequence> keys;
         if (number <= 9)
             keys.append(QKeySequence(QKeyCombination(Qt::ALT, Qt::Key(Qt::Key_0 + number))));
         ++number;
-        actions->add(u"view."_s + dock->objectName(),
-                     dock->objectName() == u"item"_s ? u"eye"_s : dock->objectName(), dock->windowTitle(),
-                     keys, [this, id = dock->objectName()] {
+        actions->add(u"view."_s + dock->objectName(), icons.value(dock->objectName(), dock->objectName()),
+                     dock->windowTitle(), keys, [this, id = dock->objectName()] {
                          showDock(id);
                          if (id == "help"_L1 && m_help->text().trimmed().isEmpty())
                              m_help->showWindow(m_workspace->actions()->all());
@@ -211,12 +224,10 @@ void EditPage::connectViews()
                 if (std::exchange(m_justOpened, false))
                     showFirstItem();
             });
-    connect(tabs, &EditorTabs::caretMoved, this, [this] {
-        for (const QString &view : {u"preview-follow"_s, u"form"_s, u"outline-follow"_s})
+    connect(m_workspace->selection(), &Selection::changed, this, [this] {
+        for (const QString &view : {u"hcl"_s, u"form"_s, u"outline-follow"_s, u"history"_s})
             m_workspace->refresher()->mark(view);
     });
-    connect(tabs, &EditorTabs::currentFileChanged, this,
-            [this] { m_workspace->refresher()->mark(u"form"_s); });
     connect(tabs, &EditorTabs::renameAsked, m_workspace->action(u"edit.rename"_s), &QAction::trigger);
     connect(m_problems, &problems::ProblemView::jump, m_workspace, &Workspace::jump);
     connect(m_effect, &EffectView::jump, m_workspace, &Workspace::jump);
@@ -234,13 +245,11 @@ void EditPage::connectViews()
     connect(m_navigator, &Navigator::referencesFound, this, [this] { showDock(u"references"_s); });
 }
 
-void EditPage::connectOutline(ResourceOperations *resources)
+void EditPage::connectOutline()
 {
     using outline::OutlineView;
     using outline::Target;
     connect(m_outline, &OutlineView::addAsked, m_items, &ItemOperations::startAdd);
-    connect(m_outline, &OutlineView::duplicateAsked, this,
-            [this](const Target &target) { m_items->startDuplicate(target.item); });
     connect(m_outline, &OutlineView::renameAsked, this,
             [this](const Target &target) { m_items->startRename(target.item); });
     connect(m_outline, &OutlineView::deleteAsked, this,
@@ -249,16 +258,21 @@ void EditPage::connectOutline(ResourceOperations *resources)
             [this](const Target &target, const QString &file) { m_items->startMove(target.item, file); });
     connect(m_outline, &OutlineView::referencesAsked, this,
             [this](const Target &target) { m_navigator->showMentions(target.item); });
-    const auto open = [this](const Target &target) {
-        m_workspace->jump({target.file, {target.place, target.place}});
+    const auto open = [this](const Target &target, bool takesFocus) {
+        const auto project = m_workspace->configuration();
+        if (!project || !project->item(target.item)) {
+            m_workspace->tabs()->jump({target.file, {target.place, target.place}}, takesFocus);
+            m_workspace->selection()->followCursor();
+        } else if (takesFocus) {
+            m_workspace->showItem(target.item);
+        } else {
+            m_workspace->selection()->select(target.item);
+        }
     };
-    connect(m_outline, &OutlineView::jump, this, open);
-    connect(m_outline, &OutlineView::selected, this, [this, open](const Target &target) {
-        open(target);
-        m_outline->setFocus();
-    });
-    connect(m_outline, &OutlineView::menuOpening, this, [resources](QMenu *menu, const Target &target) {
-        addToMenu(menu, resources->entries(target.item));
+    connect(m_outline, &OutlineView::jump, this, [open](const Target &target) { open(target, true); });
+    connect(m_outline, &OutlineView::selected, this, [open](const Target &target) { open(target, false); });
+    connect(m_outline, &OutlineView::menuOpening, this, [this](QMenu *menu, const Target &target) {
+        addToMenu(menu, m_workspace->itemActions(target.item));
     });
 }
 
@@ -293,8 +307,12 @@ void EditPage::connectRefresh(ResourceOperations *resources)
         m_problems->setDiagnostics(m_workspace->verdict() ? m_workspace->verdict()->diagnostics
                                                           : QList<Diagnostic>());
     });
-    add(u"preview"_s, u"preview"_s, [this] { refreshPreview(); });
-    add(u"preview-follow"_s, u"preview"_s, [this] { followInPreview(); });
+    add(u"hcl"_s, u"preview"_s, [this] { m_hcl->refresh(); });
+    add(u"files"_s, u"files"_s, [this] { refreshPreview(); });
+    add(u"history"_s, u"history"_s, [this] {
+        if (isInView(m_history->parentWidget())) // it reads all records
+            m_history->refresh();
+    });
     add(u"form"_s, u"item"_s, [binding] { binding->refreshForm(); });
     add(u"outline"_s, u"outline"_s, [this] {
         if (m_workspace->views())
@@ -304,11 +322,7 @@ void EditPage::connectRefresh(ResourceOperations *resources)
         m_outline->model()->setUnsaved(
             QSet<QString>(m_workspace->unsaved().cbegin(), m_workspace->unsaved().cend()));
     });
-    add(u"outline-follow"_s, u"outline"_s, [this] {
-        if (const editor::EditorView *shown = m_workspace->tabs()->currentView();
-            shown && m_workspace->isCurrent())
-            m_outline->follow(m_workspace->tabs()->currentFile(), shown->editor()->caretLine());
-    });
+    add(u"outline-follow"_s, u"outline"_s, [this] { m_outline->follow(m_workspace->selection()->item()); });
     add(u"effect"_s, u"effect"_s, [this] {
         if (m_workspace->views())
             m_effect->setEffects(m_workspace->views()->effects);
@@ -323,14 +337,8 @@ void EditPage::connectRefresh(ResourceOperations *resources)
 
 model::ItemRef EditPage::currentItem() const
 {
-    if (m_outline->isAncestorOf(focusWidget()))
-        return m_outline->currentItem();
-    const editor::EditorView *shown = m_workspace->tabs()->currentView();
-    const auto project = m_workspace->configuration();
-    const model::Item *item =
-        shown && project ? project->itemAt(m_workspace->tabs()->currentFile(), shown->editor()->caretLine())
-                         : nullptr;
-    return item ? item->ref() : model::ItemRef();
+    return m_outline->isAncestorOf(focusWidget()) ? m_outline->currentItem()
+                                                  : m_workspace->selection()->item();
 }
 
 void EditPage::clear()
@@ -339,6 +347,7 @@ void EditPage::clear()
     m_outline->setContent({nullptr, m_workspace->files(), {}, {}, {}, {}, {}});
     m_form->setContent({});
     m_preview->clear();
+    m_hcl->refresh();
     m_effect->clear();
     m_costs->setEstimate({});
     m_problems->clear();
@@ -386,14 +395,13 @@ void EditPage::resetLayout()
     restoreState(m_defaultLayout);
     for (QDockWidget *dock : std::as_const(m_docks))
         dock->setVisible(!isOnDemand(dock->objectName()));
-    showDock(u"item"_s);
     showDock(u"preview"_s);
 }
 
 void EditPage::showFirstItem()
 {
     if (m_workspace->verdict()->count(Severity::Error) > 0)
-        findChild<QDockWidget *>(u"problems"_s)->raise();
+        findChild<QDockWidget *>(u"problems"_s)->show();
     const auto project = m_workspace->configuration();
     const editor::EditorView *shown = m_workspace->tabs()->currentView();
     if (!project || !isVisible() || (shown && shown->editor()->textCursor().position() > 0))
@@ -405,14 +413,11 @@ void EditPage::showFirstItem()
             return file.isEmpty() || project->locate(item.ref()).file == file;
         });
         if (first != items.end())
-            m_workspace->showItem(first->ref());
+            m_workspace->selection()->select(first->ref());
         return first != items.end();
     };
-    const QPointer<QWidget> focus = window()->focusWidget();
     if (!showFirstOf(project->instances))
         showFirstOf(project->storages);
-    if (focus)
-        focus->setFocus();
 }
 
 void EditPage::refreshPreview()
@@ -424,28 +429,6 @@ void EditPage::refreshPreview()
     m_preview->setEnvironment(m_workspace->verdict()->loaded.environment);
     if (!m_workspace->verdict()->stopped.isEmpty())
         m_preview->setStopped(m_workspace->verdict()->stopped);
-}
-
-void EditPage::followInPreview()
-{
-    const editor::EditorView *shown = m_workspace->tabs()->currentView();
-    // Positions are valid only once the current text has been validated.
-    if (!shown || !m_workspace->verdict() || !m_workspace->verdict()->loaded.configuration ||
-        !m_workspace->isCurrent() || m_workspace->tabs()->isUntold())
-        return;
-    const int line = shown->editor()->caretLine();
-    const model::Item *item =
-        m_workspace->verdict()->loaded.configuration->itemAt(m_workspace->tabs()->currentFile(), line);
-    if (!item) {
-        m_preview->follow({}, {}, false);
-        return;
-    }
-    QString key;
-    for (const yaml::Entry &entry : item->node.entries()) {
-        if (entry.key.range().begin.line <= line)
-            key = entry.key.text();
-    }
-    m_preview->follow(item->ref(), key, true);
 }
 
 void EditPage::replaceInTree(const desk::SearchQuestion &question, const QString &replacement)

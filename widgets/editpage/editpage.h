@@ -4,6 +4,7 @@
 
 #include "widgets/editpage/fileprompts.h"
 #include "widgets/editpage/findview.h"
+#include "widgets/editpage/hclpanel.h"
 #include "widgets/editpage/helpview.h"
 #include "widgets/editpage/navigator.h"
 #include "widgets/editpage/planonsave.h"
@@ -18,6 +19,7 @@
 #include "widgets/outline/outlineview.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/problems/problemview.h"
+#include "widgets/statepage/itemhistory.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QDockWidget>
@@ -26,7 +28,7 @@
 
 namespace csis::shell {
 
-/// The Edit page: the editors, with the outline, form, preview and problems docked around them.
+/// The Edit page: the outline, the YAML, and beside it the HCL or another panel.
 class EditPage : public QMainWindow
 {
     Q_OBJECT
@@ -36,6 +38,7 @@ public:
     outline::OutlineView *outline() const { return m_outline; }
     forms::ItemForm *form() const { return m_form; }
     preview::PreviewView *preview() const { return m_preview; }
+    HclPanel *hcl() const { return m_hcl; }
     EffectView *effect() const { return m_effect; }
     CostView *costs() const { return m_costs; }
     PlanOnSave *planOnSave() const { return m_planOnSave; }
@@ -46,15 +49,18 @@ public:
     Navigator *navigator() const { return m_navigator; }
     SecretEditing *secrets() const { return m_secrets; }
     FilePrompts *prompts() const { return m_prompts; }
-    /// The item selected in the outline if that has the focus, otherwise the item at the cursor.
+    /// The current row of the outline if that has the focus, otherwise the selected item.
     model::ItemRef currentItem() const;
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void makeDocks();
     QWidget *makeEffectPanel();
     void makeActions();
     void connectViews();
-    void connectOutline(ResourceOperations *resources);
+    void connectOutline();
     void connectRefresh(ResourceOperations *resources);
     QDockWidget *dock(const QString &id, const QString &title, QWidget *view, Qt::DockWidgetArea area);
     void showDock(const QString &id);
@@ -63,7 +69,6 @@ private:
     void showFirstItem();
     void clear();
     void refreshPreview();
-    void followInPreview();
     void replaceInTree(const desk::SearchQuestion &question, const QString &replacement);
 
     Workspace *m_workspace;
@@ -71,6 +76,8 @@ private:
     outline::OutlineView *m_outline = new outline::OutlineView;
     forms::ItemForm *m_form = new forms::ItemForm;
     preview::PreviewView *m_preview = new preview::PreviewView;
+    HclPanel *m_hcl = nullptr;
+    ItemHistory *m_history = new ItemHistory(m_workspace);
     EffectView *m_effect = new EffectView;
     CostView *m_costs = nullptr;
     PlanOnSave *m_planOnSave = new PlanOnSave(m_workspace);

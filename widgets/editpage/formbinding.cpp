@@ -64,20 +64,19 @@ void FormBinding::refreshForm()
     const QString file = m_workspace->tabs()->currentFile();
     const editor::EditorView *shown = m_workspace->tabs()->currentView();
     // Keep the current content until the newest text has been validated.
-    if (shown && m_workspace->verdict() && (!m_workspace->isCurrent() || m_workspace->tabs()->isUntold()) &&
-        m_form->content().file == file)
+    if (m_workspace->verdict() && (!m_workspace->isCurrent() || m_workspace->tabs()->isUntold()))
         return;
     forms::FormContent content;
     if (shown && m_workspace->verdict() && m_workspace->verdict()->loaded.configuration) {
         const rules::VerdictPtr verdict = m_workspace->verdict();
-        const model::Item *item = verdict->loaded.configuration->itemAt(file, shown->editor()->caretLine());
+        const model::Item *item = verdict->loaded.configuration->item(m_workspace->selection()->item());
         if (item)
             content = forms::itemContent(verdict, *item);
         else if (file == model::singleFile && config::isSingleFile(*verdict->loaded.configuration))
             content = forms::projectContent(verdict);
         m_item = item ? item->ref() : model::ItemRef();
-        m_formDrawn = m_formNow = verdict->tree.files.value(file);
-        content.readOnly = item && file == model::impliedFile
+        m_formDrawn = m_formNow = verdict->tree.files.value(content.file);
+        content.readOnly = item && item->file == model::impliedFile
                                ? !config::isEditable(*item)
                                : !shown->editorDocument()->readOnlyReason().isEmpty();
         content.chooseKey = m_workspace->chooseKey;
@@ -130,11 +129,17 @@ void FormBinding::applyIntent(const forms::Intent &intent)
     }
     if (edits->isEmpty())
         return;
-    if (!m_workspace->applyEdits(*edits, intent.undoText, [&](const QString &) { return source.bytes; }))
+    bool isEdited = false;
+    m_workspace->selection()->keepDuring([&] {
+        isEdited =
+            m_workspace->applyEdits(*edits, intent.undoText, [&](const QString &) { return source.bytes; });
+    });
+    if (!isEdited)
         m_workspace->showMessage(look::MessageBar::Kind::Warning,
                                  tr("Nothing was edited: the file has changed or is read-only."));
     else if (isImplied)
-        m_workspace->jump({file, edit.at({file, *item}).range()});
+        m_workspace->selection()->keepDuring(
+            [&] { m_workspace->tabs()->jump({file, edit.at({file, *item}).range()}, false); });
     else
         m_formNow = m_workspace->tabs()->document(file)->bytes();
 }

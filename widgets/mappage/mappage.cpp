@@ -53,11 +53,10 @@ MapPage::MapPage(Workspace *workspace, ItemOperations *items, ResourceOperations
         refresh();
     });
     connect(m_view, &map::MapView::menuAsked, this,
-            [this, items, resources](const model::ItemRef &item, const QPoint &position) {
+            [this, items](const model::ItemRef &item, const QPoint &position) {
                 auto *menu = new QMenu(this);
                 menu->setAttribute(Qt::WA_DeleteOnClose);
-                addToMenu(menu, resources->entries(item));
-                addToMenu(menu, items->entries(item));
+                addToMenu(menu, m_workspace->itemActions(item));
                 if (menu->isEmpty())
                     addToMenu(menu, items->addEntries());
                 menu->popup(position);

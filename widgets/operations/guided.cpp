@@ -3,6 +3,7 @@
 #include "widgets/operations/guided.h"
 
 #include "core/config/projectedit.h"
+#include "core/rules/trialedit.h"
 #include "core/yaml/textmap.h"
 #include "widgets/effect/effect.h"
 #include "widgets/effect/pendinglines.h"
@@ -56,15 +57,6 @@ QList<Operation> onInstance(const config::Configuration &tree, const meta::MetaS
     return operations;
 }
 
-// As the tree judges itself when nobody tells it of the world: both sides of a comparison are judged alike.
-rules::Verdict judgedAlone(const config::SourceTree &tree)
-{
-    lifecycle::RunOptions run;
-    run.lifecycles = lifecycle::allLifecycles();
-    run.runId = u"preview"_s;
-    return rules::Judge().judge(tree, {}, run);
-}
-
 } // namespace
 
 QString operationWord(Operation operation)
@@ -114,11 +106,8 @@ QStringList buildsFor(const config::Configuration &tree, const meta::MetaState &
 
 QStringList effectNotes(const rules::Verdict &verdict, const QList<FileEdit> &edits)
 {
-    config::SourceTree after = verdict.tree;
-    for (const FileEdit &edit : edits)
-        after.files.insert(edit.file, yaml::apply({edit.file, verdict.tree.files.value(edit.file)}, edit.edits));
-    const rules::Verdict before = judgedAlone(verdict.tree);
-    const rules::Verdict now = judgedAlone(after);
+    const rules::Verdict before = rules::validateEdited(verdict.tree);
+    const rules::Verdict now = rules::validateEdited(verdict.tree, edits);
     QStringList notes;
     for (const Diagnostic &error : config::newErrors(before.diagnostics, now.diagnostics))
         notes.append(GuidedWords::tr("Validation would fail: %1").arg(error.message));

@@ -188,9 +188,10 @@ ItemOperations::ItemOperations(Workspace *workspace) : QObject(workspace), m_wor
 
 QList<PaletteEntry> ItemOperations::entries(const model::ItemRef &item)
 {
-    if (!m_workspace->configuration() || !m_workspace->configuration()->item(item))
+    if (!m_workspace->configuration() || !m_workspace->configuration()->item(item) ||
+        m_workspace->configuration()->item(item)->file == model::impliedFile)
         return {};
-    return {
+    QList<PaletteEntry> all{
         {u"item.rename"_s, tr("Rename…"), {}, look::icon(u"rename"_s), [this, item] { startRename(item); }},
         {u"item.duplicate"_s,
          tr("Duplicate…"),
@@ -203,6 +204,9 @@ QList<PaletteEntry> ItemOperations::entries(const model::ItemRef &item)
          look::icon(u"follow"_s),
          [this, item] { startMove(item, {}); }},
         {u"item.delete"_s, tr("Delete…"), {}, look::icon(u"delete"_s), [this, item] { startDelete(item); }}};
+    if (config::isSingleFile(*m_workspace->configuration()))
+        all.removeIf([](const PaletteEntry &entry) { return entry.id == "item.move"_L1; });
+    return all;
 }
 
 QList<PaletteEntry> ItemOperations::addEntries()
@@ -220,7 +224,8 @@ QList<PaletteEntry> ItemOperations::addEntries()
 
 void ItemOperations::startRename(const model::ItemRef &item, const QString &proposal)
 {
-    if (!m_workspace->requireValidated() || !m_workspace->verdict()->loaded.configuration->item(item))
+    if (!m_workspace->requireValidated([=, this] { startRename(item, proposal); }) ||
+        !m_workspace->verdict()->loaded.configuration->item(item))
         return;
     EditSheet *sheet = makeEditSheet(
         m_workspace, tr("Rename %1 %2").arg(kindWord(item.kind), item.name),
@@ -270,7 +275,7 @@ void ItemOperations::showOnceValidated(const model::ItemRef &item)
 
 void ItemOperations::startAdd(const QString &kind)
 {
-    if (!m_workspace->requireValidated())
+    if (!m_workspace->requireValidated([=, this] { startAdd(kind); }))
         return;
     const QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), kind);
     const schema::Kind *described = model::listKind(kind, model::builderTypes(kind).value(0));
@@ -290,7 +295,7 @@ void ItemOperations::startAdd(const QString &kind)
     const QString description =
         model::builderTypes(kind).size() > 1 ? QString() : QString(described->doc + u' ');
     EditSheet *sheet = makeEditSheet(m_workspace, tr("Add: %1").arg(described->singular),
-                                     description + tr("You can change everything later in the Item tab."));
+                                     description + tr("You can change everything later in the form."));
     const auto names = [verdict = m_workspace->verdict()](const QString &of) {
         return verdict->loaded.configuration->names(of);
     };
@@ -331,7 +336,7 @@ void ItemOperations::startAdd(const QString &kind)
 
 void ItemOperations::startDuplicate(const model::ItemRef &item)
 {
-    if (!m_workspace->requireValidated())
+    if (!m_workspace->requireValidated([=, this] { startDuplicate(item); }))
         return;
     EditSheet *sheet = makeEditSheet(
         m_workspace, tr("Duplicate %1 %2").arg(kindWord(item.kind), item.name),
@@ -359,7 +364,7 @@ void ItemOperations::startDuplicate(const model::ItemRef &item)
 
 void ItemOperations::startDelete(const model::ItemRef &item)
 {
-    if (!m_workspace->requireValidated())
+    if (!m_workspace->requireValidated([=, this] { startDelete(item); }))
         return;
     EditSheet *sheet = makeEditSheet(m_workspace, tr("Delete %1 %2").arg(kindWord(item.kind), item.name),
                                      tr("Searching for references…"));
@@ -381,7 +386,8 @@ void ItemOperations::startDelete(const model::ItemRef &item)
 
 void ItemOperations::startMove(const model::ItemRef &item, const QString &file)
 {
-    if (!m_workspace->requireValidated() || !m_workspace->verdict()->loaded.configuration->item(item))
+    if (!m_workspace->requireValidated([=, this] { startMove(item, file); }) ||
+        !m_workspace->verdict()->loaded.configuration->item(item))
         return;
     QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), item.kind);
     files.removeAll(m_workspace->verdict()->loaded.configuration->item(item)->file);

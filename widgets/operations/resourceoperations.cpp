@@ -3,6 +3,7 @@
 #include "widgets/operations/resourceoperations.h"
 
 #include "core/base/result.h"
+#include "core/model/singlefile.h"
 #include "core/operations/pinning.h"
 #include "core/rules/verdict.h"
 #include "widgets/look/messagebar.h"
@@ -44,6 +45,16 @@ EditSheet::Outcome outcomeOf(const rules::VerdictPtr &verdict, const Result<oper
     return {edits, {}, apply, effectNotes(*verdict, edits), textsOf(verdict)};
 }
 
+QString whenMounted(const rules::Verdict &verdict, const QString &instance)
+{
+    if (!verdict.meta.launchParams.value(instance).launched)
+        return ResourceOperations::tr("The instance mounts the storage when it first boots.");
+    return verdict.loaded.configuration->settings.config.liveUpdates
+               ? ResourceOperations::tr("The next apply mounts the storage on the running instance.")
+               : ResourceOperations::tr("This instance is deployed. Without `live_updates`, it must be "
+                                        "replaced to get the new mount.");
+}
+
 } // namespace
 
 ResourceOperations::ResourceOperations(Workspace *workspace) : QObject(workspace), m_workspace(workspace) {}
@@ -53,6 +64,11 @@ QList<PaletteEntry> ResourceOperations::entries(const model::ItemRef &item)
     QList<PaletteEntry> entries;
     if (!m_workspace->configuration() || item.name.isEmpty())
         return entries;
+    if (const model::Storage *storage = m_workspace->configuration()->storage(item.name);
+        storage && storage->ref() == item && storage->file != model::impliedFile)
+        entries.append({u"operation.mount"_s, tr("Attach to an instance…"), {}, {}, [this, item] {
+                            attach(item.name, {});
+                        }});
     for (const Operation operation :
          operationsOn(*m_workspace->configuration(), m_workspace->verdict()->meta, item))
         entries.append({u"operation.%1"_s.arg(int(operation)),
@@ -65,7 +81,7 @@ QList<PaletteEntry> ResourceOperations::entries(const model::ItemRef &item)
 
 void ResourceOperations::start(Operation operation, const model::ItemRef &item)
 {
-    if (!m_workspace->requireValidated())
+    if (!m_workspace->requireValidated([=, this] { start(operation, item); }))
         return;
     switch (operation) {
     case Operation::Attach:
@@ -100,55 +116,62 @@ void ResourceOperations::start(Operation operation, const model::ItemRef &item)
 
 void ResourceOperations::attach(const QString &storage, const QString &instance)
 {
-    if (!m_workspace->requireValidated())
+    if (!m_workspace->requireValidated([=, this] { attach(storage, instance); }))
         return;
     const auto project = m_workspace->configuration();
-    const model::Instance *declared = project->instance(instance);
-    QStringList available;
-    for (const model::Storage &one : project->storages) {
-        if (declared && !std::ranges::contains(declared->storages, one.name, &model::StorageMapping::storage))
-            available.append(one.name);
-    }
-    if (storage.isEmpty() ? available.isEmpty() : !available.contains(storage)) {
+    QStringList storages = instance.isEmpty() ? QStringList{storage} : project->names(u"storages"_s);
+    QStringList instances = instance.isEmpty() ? project->names(u"instances"_s) : QStringList{instance};
+    const auto cannotAttach = [&](const QString &what, const QString &to) {
+        const model::Storage *one = project->storage(what);
+        const model::Instance *host = project->instance(to);
+        return !one || !host || one->name != what || host->name != to ||
+               std::ranges::contains(host->storages, what, &model::StorageMapping::storage);
+    };
+    if (instance.isEmpty())
+        instances.removeIf([&](const QString &to) { return cannotAttach(storage, to); });
+    else
+        storages.removeIf([&](const QString &what) { return cannotAttach(what, instance); });
+    if (instances.isEmpty() || (storage.isEmpty() ? storages.isEmpty() : !storages.contains(storage))) {
         m_workspace->showMessage(
             look::MessageBar::Kind::Info,
-            storage.isEmpty()
+            instance.isEmpty() ? tr("There is no other instance to attach %1 to.").arg(storage)
+            : storage.isEmpty()
                 ? tr("There is no other storage to attach to %1.").arg(instance)
                 : tr("Cannot attach %1 to %2: it is already attached, or one of them is no longer declared.")
                       .arg(storage, instance));
         return;
     }
-    QString explanation = tr("The instance mounts the storage when it first boots.");
-    if (m_workspace->verdict()->meta.launchParams.value(instance).launched)
-        explanation = project->settings.config.liveUpdates
-                          ? tr("The next apply mounts the storage on the running instance.")
-                          : tr("This instance is deployed. Without `live_updates`, it must be replaced to "
-                               "get the new mount.");
-    EditSheet *sheet = makeEditSheet(m_workspace, tr("Attach a storage to %1").arg(instance), explanation);
-    const model::Image *image = project->image(declared->image);
-    const QString group = image ? image->group : QString();
-    const QComboBox *choice = sheet->addChoice(tr("Storage"), available, storage);
+    EditSheet *sheet = makeEditSheet(m_workspace,
+                                     instance.isEmpty() ? tr("Attach %1 to an instance").arg(storage)
+                                                        : tr("Attach a storage to %1").arg(instance),
+                                     {});
+    const QComboBox *choice = sheet->addChoice(tr("Storage"), storages, storage);
+    const QComboBox *host = sheet->addChoice(tr("Mount on"), instances, instance);
     QLineEdit *mountPoint = sheet->addLine(tr("Mount point"), u"/mnt/"_s + choice->currentText());
     connect(choice, &QComboBox::currentTextChanged, mountPoint, [mountPoint](const QString &name) {
         if (!mountPoint->isModified())
             mountPoint->setText(u"/mnt/"_s + name);
     });
-    const QCheckBox *allow = sheet->addTick(tr("Let group %1 use this storage").arg(group), true);
-    sheet->setMake([this, instance, group, choice, mountPoint, allow]() -> EditSheet::Job {
+    QCheckBox *allow = sheet->addTick({}, true);
+    sheet->setMake([this, project, host, choice, mountPoint, allow]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, instance, group, name = choice->currentText(), path = mountPoint->text().trimmed(),
-                allows = allow->isChecked()] {
+        const model::Image *image = project->image(project->instance(host->currentText())->image);
+        const QString group = image ? image->group : QString();
+        allow->setText(tr("Let group %1 use this storage").arg(group));
+        return [verdict, to = host->currentText(), group, name = choice->currentText(),
+                path = mountPoint->text().trimmed(), allows = allow->isChecked()] {
             const model::Storage *chosen = verdict->loaded.configuration->storage(name);
             const bool lacksGroup =
                 chosen && !group.isEmpty() && !chosen->publicRead && !chosen->groups.contains(group);
             config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
-            config::attachStorage(edit, name, instance, path);
+            config::attachStorage(edit, name, to, path);
             if (lacksGroup && allows)
                 edit.append(edit.entry(chosen->ref()) / u"groups", yaml::writeScalar(group));
             EditSheet::Outcome made =
-                outcomeOf(verdict, edit.edits(), tr("attach %1 to %2").arg(name, instance), tr("Attach"));
+                outcomeOf(verdict, edit.edits(), tr("attach %1 to %2").arg(name, to), tr("Attach"));
+            made.explanation = whenMounted(*verdict, to);
             made.ticks = lacksGroup ? 1 : 0;
             return made;
         };
@@ -176,7 +199,7 @@ void ResourceOperations::guideReplacement(Operation operation, const QString &na
 
 void ResourceOperations::confirmUnmount(const QString &instance, const QString &storage)
 {
-    if (!m_workspace->requireValidated())
+    if (!m_workspace->requireValidated([=, this] { confirmUnmount(instance, storage); }))
         return;
     const rules::VerdictPtr verdict = m_workspace->verdict();
     const model::Instance *declared = verdict->loaded.configuration->instance(instance);

@@ -19,7 +19,7 @@ class ResourceOperations : public QObject
 public:
     explicit ResourceOperations(Workspace *workspace);
     void start(csis::shell::Operation operation, const csis::model::ItemRef &item);
-    /// An empty `storage` preselects the first one that the instance does not mount.
+    /// Either name may be empty, and the user then chooses it.
     void attach(const QString &storage, const QString &instance);
     void confirmUnmount(const QString &instance, const QString &storage);
     /// The operations on `item`, for menus and the palette.

@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 namespace csis::outline {
 namespace {
 
-constexpr std::array<const char *, outlineGroupCount> groupKinds{"storages", "instances", "images", "groups",     "users",
-                                                                 "builders", "config",    "files",  "records"};
+constexpr std::array<const char *, outlineGroupCount> groupKinds{"instances", "storages", "users", "images", "groups",
+                                                                 "builders", "config", "", "files",  "records"};
 
 const QString itemFormat = u"application/x-csis-item"_s;
 
@@ -75,7 +75,7 @@ void OutlineModel::setUnsaved(const QSet<QString> &files)
     if (files == m_unsaved)
         return;
     const QSet<QString> before = std::exchange(m_unsaved, files);
-    for (int group = 0; group < outlineGroupCount; ++group) {
+    for (int group = int(OutlineGroup::Files); group < outlineGroupCount; ++group) {
         const QList<OutlineRowPtr> &rows = shown(group);
         for (int row = 0; row < rows.size(); ++row) {
             const QString &file = rows.at(row)->target.file;
@@ -170,24 +170,24 @@ QVariant OutlineModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     if (index.internalId() == 0) {
-        const int count = int(shown(index.row()).size());
+        const auto count = [&] { return int(std::ranges::count_if(shown(index.row()), [](const OutlineRowPtr &row) { return !row->badges.testFlag(Home); })); };
         static const std::array<const char *, outlineGroupCount> titles{
-            QT_TR_NOOP("Storages"), QT_TR_NOOP("Instances"), QT_TR_NOOP("Images"),
-            QT_TR_NOOP("Groups"),   QT_TR_NOOP("Users"),     QT_TR_NOOP("Builders"),
-            QT_TR_NOOP("Settings"), QT_TR_NOOP("Files"),     QT_TR_NOOP("Records")};
+            QT_TR_NOOP("Instances"), QT_TR_NOOP("Storages"), QT_TR_NOOP("Users"),
+            QT_TR_NOOP("Images"), QT_TR_NOOP("Groups"), QT_TR_NOOP("Builders"),
+            QT_TR_NOOP("Settings"), QT_TR_NOOP("Implied"), QT_TR_NOOP("Files"), QT_TR_NOOP("Meta-state")};
         switch (role) {
         case Qt::DisplayRole: return tr(titles[size_t(index.row())]);
         case Qt::AccessibleTextRole:
-            return tr("%1, %n entries", nullptr, count).arg(tr(titles[size_t(index.row())]));
+            return tr("%1, %n entries", nullptr, count()).arg(tr(titles[size_t(index.row())]));
         case KindRole: return QString::fromLatin1(groupKinds[size_t(index.row())]);
-        case CountRole: return count;
+        case CountRole: return count();
         // A closed group still tells the worst that is in it.
         case BadgesRole: return m_rows->worst[size_t(index.row())].toInt();
         default: return {};
         }
     }
     const OutlineRow &row = *shown(int(index.internalId()) - 1).at(index.row());
-    const bool unsaved = m_unsaved.contains(row.target.file);
+    const bool unsaved = row.target.item.name.isEmpty() && m_unsaved.contains(row.target.file);
     switch (role) {
     case Qt::DisplayRole: return row.text;
     case Qt::DecorationRole: return look::icon(look::kindIcon(row.kind), look::Role::Muted);
@@ -241,25 +241,6 @@ QModelIndex OutlineModel::find(const model::ItemRef &item) const
             return index(int(found - rows.cbegin()), 0, index(group, 0));
     }
     return {};
-}
-
-QModelIndex OutlineModel::findPlace(const QString &file, int line) const
-{
-    QModelIndex best;
-    int start = -1;
-    for (int group = 0; group < int(OutlineGroup::Files); ++group) {
-        const QList<OutlineRowPtr> &rows = shown(group);
-        for (int row = 0; row < rows.size(); ++row) {
-            const OutlineRow &here = *rows.at(row);
-            const int first = here.target.place.line;
-            if (line < first || line > here.lastLine || first <= start || here.target.item.name.isEmpty()
-                || here.target.file != file)
-                continue;
-            start = first;
-            best = index(row, 0, index(group, 0));
-        }
-    }
-    return best;
 }
 
 } // namespace csis::outline

@@ -26,9 +26,8 @@ public:
     /// Files with unsaved text.
     void setUnsaved(const QSet<QString> &files);
     Target target(const QModelIndex &index) const;
-    /// The row of an item, or of the item declared around a place; invalid when there is none.
+    /// The row of an item; invalid when there is none.
     QModelIndex find(const model::ItemRef &item) const;
-    QModelIndex findPlace(const QString &file, int line) const;
 
     QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     QModelIndex parent(const QModelIndex &child) const override;

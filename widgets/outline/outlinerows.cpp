@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/outline/outlinerows.h"
 
+#include "core/model/singlefile.h"
 #include "widgets/outline/outlinemodel.h"
 
 #include <algorithm>
 #include <atomic>
 #include <map>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -56,10 +58,13 @@ public:
             m_rows.reserve(before->size() + 1);
     }
 
-    void item(const model::Item &item, const QString &detail)
+    bool takesImplied = false; ///< and then nothing else
+
+    void item(const model::Item &item, const QString &detail, Badges badges = {})
     {
+        if (!badges.testFlag(Home) && (item.file == model::impliedFile) != takesImplied)
+            return;
         const SourceRange &range = item.node.range();
-        Badges badges;
         badges.setFlag(Transient, item.transient);
         QString note = item.description;
         if (!m_content.pending.isEmpty() || !m_content.elsewhere.isEmpty()) {
@@ -82,6 +87,8 @@ public:
     {
         OutlineRow row;
         row.target = {{u"config"_s, u"config"_s}, settings.file, settings.node.range().begin};
+        if (settings.file == model::impliedFile)
+            row.target = {row.target.item, model::singleFile, {}};
         row.text = OutlineModel::tr("Global settings");
         row.kind = u"config"_s;
         row.detail = settings.id;
@@ -153,6 +160,26 @@ private:
     Badges m_worst;
 };
 
+// Each home belongs to the first instance that names it.
+QHash<QString, QString> homeOwners(const config::Configuration &tree)
+{
+    QHash<QString, QString> owners;
+    for (const model::Instance &instance : tree.instances | std::views::reverse) {
+        if (tree.storage(instance.home))
+            owners.insert(instance.home, instance.name);
+    }
+    return owners;
+}
+
+QString storageDetail(const config::Configuration &tree, const model::Storage &storage)
+{
+    const auto *builder = tree.builderAs<model::StorageBuilder>(config::BuilderClass::Storage, storage.type);
+    const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder);
+    if (storage.state != "active"_L1)
+        return storage.state;
+    return ebs ? u"%1 GiB"_s.arg(storage.size.value_or(ebs->size)) : builder ? builder->traits().capability.toUpper() : storage.type;
+}
+
 void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
 {
     if (group == OutlineGroup::Files || group == OutlineGroup::Records) {
@@ -166,12 +193,22 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
         return;
     switch (group) {
     case OutlineGroup::Storages:
-        for (const model::Storage &storage : tree->storages)
-            rows.item(storage, storage.state == "active"_L1 ? storage.type : storage.type + u" · "_s + storage.state);
+        for (const auto owners = homeOwners(*tree); const model::Storage &storage : tree->storages) {
+            if (!owners.contains(storage.name))
+                rows.item(storage, storageDetail(*tree, storage));
+        }
         break;
     case OutlineGroup::Instances:
-        for (const model::Instance &instance : tree->instances)
+        for (const auto owners = homeOwners(*tree); const model::Instance &instance : tree->instances) {
             rows.item(instance, instance.machineType.isEmpty() ? instance.image : instance.machineType);
+            if (const model::Storage *home = tree->storage(instance.home); home && owners.value(home->name) == instance.name)
+                rows.item(*home, storageDetail(*tree, *home), Home);
+        }
+        break;
+    case OutlineGroup::Implied:
+        rows.takesImplied = true;
+        for (int other = int(OutlineGroup::Storages); other < int(group) && tree->defaultsVersion > 0; ++other)
+            collect(rows, content, OutlineGroup(other));
         break;
     case OutlineGroup::Images:
         for (const model::Image &image : tree->images)
@@ -194,7 +231,7 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
         }
         break;
     case OutlineGroup::Settings:
-        if (!tree->settings.file.isEmpty())
+        if (!tree->settings.file.isEmpty() && !rows.takesImplied)
             rows.settings(tree->settings);
         for (const model::Executable &executable : tree->executables)
             rows.item(executable, executable.version);

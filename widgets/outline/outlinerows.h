@@ -31,11 +31,11 @@ struct Target {
     bool isValid() const { return !file.isEmpty(); }
 };
 
-enum Badge { Error = 1, Warning = 2, Unsaved = 4, Transient = 8, Pending = 16, Elsewhere = 32 };
+enum Badge { Error = 1, Warning = 2, Unsaved = 4, Transient = 8, Pending = 16, Elsewhere = 32, Home = 64 };
 Q_DECLARE_FLAGS(Badges, Badge)
 
 /// The groups in the order shown; Builders, Files and Records gather what is no item of its own.
-enum class OutlineGroup { Storages, Instances, Images, Groups, Users, Builders, Settings, Files, Records };
+enum class OutlineGroup { Instances, Storages, Users, Images, Groups, Builders, Settings, Implied, Files, Records };
 inline constexpr int outlineGroupCount = int(OutlineGroup::Records) + 1;
 
 struct OutlineRow {

@@ -53,6 +53,7 @@ public:
         initStyleOption(&own, index);
         const QString text = own.text;
         own.text.clear();
+        const QIcon kindIcon = std::exchange(own.icon, {});
         const QWidget *widget = option.widget;
         widget->style()->drawControl(QStyle::CE_ItemViewItem, &own, painter, widget);
 
@@ -69,8 +70,11 @@ public:
                 .paint(painter, right, own.rect.center().y() - badgeSide / 2 + 1, badgeSide, badgeSide);
             right -= look::spaceTiny;
         }
-        const int icon = own.icon.isNull() ? 0 : own.decorationSize.width() + look::spaceTiny;
-        int left = own.rect.left() + look::spaceTiny + icon;
+        int left = own.rect.left() + look::spaceTiny + (badges.testFlag(Home) ? look::space : 0);
+        if (!kindIcon.isNull()) {
+            kindIcon.paint(painter, left, own.rect.top(), own.decorationSize.width(), own.rect.height());
+            left += own.decorationSize.width() + look::spaceTiny;
+        }
         painter->save();
         const QFont font = group ? Look::heading(own.font) : own.font;
         painter->setFont(font);
@@ -147,7 +151,7 @@ OutlineView::OutlineView(QWidget *parent) : QWidget(parent)
     m_add->setToolTip(tr("Add a storage, an instance, …"));
     m_add->setAccessibleName(tr("Add an item"));
     auto *kinds = new QMenu(m_add);
-    for (const QString &kind : {u"storages"_s, u"instances"_s, u"images"_s, u"groups"_s, u"users"_s})
+    for (const QString &kind : {u"instances"_s, u"storages"_s, u"users"_s, u"images"_s, u"groups"_s})
         addEntry(kinds, kind, this);
     QMenu *builders = kinds->addMenu(look::icon(u"builder"_s), tr("Builder"));
     for (const QString &kind : model::builderClassKeys())
@@ -174,12 +178,13 @@ OutlineView::OutlineView(QWidget *parent) : QWidget(parent)
     m_proxy->setFilterRole(OutlineModel::FilterRole);
     m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
     m_tree->setModel(m_proxy);
-    m_tree->expandAll();
+    fold();
+    connect(m_model, &OutlineModel::rowsInserted, this, &OutlineView::hideEmptyGroups);
+    connect(m_model, &OutlineModel::rowsRemoved, this, &OutlineView::hideEmptyGroups);
 
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_proxy->setFilterFixedString(text.trimmed());
-        if (!text.isEmpty())
-            m_tree->expandAll();
+        text.isEmpty() ? fold() : m_tree->expandAll();
     });
     connect(m_tree, &QTreeView::activated, this, [this](const QModelIndex &index) {
         if (index.parent().isValid())
@@ -187,9 +192,9 @@ OutlineView::OutlineView(QWidget *parent) : QWidget(parent)
         else
             m_tree->setExpanded(index, !m_tree->isExpanded(index));
     });
-    connect(m_tree, &QTreeView::clicked, this, [this](const QModelIndex &index) {
+    connect(m_tree, &QTreeView::pressed, this, [this](const QModelIndex &index) {
         if (index.parent().isValid())
-            Q_EMIT selected(current());
+            Q_EMIT selected(m_model->target(m_proxy->mapToSource(index)));
     });
     connect(m_model, &OutlineModel::droppedOn, this, [this](const model::ItemRef &item, const QString &file) {
         const Target target = m_model->target(m_model->find(item));
@@ -200,9 +205,26 @@ OutlineView::OutlineView(QWidget *parent) : QWidget(parent)
     connect(&Look::instance(), &Look::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
 }
 
+void OutlineView::fold()
+{
+    for (int group = 0; group < outlineGroupCount; ++group)
+        m_tree->setExpanded(m_proxy->mapFromSource(m_model->index(group, 0)), group <= int(OutlineGroup::Users));
+    hideEmptyGroups();
+}
+
+void OutlineView::hideEmptyGroups()
+{
+    for (int row = 0; row < m_proxy->rowCount(); ++row) {
+        const QModelIndex group = m_proxy->mapToSource(m_proxy->index(row, 0));
+        m_tree->setRowHidden(row, {}, group.row() > int(OutlineGroup::Users) && m_model->rowCount(group) == 0);
+    }
+}
+
 void OutlineView::setContent(const OutlineContent &content)
 {
     m_model->setContent(content);
+    m_filter->clear();
+    fold();
 }
 
 Target OutlineView::current() const
@@ -215,9 +237,9 @@ QString OutlineView::currentKind() const
     return m_tree->currentIndex().data(OutlineModel::KindRole).toString();
 }
 
-void OutlineView::follow(const QString &file, int line)
+void OutlineView::follow(const model::ItemRef &item)
 {
-    const QModelIndex index = m_proxy->mapFromSource(m_model->findPlace(file, line));
+    const QModelIndex index = m_proxy->mapFromSource(m_model->find(item));
     if (index.isValid() && index != m_tree->currentIndex())
         m_tree->setCurrentIndex(index);
 }
@@ -259,6 +281,13 @@ bool OutlineView::eventFilter(QObject *watched, QEvent *event)
     const Target target = current();
     const bool item = !target.item.name.isEmpty();
     switch (key->key()) {
+    case Qt::Key_Up:
+    case Qt::Key_Down: // once the tree has moved
+        QMetaObject::invokeMethod(this, [this] {
+            if (!current().item.name.isEmpty())
+                Q_EMIT selected(current());
+        }, Qt::QueuedConnection);
+        return false;
     case Qt::Key_F2:
         if (item)
             Q_EMIT renameAsked(target);
@@ -300,15 +329,8 @@ void OutlineView::showMenu(const QPoint &at)
     }
     if (mayAdd(kind))
         add(u"add"_s, tr("Add…"), Qt::Key_Insert, [this, kind] { Q_EMIT addAsked(kind); });
-    if (!target.item.name.isEmpty() && target.item.kind != "config"_L1) {
-        add(u"duplicate"_s, tr("Duplicate…"), {}, [this, target] { Q_EMIT duplicateAsked(target); });
-        add(u"rename"_s, tr("Rename…"), Qt::Key_F2, [this, target] { Q_EMIT renameAsked(target); });
-        add(u"follow"_s, tr("Move to another file…"), {}, [this, target] { Q_EMIT moveAsked(target, {}); });
-        add(u"search"_s, tr("Find references"), Qt::SHIFT | Qt::Key_F12, [this, target] { Q_EMIT referencesAsked(target); });
+    if (!target.item.name.isEmpty() && target.item.kind != "config"_L1)
         Q_EMIT menuOpening(menu, target);
-        menu->addSeparator();
-        add(u"delete"_s, tr("Delete…"), Qt::Key_Delete, [this, target] { Q_EMIT deleteAsked(target); });
-    }
     if (menu->isEmpty())
         delete menu;
     else

@@ -26,8 +26,8 @@ public:
     QTreeView *tree() const { return m_tree; }
     QToolButton *addButton() const { return m_add; }
     void setContent(const OutlineContent &content);
-    /// Selects the row of the item around the caret without asking to jump.
-    void follow(const QString &file, int line);
+    /// Selects the row of an item without asking to jump.
+    void follow(const model::ItemRef &item);
     /// The item of the chosen row (empty when there is none), and the kind of the group it is in.
     model::ItemRef currentItem() const { return current().item; }
     QString currentKind() const;
@@ -39,17 +39,18 @@ Q_SIGNALS:
     /// Lets others add entries to a row's context menu.
     void menuOpening(QMenu *menu, const csis::outline::Target &target);
     void addAsked(const QString &kind);
-    void duplicateAsked(const csis::outline::Target &target);
     void renameAsked(const csis::outline::Target &target);
     void deleteAsked(const csis::outline::Target &target);
     void referencesAsked(const csis::outline::Target &target);
-    /// An item is to stand in another file; an empty `file`: in which one is still to be chosen.
+    /// An item is to stand in another file.
     void moveAsked(const csis::outline::Target &target, const QString &file);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void fold();
+    void hideEmptyGroups();
     void showMenu(const QPoint &at);
     Target current() const;
 

@@ -19,19 +19,6 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::preview {
-namespace {
-
-bool beginsWith(const PreviewFile &file, const model::ItemRef &item)
-{
-    for (const terraform::PlacedSpan span : file.provenance) {
-        if (span.first == 0 && span.item == item)
-            return true;
-    }
-    return false;
-}
-
-} // namespace
-
 void PreviewView::connectNames()
 {
     connect(m_blocks, &BlockList::blockChosen, this, [this](int first, int last) { m_code->setMarked(first, last, true); });
@@ -129,72 +116,6 @@ void PreviewView::showMeaning()
     if (m_shownShape != Shape::Blocks || !reading || reading->path != m_shownPath || reading->bytes != m_shownBytes)
         return;
     m_code->setCode(m_shownPath + u".diff"_s, reading->changes.isEmpty() ? tr("Only the formatting differs.") : changesText(reading->changes));
-}
-
-void PreviewView::follow(const model::ItemRef &item, const QString &key, bool open)
-{
-    const bool moved = item != m_item || key != m_key;
-    if (!moved && open && m_followed == m_model->shown()->number)
-        return; // known already, and the file shown is the user's choice by now
-    m_item = item;
-    m_key = key;
-    if (open && m_editShown != 0 && std::exchange(m_editShown, 0) == m_model->shown()->number) {
-        m_followed = m_model->shown()->number;
-        return; // the lines that the last edit changed stay marked
-    }
-    if (!m_follow->isChecked() || item.kind.isEmpty() || shape() != Shape::Text) {
-        m_code->setMarked(-1, -1, false);
-        return;
-    }
-    // The span of the key when it made one, else the widest of the item.
-    struct Lines {
-        int first = -1;
-        int last = -1;
-        bool isNone() const { return first < 0; }
-        bool isWiderThan(const Lines &other) const { return other.isNone() || last - first > other.last - other.first; }
-    };
-    const auto linesIn = [&](const PreviewFile &file) {
-        Lines widest;
-        for (const terraform::PlacedSpan span : file.provenance) {
-            if (span.item != item)
-                continue;
-            const Lines lines{span.first, span.last};
-            if (!key.isEmpty() && span.key == key)
-                return lines;
-            if (lines.isWiderThan(widest))
-                widest = lines;
-        }
-        return widest;
-    };
-    if (open)
-        m_followed = m_model->shown()->number;
-    const PreviewFile *shown = m_model->file(m_path);
-    Lines lines = shown ? linesIn(*shown) : Lines();
-    if (lines.isNone() && open) {
-        // The item's own file, which begins with it, is the one to show; else the one where it has most lines.
-        QString best;
-        bool isOwn = false;
-        for (const PreviewFile &file : m_model->files()) {
-            if (!file.path.endsWith(".tf"_L1))
-                continue;
-            const Lines there = linesIn(file);
-            const bool begins = beginsWith(file, item);
-            if (!there.isNone() && (begins == isOwn ? there.isWiderThan(lines) : begins)) {
-                lines = there;
-                best = file.path;
-                isOwn = begins;
-            }
-        }
-        if (!lines.isNone()) {
-            showFile(best);
-            m_code->setMarked(lines.first, lines.last, true);
-            return;
-        }
-    }
-    if (!lines.isNone())
-        m_code->setMarked(lines.first, lines.last, moved);
-    else
-        m_code->setMarked(-1, -1, false);
 }
 
 void PreviewView::lineChosen(int line)

@@ -68,9 +68,6 @@ public:
     QString currentPath() const { return m_path; }
     QString countText() const;
     void showFile(const QString &path, int line = -1);
-    /// Marks what the item at the editor's caret made; opens its first file when `open` and the shown one has nothing.
-    void follow(const model::ItemRef &item, const QString &key, bool open);
-    bool follows() const;
     /// The files of a module that was asked for, by paths relative to the tree.
     void setModule(const QString &folder, const ModuleFiles &files);
     /// Has the files of known modules read again: after a change on disk.
@@ -103,7 +100,6 @@ private:
     Shape shape() const;
     void setBase(Base base);
     void refreshCode();
-    void showEditedLines(const Comparison &before);
     void refreshEnvironment();
     void refreshCount();
     void choose(const QModelIndex &index);
@@ -120,7 +116,6 @@ private:
     QComboBox *m_shapeBox;
     SideBySide *m_sides;
     QStackedWidget *m_texts;
-    QCheckBox *m_follow;
     QToolButton *m_back = nullptr;
     BlockList *m_blocks;
     CodeAssist *m_assist;
@@ -140,10 +135,6 @@ private:
     Base m_base = Base::Disk;
     ComparisonPtr m_against; ///< the newest emission against the disk
     StoredFiles m_committed;
-    model::ItemRef m_item;
-    QString m_key;
-    quint64 m_followed = 0; ///< number of the comparison in which item and key were looked up last
-    quint64 m_editShown = 0; ///< number of the comparison whose edited lines are marked
     bool m_stale = false;
 };
 

@@ -6,6 +6,7 @@
 #include "widgets/look/look.h"
 #include "widgets/run/comparewindow.h"
 #include "widgets/run/runmodel.h"
+#include "widgets/run/runname.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -21,7 +22,7 @@ using namespace Qt::StringLiterals;
 namespace csis::run {
 namespace {
 
-enum HistoryColumn { When, What, Took };
+enum HistoryColumn { What, Took };
 
 look::Role roleOf(const desk::PastRun &run)
 {
@@ -35,15 +36,6 @@ QString iconOf(const desk::PastRun &run)
     if (run.going)
         return u"run"_s;
     return run.verdict == "ok"_L1 ? u"ok"_s : run.verdict == "stopped"_L1 || run.verdict == "cancelled"_L1 ? u"stop"_s : u"error"_s;
-}
-
-QString modeWord(const desk::PastRun &run)
-{
-    if (run.kind == events::RunKind::Bootstrap)
-        return HistoryView::tr("bootstrap");
-    if (run.kind == events::RunKind::Bake)
-        return HistoryView::tr("bake");
-    return run.options.isDryRun() ? HistoryView::tr("dry run") : run.options.applies() ? HistoryView::tr("apply") : HistoryView::tr("plan");
 }
 
 } // namespace
@@ -91,7 +83,7 @@ HistoryView::HistoryView(QWidget *parent)
     : QWidget(parent), m_list(new QTreeWidget), m_count(new QLabel), m_again(new QToolButton), m_folder(new QToolButton),
       m_compare(new QToolButton)
 {
-    m_list->setColumnCount(3);
+    m_list->setColumnCount(2);
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
@@ -99,7 +91,6 @@ HistoryView::HistoryView(QWidget *parent)
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setAccessibleName(tr("Runs of this project, newest first"));
     m_list->header()->setStretchLastSection(false);
-    m_list->header()->setSectionResizeMode(When, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(What, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(Took, QHeaderView::ResizeToContents);
     m_count->setForegroundRole(QPalette::PlaceholderText);
@@ -131,7 +122,7 @@ HistoryView::HistoryView(QWidget *parent)
     connect(m_list, &QTreeWidget::itemSelectionChanged, this, &HistoryView::refreshButtons);
     connect(m_list, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem *item) {
         if (item && !m_filling)
-            Q_EMIT chosen(item->data(When, Qt::UserRole).toString());
+            Q_EMIT chosen(item->data(What, Qt::UserRole).toString());
     });
     connect(m_again, &QToolButton::clicked, this, [this] {
         if (const QList<desk::PastRun> runs = selected(); runs.size() == 1)
@@ -149,26 +140,24 @@ HistoryView::HistoryView(QWidget *parent)
 void HistoryView::setRuns(const QList<desk::PastRun> &runs)
 {
     m_filling = true;
-    const QString current = m_list->currentItem() ? m_list->currentItem()->data(When, Qt::UserRole).toString() : QString();
+    const QString current = m_list->currentItem() ? m_list->currentItem()->data(What, Qt::UserRole).toString() : QString();
     m_runs = runs;
     m_list->clear();
     const QDateTime now = QDateTime::currentDateTime();
     for (const desk::PastRun &run : runs) {
         const bool sandbox = run.target != "cloud"_L1;
         const QString target = targetWord(sandbox ? Target::Sandbox : Target::Cloud);
-        auto *item = new QTreeWidgetItem(m_list, {whenText(run.started, now), u"%1 · %2"_s.arg(target, modeWord(run)),
+        auto *item = new QTreeWidgetItem(m_list, {u"%1\n%2 · %3"_s.arg(runName(run), target, whenText(run.started, now)),
                                                   run.seconds < 0 ? QString() : durationText(run.seconds)});
-        item->setIcon(When, look::icon(iconOf(run), roleOf(run)));
-        item->setForeground(What, look::Look::instance().colour(sandbox ? look::Role::Sandbox : look::Role::Cloud));
-        item->setSizeHint(What, {0, fontMetrics().height() + look::spaceLarge});
+        item->setIcon(What, look::icon(iconOf(run), roleOf(run)));
+        item->setSizeHint(What, {0, 2 * fontMetrics().height() + look::space});
         item->setTextAlignment(Took, Qt::AlignRight | Qt::AlignVCenter);
-        item->setData(When, Qt::UserRole, run.id);
+        item->setData(What, Qt::UserRole, run.id);
         const QString told = tr("%1 · %2 · %3 · %4").arg(QLocale().toString(run.started.toLocalTime(), QLocale::LongFormat), verdictWord(run),
-                                                        run.lifecycles.join(u", "_s), run.id);
-        for (const int column : {When, What, Took})
-            item->setToolTip(column, told);
-        item->setData(When, Qt::AccessibleTextRole, u"%1, %2, %3, %4"_s.arg(item->text(When), verdictWord(run), target,
-            run.lifecycles.join(u", "_s)));
+                                                        runName(run), run.id);
+        for (const int column : {What, Took})
+            item->setToolTip(column, Qt::convertFromPlainText(told, Qt::WhiteSpaceNormal));
+        item->setData(What, Qt::AccessibleTextRole, u"%1, %2"_s.arg(item->text(What), verdictWord(run)));
     }
     m_count->setText(tr("%n run(s)", nullptr, int(runs.size())));
     m_filling = false;
@@ -182,7 +171,7 @@ void HistoryView::setShown(const QString &id)
     bool there = false;
     for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
         QTreeWidgetItem *item = m_list->topLevelItem(row);
-        if (!id.isEmpty() && item->data(When, Qt::UserRole).toString() == id) {
+        if (!id.isEmpty() && item->data(What, Qt::UserRole).toString() == id) {
             m_list->setCurrentItem(item, 0, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
             there = true;
         }

@@ -214,11 +214,17 @@ void RunsPage::connectHistory()
 {
 
     const run::HistoryView *history = m_runView->history();
-    connect(history, &run::HistoryView::chosen, this, [this](const QString &id) {
+    const auto showRun = [this](const QString &id) {
         const bool isNow = id == m_follower->state().id;
         m_runView->setFollower(isNow ? m_follower : m_past);
         Q_EMIT pastRunAsked(isNow ? QString() : id);
         refreshReview();
+    };
+    connect(history, &run::HistoryView::chosen, this, showRun);
+    connect(m_workspace, &Workspace::pastRunNeeded, this, [this, showRun](const QString &id) {
+        Q_EMIT pageNeeded();
+        m_runView->history()->setShown(id);
+        showRun(id);
     });
     connect(history, &run::HistoryView::againAsked, this, &RunsPage::start);
 
@@ -228,6 +234,7 @@ void RunsPage::connectHistory()
 void RunsPage::setHistory(const QList<desk::PastRun> &runs)
 {
     m_workspace->project()->runs = runs;
+    m_workspace->refresher()->mark(u"history"_s);
     showHistory();
     if (runs.isEmpty())
         m_runView->setFollower(m_follower);

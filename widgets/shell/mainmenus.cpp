@@ -43,7 +43,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                      {"file.close", "file.close-tree", "file.quit"}});
     const QMenu *edit =
         menu(MenuText::tr("&Edit"),
-             {{"edit.undo", "edit.redo"},
+             {{"edit.undo", "edit.redo", "edit.revert"},
               {"edit.cut", "edit.copy", "edit.paste"},
               {"edit.find", "edit.replace", "edit.find-tree"},
               {"edit.complete", "edit.fix", "edit.rename", "edit.comment", "edit.reveal", "edit.encrypt"},
@@ -51,8 +51,9 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
               {"edit.tab-leaves"}});
     menu(MenuText::tr("&View"),
          {{"view.edit", "view.map", "view.runs", "view.state"},
-          {"view.outline", "view.item", "view.preview", "view.effect", "view.problems", "view.log",
-           "view.search", "view.references", "view.help", "view.editor", "view.next"},
+          {"view.outline", "view.preview", "view.item", "view.effect", "view.history", "view.files",
+           "view.problems", "view.log", "view.search", "view.references", "view.help", "view.editor",
+           "view.next"},
           {"view.zoom-in", "view.zoom-out", "view.zoom-reset", "view.whitespace", "edit.fold", "edit.unfold"},
           {"view.theme-system", "view.theme-light", "view.theme-dark"},
           {"view.reset"}});

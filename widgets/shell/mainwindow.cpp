@@ -8,6 +8,7 @@
 #include "widgets/operations/commandcatalog.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runfollower.h"
+#include "widgets/shell/itemactions.h"
 #include "widgets/shell/mainmenus.h"
 #include "widgets/shell/maintoolbar.h"
 
@@ -32,7 +33,7 @@ namespace csis::shell {
 
 namespace {
 
-constexpr quint32 layoutVersion = 2;
+constexpr quint32 layoutVersion = 3;
 
 CloseAnswer askBeforeClose(QWidget *window, const CloseQuestion &question)
 {
@@ -84,6 +85,7 @@ MainWindow::MainWindow(QWidget *parent) : QMainWindow(parent)
                                                    0, false, &chosen);
         return chosen ? name : QString();
     };
+    m_workspace->itemActions = ItemActions{m_workspace, m_items, m_resources, m_editPage->navigator()};
     makeActions();
     makePages();
     m_recent = fillMenuBar(menuBar(), m_workspace);
@@ -298,7 +300,7 @@ void MainWindow::openPalette()
             item = m_mapPage->view()->selectedItem();
         else if (m_statePage->isVisible())
             item = m_statePage->currentItem();
-        for (PaletteEntry entry : m_resources->entries(item) + m_items->entries(item)) {
+        for (PaletteEntry entry : m_workspace->itemActions(item)) {
             entry.text = item.name + u": "_s + entry.text;
             entries.append(entry);
         }
@@ -341,11 +343,11 @@ void MainWindow::restoreLayout(const QByteArray &state)
     if (in.status() != QDataStream::Ok || version == 0 || version > layoutVersion)
         return;
     restoreGeometry(geometry);
-    // Version 1 had no pages, so its docks do not apply.
+    if (version == layoutVersion) // earlier ones have other docks
+        m_editPage->restoreState(docks);
     if (version > 1) {
         bool cloud = false;
         in >> cloud;
-        m_editPage->restoreState(docks);
         m_runsPage->setTarget(cloud ? run::Target::Cloud : run::Target::Sandbox);
     }
     // Older layouts end here.

@@ -86,7 +86,7 @@ bool SharedStateGuide::offerMigration()
 
 void SharedStateGuide::start()
 {
-    if (!m_workspace->requireValidated() || offerMigration())
+    if (!m_workspace->requireValidated([this] { start(); }) || offerMigration())
         return;
     const auto project = m_workspace->configuration();
     if (isShared(*project)) {

@@ -36,8 +36,7 @@ QString firstSentences(const QStringList &sentences)
 
 } // namespace
 
-DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
-    : m_workspace(workspace), m_resources(resources)
+DeployedView::DeployedView(Workspace *workspace) : m_workspace(workspace)
 {
     makeTable();
     const auto addEmptyState = [this](const QString &title, const QString &text) {
@@ -123,10 +122,6 @@ void DeployedView::makeTable()
     connect(m_table, &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
         auto *menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
-        for (const auto &[action, command] : std::as_const(m_commands)) {
-            if (action->isEnabled())
-                menu->addAction(action);
-        }
         fillMoreMenu(menu);
         menu->popup(m_table->viewport()->mapToGlobal(position));
     });
@@ -143,14 +138,8 @@ QWidget *DeployedView::makeActionBar()
         bar->widgetForAction(action)->setFocusPolicy(Qt::TabFocus);
         m_commands.append({action, command});
     };
-    add(u"run"_s, tr("Start"), &RowCommands::start);
-    add(u"stop"_s, tr("Stop…"), &RowCommands::stop);
-    add(u"executable"_s, tr("Connect…"), &RowCommands::connect);
-    add(u"follow"_s, tr("Forward a port…"), &RowCommands::forwardPort);
-    bar->addSeparator();
-    add(u"duplicate"_s, tr("Snapshot…"), &RowCommands::snapshot);
-    add(u"undo"_s, tr("Restore a snapshot…"), &RowCommands::restore);
-    add(u"runs"_s, tr("Roll back…"), &RowCommands::rollBack);
+    for (const auto &[icon, text, command] : RowCommands::buttons())
+        add(icon, text, command);
     add(u"add"_s, tr("Import a storage…"), &RowCommands::importStorage);
     bar->addSeparator();
     auto *more = new QToolButton;
@@ -175,12 +164,8 @@ QWidget *DeployedView::makeActionBar()
 void DeployedView::fillMoreMenu(QMenu *menu)
 {
     const QList<DeployedRow> rows = selectedRows();
-    if (rows.size() == 1 && rows.first().isDeployed)
-        addToMenu(menu, m_resources->entries(rows.first().item));
-    menu->addSeparator();
-    for (const CommandRequest &request : RowCommands(m_workspace, rows).others())
-        menu->addAction(QString(request.title).replace(u'&', u"&&"_s) + u'…', this,
-                        [this, request] { Q_EMIT m_workspace->commandAsked(request); });
+    addToMenu(menu, rows.size() == 1 ? m_workspace->itemActions(rows.first().item)
+                                     : RowCommands(m_workspace, rows).entries());
     menu->addSeparator();
     const auto addCopy = [&](const QString &text, QString DeployedRow::*field) {
         QStringList values;

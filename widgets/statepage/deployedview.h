@@ -31,7 +31,7 @@ class DeployedView : public QWidget
     Q_OBJECT
 
 public:
-    DeployedView(Workspace *workspace, ResourceOperations *resources);
+    explicit DeployedView(Workspace *workspace);
 
     QTableView *table() const { return m_table; }
     const DeployedModel *model() const { return m_model; }
@@ -72,7 +72,6 @@ private:
     void refreshReport();
 
     Workspace *m_workspace;
-    ResourceOperations *m_resources;
     DeployedModel *m_model = new DeployedModel(m_workspace->live(), this);
     BilledView *m_billed = new BilledView(m_workspace);
     QTableView *m_table = new QTableView;

@@ -3,6 +3,7 @@
 #include "widgets/statepage/rowcommands.h"
 
 #include "core/config/itemedits.h"
+#include "widgets/look/icons.h"
 #include "widgets/operations/commandcatalog.h"
 #include "widgets/statepage/deployedmodel.h"
 
@@ -36,6 +37,34 @@ CommandRequest inRows(CommandRequest request, const QString &kind, const QString
 }
 
 } // namespace
+
+QList<RowCommands::Button> RowCommands::buttons()
+{
+    return {{u"run"_s, tr("Start"), &RowCommands::start},
+            {u"stop"_s, tr("Stop…"), &RowCommands::stop},
+            {u"executable"_s, tr("Connect…"), &RowCommands::connect},
+            {u"follow"_s, tr("Forward a port…"), &RowCommands::forwardPort},
+            {u"duplicate"_s, tr("Snapshot…"), &RowCommands::snapshot},
+            {u"undo"_s, tr("Restore a snapshot…"), &RowCommands::restore},
+            {u"runs"_s, tr("Roll back…"), &RowCommands::rollBack}};
+}
+
+QList<PaletteEntry> RowCommands::entries() const
+{
+    QList<PaletteEntry> all;
+    const auto add = [&](const QString &text, const QIcon &icon, const CommandRequest &request) {
+        all.append({u"row."_s + text, text, {}, icon, [workspace = m_workspace, request] {
+                        Q_EMIT workspace->commandAsked(request);
+                    }});
+    };
+    for (const Button &button : buttons()) {
+        if (const Result<CommandRequest> request = (this->*button.request)())
+            add(button.text, look::icon(button.icon), *request);
+    }
+    for (const CommandRequest &request : others())
+        add(request.title + u'…', {}, request);
+    return all;
+}
 
 bool RowCommands::isBusy(const DeployedRow &row) const
 {

@@ -16,10 +16,21 @@ class RowCommands
     Q_DECLARE_TR_FUNCTIONS(csis::shell::RowCommands)
 
 public:
-    RowCommands(const Workspace *workspace, const QList<DeployedRow> &selected)
+    RowCommands(Workspace *workspace, const QList<DeployedRow> &selected)
         : m_workspace(workspace), m_rows(selected)
     {
     }
+
+    /// A command that has a button on the State page.
+    struct Button
+    {
+        QString icon;
+        QString text;
+        Result<CommandRequest> (RowCommands::*request)() const;
+    };
+    static QList<Button> buttons();
+    /// Every command that is available for the rows.
+    QList<PaletteEntry> entries() const;
 
     Result<CommandRequest> start() const;
     Result<CommandRequest> stop() const;
@@ -40,7 +51,7 @@ private:
     Result<QString> loginTarget() const;
     CommandField userField() const;
 
-    const Workspace *m_workspace;
+    Workspace *m_workspace;
     QList<DeployedRow> m_rows;
 };
 

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 
 StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
-    : m_deployed(new DeployedView(workspace, resources)), m_images(new ImagesView(workspace, resources)),
+    : m_deployed(new DeployedView(workspace)), m_images(new ImagesView(workspace, resources)),
       m_view(new StateView)
 {
     const auto command = [workspace](const QString &id, const QString &icon, CommandRequest request,

@@ -45,7 +45,7 @@ EditorTabs::EditorTabs(QWidget *parent) : QTabWidget(parent)
     setDocumentMode(true);
     setTabsClosable(true);
     setMovable(true);
-    setElideMode(Qt::ElideMiddle);
+    setElideMode(Qt::ElideNone);
     setAccessibleName(tr("Open files"));
     tabBar()->setUsesScrollButtons(true);
     m_none = new look::EmptyState(this);
@@ -83,7 +83,7 @@ void EditorTabs::load(editor::EditorDocument *document) const
     const QByteArray bytes = m_source ? m_source(document->path()) : QByteArray();
     const QByteArray disk = m_diskSource ? m_diskSource(document->path()) : bytes;
     document->setReadOnlyReason(document->path() == model::impliedFile
-                                    ? tr("These values are implied by csis.yaml. Edit a home volume in the form. For the rest, convert the project to separate files.")
+                                    ? tr("These values are implied by csis.yaml. To edit them, convert the project to separate files.")
                                     : readOnlyReason(bytes));
     // Undo must never lead back to a truncated or lossy text.
     if (disk == bytes || !document->readOnlyReason().isEmpty() || !readOnlyReason(disk).isEmpty()) {
@@ -428,7 +428,7 @@ void EditorTabs::remember()
         m_back.removeFirst();
 }
 
-void EditorTabs::jump(const Location &where)
+void EditorTabs::jump(const Location &where, bool takesFocus)
 {
     if (where.file.isEmpty())
         return;
@@ -436,7 +436,8 @@ void EditorTabs::jump(const Location &where)
     m_forward.clear();
     editor::EditorView *shown = openFile(where.file);
     shown->editor()->goTo(where.range.begin.line, where.range.begin.column);
-    shown->editor()->setFocus();
+    if (takesFocus)
+        shown->editor()->setFocus();
     Q_EMIT visitsChanged(!m_back.isEmpty(), false);
 }
 

@@ -65,7 +65,7 @@ public:
     editor::EditorDocument *document(const QString &file);
 
     /// Shows a place and remembers the one before.
-    void jump(const Location &where);
+    void jump(const Location &where, bool takesFocus = true);
     void goBack();
     void goForward();
 

@@ -81,7 +81,7 @@ void addToMenu(QMenu *menu, const QList<PaletteEntry> &entries)
     if (!menu->isEmpty() && !entries.isEmpty())
         menu->addSeparator();
     for (const PaletteEntry &entry : entries)
-        menu->addAction(entry.icon, entry.text, menu, entry.run);
+        menu->addAction(entry.icon, QString(entry.text).replace(u'&', u"&&"_s), menu, entry.run);
 }
 
 Palette::Palette(QWidget *window) : QFrame(window), m_input(new QLineEdit), m_list(new QListWidget)

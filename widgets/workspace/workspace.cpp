@@ -6,6 +6,7 @@
 #include "core/model/singlefile.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
+#include "widgets/editor/yamleditor.h"
 
 #include <QTime>
 
@@ -110,7 +111,7 @@ void Workspace::setModified(const QString &file, bool modified)
 void Workspace::fileReloaded(const QString &file)
 {
     m_project->isValidated = false;
-    m_tabs->reload(file);
+    m_selection->keepDuring([&] { m_tabs->reload(file); });
 }
 
 void Workspace::showMessage(look::MessageBar::Kind kind, const QString &text, const QList<QAction *> &actions)
@@ -132,14 +133,19 @@ void Workspace::jump(const Location &where)
         return;
     Q_EMIT editorNeeded();
     m_tabs->jump(where);
+    m_selection->followCursor();
 }
 
 void Workspace::showItem(const model::ItemRef &item)
 {
-    if (const auto project = configuration(); project && project->item(item))
-        jump(project->locate(item));
-    else
+    if (const auto project = configuration(); !project || !project->item(item)) {
         showMessage(look::MessageBar::Kind::Info, tr("%1 is no longer declared.").arg(item.name));
+        return;
+    }
+    Q_EMIT editorNeeded();
+    m_selection->select(item);
+    if (const editor::EditorView *shown = m_tabs->currentView())
+        shown->editor()->setFocus();
 }
 
 bool Workspace::commitEdits()
@@ -180,13 +186,14 @@ rules::VerdictPtr Workspace::validated()
                : nullptr;
 }
 
-bool Workspace::requireValidated()
+bool Workspace::requireValidated(const std::function<void()> &retry)
 {
     if (validated())
         return true;
-    showMessage(look::MessageBar::Kind::Info, m_project->isValidated
-                                                  ? tr("Fix the errors in the project first.")
-                                                  : tr("The text is still being validated; try again."));
+    if (isCurrent())
+        showMessage(look::MessageBar::Kind::Info, tr("Fix the errors in the project first."));
+    else if (m_project->comingQuestions == 0)
+        askWhenValidated(retry);
     return false;
 }
 

@@ -13,7 +13,9 @@
 #include "widgets/workspace/livestatus.h"
 #include "widgets/workspace/messagearea.h"
 #include "widgets/workspace/openproject.h"
+#include "widgets/workspace/palette.h"
 #include "widgets/workspace/refresher.h"
+#include "widgets/workspace/selection.h"
 #include "widgets/workspace/views.h"
 
 #include <QAction>
@@ -43,6 +45,7 @@ public:
     MessageArea *messages() const { return m_messages; }
     look::MessageBar *message(Topic topic) const { return m_messages->bar(topic); }
     log::LogDocument *log() const { return m_log; }
+    Selection *selection() const { return m_selection; }
     LiveStatus *live() const { return m_live; }
 
     /// An empty `root` closes the project.
@@ -85,8 +88,8 @@ public:
     bool isCurrent() const { return m_project->isValidated; }
     /// The validation result of the current text, or null while a newer text is being validated.
     rules::VerdictPtr validated();
-    /// Like validated(), but tells the user if there is no result.
-    bool requireValidated();
+    /// Like validated(). Without a result, it calls `retry` when there is one, or tells the user why not.
+    bool requireValidated(const std::function<void()> &retry);
     /// Calls `work` at once, or when the current text has been validated.
     void whenValidated(const std::function<void()> &work);
     /// The same for work that opens a dialog.
@@ -102,6 +105,8 @@ public:
 
     /// The controller sets this, because it reads a file.
     forms::KeyChooser chooseKey;
+    /// What can be done with an item. Every page offers these.
+    std::function<QList<PaletteEntry>(const model::ItemRef &)> itemActions;
 
 Q_SIGNALS:
     void projectChanged();
@@ -113,6 +118,7 @@ Q_SIGNALS:
     void aboutToCommit();
     void statusShown(const QString &text);
     void editorNeeded();
+    void pastRunNeeded(const QString &id);
     /// Gives the focus to the row of the form that is shown.
     void fieldNeeded(const QString &key);
 
@@ -135,6 +141,7 @@ private:
     MessageArea *m_messages;
     log::LogDocument *m_log;
     LiveStatus *m_live = new LiveStatus(this);
+    Selection *m_selection = new Selection(this);
     FileReader m_bytes;
     FileReader m_disk;
     std::unique_ptr<OpenProject> m_project = std::make_unique<OpenProject>();

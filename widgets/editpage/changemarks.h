@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/workspace/workspace.h"
+
+namespace csis::shell {
+
+/// Marks the YAML that differs from the last apply, and reverts the change at the cursor.
+class ChangeMarks : public QObject
+{
+    Q_OBJECT
+public:
+    explicit ChangeMarks(Workspace *workspace);
+
+    /// As in "size: 20 → 30 (not applied yet)".
+    static QString describe(const SettingChange &change);
+    /// Before the first apply everything is new, and nothing is marked.
+    static bool isMarkedAsNew(const rules::Verdict &verdict, const review::Pending &item);
+
+private:
+    using Change = std::pair<model::ItemRef, SettingChange>;
+
+    void refresh();
+    std::optional<Change> changeAtCursor() const;
+    void revert();
+
+    Workspace *m_workspace;
+    QAction *m_revert;
+};
+
+} // namespace csis::shell

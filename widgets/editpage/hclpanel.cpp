@@ -1,0 +1,222 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/editpage/hclpanel.h"
+
+#include "core/cost/costtext.h"
+#include "core/model/singlefile.h"
+#include "core/review/changetext.h"
+#include "widgets/editor/linemarks.h"
+#include "widgets/editpage/changemarks.h"
+#include "widgets/preview/previewmodel.h"
+
+#include <QBoxLayout>
+#include <QHelpEvent>
+#include <QToolButton>
+#include <QToolTip>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+HclPanel::HclPanel(Workspace *workspace) : m_workspace(workspace)
+{
+    for (QLabel *label : {m_title, m_cost, m_note, m_reason})
+        label->setTextFormat(Qt::PlainText);
+    m_title->setFont(look::Look::heading(font()));
+    m_note->setForegroundRole(QPalette::PlaceholderText);
+    m_reason->setObjectName(u"no-hcl"_s);
+    m_reason->setWordWrap(true);
+    m_reason->setAlignment(Qt::AlignCenter);
+    m_reason->setMargin(look::spaceLarge);
+    m_code->setAccessibleName(tr("HCL of the selected item"));
+    m_code->viewport()->installEventFilter(this);
+    m_stack->addWidget(m_reason);
+    m_stack->addWidget(m_code);
+    auto *revert = new QToolButton;
+    revert->setDefaultAction(workspace->action(u"edit.revert"_s));
+    revert->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    revert->setAutoRaise(true);
+
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, look::spaceSmall, 0, 0);
+    layout->setSpacing(0);
+    for (const auto &[left, right] : {std::pair<QWidget *, QWidget *>(m_title, m_cost), {m_note, revert}}) {
+        auto *row = new QHBoxLayout;
+        row->setContentsMargins(look::space, 0, look::spaceSmall, 0);
+        row->addWidget(left, 1);
+        row->addWidget(right);
+        layout->addLayout(row);
+    }
+    layout->addWidget(m_stack, 1);
+    setFocusProxy(m_code);
+    connect(m_code, &preview::CodeView::lineChosen, this, &HclPanel::showSource);
+    connect(m_code, &QPlainTextEdit::blockCountChanged, this, &HclPanel::markChanges,
+            Qt::QueuedConnection); // a long file comes in parts
+    connect(&look::Look::instance(), &look::Look::changed, this, &HclPanel::refresh);
+}
+
+void HclPanel::refresh()
+{
+    const auto project = m_workspace->configuration();
+    const Selection *selection = m_workspace->selection();
+    const model::Item *item = project ? project->item(selection->item()) : nullptr;
+    const preview::ComparisonPtr files = m_workspace->views() ? m_workspace->views()->preview : nullptr;
+    const bool isStale = files && !m_workspace->verdict()->emitted;
+    // A half-typed line can hide its item for a moment.
+    if (item || !isStale) {
+        const preview::PreviewFile *file =
+            item && files ? preview::fileOfItem(*files, *item, selection->key(), path()) : nullptr;
+        m_file = file ? *file : preview::PreviewFile();
+        m_code->setCode(path(), m_file.bytes);
+        m_reason->setText(file ? QString() : reasonForNoCode(item));
+        m_stack->setCurrentIndex(file ? 1 : 0);
+        const preview::LineRange lines = file ? linesOf(*item, selection->key()) : preview::LineRange();
+        m_code->setMarked(lines.first, lines.last, lines.first != m_code->markedFirst());
+        showHeader(item);
+        markChanges();
+    }
+    m_code->setStale(isStale);
+    if (isStale)
+        m_note->setText(tr("The YAML has errors. This is the last valid HCL."));
+}
+
+void HclPanel::showHeader(const model::Item *item)
+{
+    for (QLabel *label : {m_title, m_cost, m_note})
+        label->clear();
+    m_note->setToolTip({});
+    if (!item)
+        return;
+    m_title->setText(item->displayName);
+    m_title->setToolTip(Qt::convertFromPlainText(path()));
+    if (const cost::ItemCost *now = m_workspace->views()->cost.find(item->ref())) {
+        const cost::ItemCost *applied = m_workspace->views()->appliedCost.find(item->ref());
+        const QString amount = cost::CostText::amount(*now);
+        const QString before = applied ? cost::CostText::amount(*applied) : amount;
+        m_cost->setText(before == amount ? amount : before + u" → "_s + amount);
+        m_cost->setToolTip(Qt::convertFromPlainText(cost::CostText::details(*now).join(u'\n')));
+    }
+    if (const review::Pending *pending = m_workspace->verdict()->pending.find(item->ref())) {
+        const QString whole = review::ChangeText::describe(*pending);
+        m_note->setText(pending->settings.isEmpty() ? whole
+                                                    : review::ChangeText::phrases(*pending).join(u"; "_s));
+        m_note->setToolTip(Qt::convertFromPlainText(whole, Qt::WhiteSpaceNormal));
+    } else if (!path().isEmpty() && preview::moduleCallIn(m_file, item->ref()).isEmpty()) {
+        m_note->setText(tr("Its part of %1").arg(preview::shortFileName(path())));
+    }
+}
+
+QString HclPanel::reasonForNoCode(const model::Item *item) const
+{
+    if (m_workspace->verdict() && !m_workspace->verdict()->emitted)
+        return tr("The HCL appears once the errors in the YAML are fixed.");
+    if (!item)
+        return tr("Select an instance, a storage or a user to see its HCL.");
+    const config::Configuration &project = *m_workspace->configuration();
+    if (elsewhereItems(project).contains(item->kind + u':' + item->name))
+        return tr("%1 has no HCL, because it is managed outside this project.").arg(item->name);
+    if (const model::Storage *storage = item->kind == "storages"_L1 ? project.storage(item->name) : nullptr;
+        storage && storage->state != "active"_L1)
+        return tr("%1 has no HCL, because its state is %2.").arg(item->name, storage->state);
+    const auto &files = m_workspace->views()->preview->files;
+    const auto other = std::ranges::find_if(files, [ref = item->ref()](const preview::PreviewFile &file) {
+        return !file.path.endsWith(".tf"_L1) &&
+               std::ranges::any_of(file.provenance,
+                                   [&](const terraform::PlacedSpan &span) { return span.item == ref; });
+    });
+    if (other != files.end())
+        return tr("%1 has no HCL of its own. It affects %2, which is under All files.")
+            .arg(item->name, preview::shortFileName(other->path));
+    return tr("%1 has no HCL, because nothing in the next run uses it.").arg(item->name);
+}
+
+preview::LineRange HclPanel::linesOf(const model::Item &item, const QString &key, QStringList words) const
+{
+    const preview::LineRange call = preview::moduleCallIn(m_file, item.ref());
+    if (!call.isEmpty() && (key.isEmpty() || key == "name"_L1))
+        return call;
+    if (item.kind == "users"_L1) {
+        words = {item.name};
+    } else if (words.isEmpty()) {
+        for (const yaml::Node &value : yaml::asList(item.node.find(key)))
+            words.append(value.isScalar() ? value.text() : value.find(u"name").text());
+        words << key.section(u'.', -1) << key.section(u'_', 0, 0);
+    }
+    const preview::LineRange lines = preview::linesOfKey(m_file, item.ref(), key, words);
+    if (!lines.isEmpty())
+        return lines;
+    return call.isEmpty() ? preview::linesOfKey(m_file, item.ref(), {}, {item.name}) : call;
+}
+
+void HclPanel::markChanges()
+{
+    const auto project = m_workspace->configuration();
+    QList<QTextEdit::ExtraSelection> marks;
+    m_causes.clear();
+    QSet<model::ItemRef> contributors;
+    for (const terraform::PlacedSpan span : m_file.provenance)
+        contributors.insert(span.item);
+    for (const model::ItemRef &ref : project ? contributors : QSet<model::ItemRef>()) {
+        const preview::LineRange call = preview::moduleCallIn(m_file, ref);
+        const review::Pending *pending = call.isEmpty() ? nullptr : m_workspace->verdict()->pending.find(ref);
+        if (!pending || !project->item(ref))
+            continue;
+        if (ChangeMarks::isMarkedAsNew(*m_workspace->verdict(), *pending))
+            marks += editor::markLines(m_code, call.first, m_code->blockCount() - 2, look::Role::Create,
+                                       review::ChangeText::describe(*pending));
+        for (const SettingChange &change : pending->settings) {
+            QStringList added = entriesOfListValue(change.after);
+            added.removeIf([before = entriesOfListValue(change.before)](const QString &one) {
+                return before.contains(one);
+            });
+            const model::Item *user = project->user(change.key == "users"_L1 ? added.value(0) : change.owner);
+            const preview::LineRange lines = linesOf(user ? *user : *project->item(ref), change.key, added);
+            marks += editor::markLines(m_code, lines.first, lines.last, look::Role::Change,
+                                       ChangeMarks::describe(change));
+            for (int line = lines.first; line <= lines.last; ++line)
+                m_causes.insert(line, change.location);
+        }
+    }
+    m_code->setExtraSelections(marks);
+}
+
+// Of the keys that make a line, the one with the fewest lines is shown, and the selected item's among equals.
+void HclPanel::showSource(int line)
+{
+    const auto project = m_workspace->validated() ? m_workspace->configuration() : nullptr;
+    if (!project)
+        return;
+    Location best;
+    std::tuple<bool, int> bestRank;
+    for (const terraform::PlacedSpan span : m_file.provenance) {
+        const model::Item *item =
+            span.first <= line && line <= span.last ? project->item(span.item) : nullptr;
+        const Location where = item ? project->locate(span.item, span.key) : Location();
+        if (!item || where.file == model::impliedFile)
+            continue;
+        const preview::LineRange lines = linesOf(*item, span.key);
+        const bool isExact = where != project->locate(span.item) && lines.first <= line && line <= lines.last;
+        const std::tuple rank(!isExact, (2 * (lines.last - lines.first)) +
+                                            (span.item == m_workspace->selection()->item() ? 0 : 1));
+        if (best.file.isEmpty() || rank <= bestRank) {
+            best = where;
+            bestRank = rank;
+        }
+    }
+    m_workspace->jump(m_causes.value(line, best));
+}
+
+bool HclPanel::eventFilter(QObject * /*watched*/, QEvent *event)
+{
+    if (event->type() != QEvent::ToolTip)
+        return false;
+    const auto *help = static_cast<QHelpEvent *>(event);
+    QToolTip::showText(help->globalPos(),
+                       editor::markTooltip(*m_code, m_code->cursorForPosition(help->pos()).blockNumber()),
+                       m_code);
+    return true;
+}
+
+} // namespace csis::shell
+
+#include "moc_hclpanel.cpp"

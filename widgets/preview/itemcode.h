@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/config/configuration.h"
+#include "widgets/preview/comparison.h"
+
+// Finds the HCL of an item among the generated files.
+namespace csis::preview {
+
+/// Lines of a file, counted from zero. `last` is included.
+struct LineRange
+{
+    int first = -1;
+    int last = -1;
+
+    bool isEmpty() const { return first < 0; }
+};
+
+/// The file with the module call of an instance or a storage. For other items, it is a file that `key` or
+/// else the item affects, and `shown` if that is one. Null if there is none.
+const PreviewFile *fileOfItem(const Comparison &files, const model::Item &item, const QString &key,
+                              const QString &shown);
+
+/// The first line of the item's module call. Empty if the file does not have it.
+LineRange moduleCallIn(const PreviewFile &file, const model::ItemRef &item);
+
+/// The lines that come from a key, which may be dotted, or from any key if it is empty. Of a long argument,
+/// these are only the lines that have one of `words`, if there are any.
+LineRange linesOfKey(const PreviewFile &file, const model::ItemRef &item, const QString &key,
+                     const QStringList &words);
+
+} // namespace csis::preview

@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/pastrun.h"
+
+namespace csis::run {
+
+/// As in "Update web".
+QString changeName(events::PendingItem::Action action, const QString &names);
+/// What a run set out to change, with the most serious first, as in "Delete scratch · Update web".
+QString runName(const desk::PastRun &run);
+
+} // namespace csis::run

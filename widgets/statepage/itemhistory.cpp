@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/statepage/itemhistory.h"
+
+#include "core/review/changetext.h"
+#include "widgets/run/historyview.h"
+#include "widgets/run/runname.h"
+#include "widgets/statepage/statetables.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+namespace {
+
+QString historyLine(const events::PendingItem &change)
+{
+    const QString action = run::changeName(change.action, change.name);
+    const QStringList phrases = change.action == events::PendingItem::Action::Create
+                                    ? QStringList()
+                                    : review::ChangeText::phrases(change);
+    return phrases.isEmpty() ? action : action + u": "_s + phrases.join(u"; "_s);
+}
+
+} // namespace
+
+ItemHistory::ItemHistory(Workspace *workspace) : m_workspace(workspace)
+{
+    setAccessibleName(tr("History of the selected item"));
+    setFrameShape(QFrame::NoFrame);
+    setOpenLinks(false);
+    document()->setDocumentMargin(look::space);
+    connect(this, &QTextBrowser::anchorClicked, this,
+            [workspace](const QUrl &link) { Q_EMIT workspace->pastRunNeeded(link.fragment()); });
+    connect(&look::Look::instance(), &look::Look::changed, this, [this] { setHtml(m_html); });
+}
+
+void ItemHistory::refresh()
+{
+    const model::ItemRef item = m_workspace->selection()->item();
+    QString html = tr("Select an instance, a storage or a user to see its history.");
+    if (m_workspace->configuration() && !item.name.isEmpty()) {
+        const QString known = runsHtml(item) + recordsHtml(item);
+        html = u"<h3>%1</h3>%2"_s.arg(item.name.toHtmlEscaped(),
+                                      known.isEmpty() ? tr("Nothing is recorded about it for this target.")
+                                                      : known);
+    }
+    if (std::exchange(m_html, html) != html)
+        setHtml(html);
+}
+
+QString ItemHistory::runsHtml(const model::ItemRef &item) const
+{
+    QString html;
+    QStringList names{item.name};
+    for (const desk::PastRun &past : std::as_const(m_workspace->project()->runs)) {
+        if (!past.options.applies() || past.target != run::targetName(m_workspace->target()))
+            continue;
+        QString lines;
+        for (const events::PendingItem &change : past.changes) {
+            const bool isOwn = change.kind == item.kind && names.contains(change.name);
+            if (!isOwn && (item.kind != "users"_L1 ||
+                           !std::ranges::contains(change.access, item.name, &AccessChange::user)))
+                continue;
+            if (isOwn)
+                names.append(change.formerName);
+            const bool isLeft = past.remaining && std::ranges::contains(past.remaining->items, change.ref(),
+                                                                        &events::PendingItem::ref);
+            lines +=
+                u"<br>"_s + (isLeft ? tr("Not finished: %1").arg(historyLine(change)) : historyLine(change))
+                                .toHtmlEscaped();
+        }
+        if (!lines.isEmpty())
+            html += u"<p><a href=\"#%1\">%2</a> · %3%4</p>"_s.arg(
+                past.id.toHtmlEscaped(), run::whenText(past.started, QDateTime::currentDateTime()),
+                run::verdictWord(past), lines);
+    }
+    return html.isEmpty() ? html : u"<h4>%1</h4>%2"_s.arg(tr("Applies from this folder"), html);
+}
+
+QString ItemHistory::recordsHtml(const model::ItemRef &item) const
+{
+    const rules::Verdict &verdict = *m_workspace->verdict();
+    QString html;
+    for (const StateTable &table :
+         stateTables(verdict.meta, verdict.loaded.configuration.get(), verdict.pending)) {
+        QStringList texts;
+        for (const StateRow &row : table.rows) {
+            if (row.item == item)
+                texts.append(row.details ? row.details(verdict.meta).trimmed() : row.cells.join(u" · "_s));
+        }
+        texts.removeDuplicates();
+        if (!texts.isEmpty())
+            html += u"<h4>%1</h4><p style=\"white-space:pre-wrap\">%2</p>"_s.arg(
+                tr("Meta-state: %1").arg(table.title), texts.join(u'\n').toHtmlEscaped());
+    }
+    return html;
+}
+
+} // namespace csis::shell
+
+#include "moc_itemhistory.cpp"

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/workspace/selection.h"
+
+#include "core/config/projectedit.h"
+#include "core/config/singlefileloader.h"
+#include "widgets/editor/editorview.h"
+#include "widgets/editor/yamleditor.h"
+#include "widgets/workspace/workspace.h"
+
+#include <QScopedValueRollback>
+
+namespace csis::shell {
+namespace {
+
+// An implied home has no entry, so its instance is shown.
+Location entryOf(const config::Configuration &project, const model::ItemRef &item)
+{
+    for (const model::Instance &instance : project.instances) {
+        const model::Storage *home =
+            instance.home == item.name ? config::impliedHomeOf(project, instance.ref()) : nullptr;
+        if (home && home->ref() == item)
+            return project.locate(instance.ref());
+    }
+    return project.locate(item);
+}
+
+} // namespace
+
+Selection::Selection(Workspace *workspace) : QObject(workspace), m_workspace(workspace)
+{
+    connect(workspace->tabs(), &EditorTabs::caretMoved, this, &Selection::followCursor);
+    connect(workspace->tabs(), &EditorTabs::currentFileChanged, this, &Selection::followCursor);
+    connect(workspace, &Workspace::verdictChanged, this, &Selection::update);
+    connect(workspace, &Workspace::projectChanged, this, [this] {
+        m_item = {};
+        m_isChosen = false;
+    });
+}
+
+void Selection::select(const model::ItemRef &item)
+{
+    m_workspace->commitEdits(); // what is being typed belongs to the previous item
+    m_item = item;
+    m_key.clear();
+    m_isChosen = true;
+    Q_EMIT changed();
+    m_workspace->whenValidated([this, item] {
+        if (const auto project = m_workspace->configuration(); project && m_isChosen && m_item == item)
+            keepDuring([&] { m_workspace->tabs()->jump(entryOf(*project, item), false); });
+    });
+}
+
+void Selection::keepDuring(const std::function<void()> &work)
+{
+    const QScopedValueRollback ignoring(m_ignoresCursor, true);
+    m_isChosen = !m_item.name.isEmpty();
+    work();
+}
+
+void Selection::followCursor()
+{
+    if (m_ignoresCursor)
+        return;
+    m_isChosen = false;
+    update();
+}
+
+void Selection::update()
+{
+    const EditorTabs *tabs = m_workspace->tabs();
+    const auto project = m_workspace->configuration();
+    // Lines are known only for a text that has been validated.
+    if (!project || !m_workspace->isCurrent() || tabs->isUntold() || (m_isChosen && project->item(m_item)))
+        return;
+    const editor::YamlEditor *editor = tabs->currentView() ? tabs->currentView()->editor() : nullptr;
+    const model::Item *item = editor ? project->itemAt(tabs->currentFile(), editor->caretLine()) : nullptr;
+    m_isChosen = false;
+    m_item = item ? item->ref() : model::ItemRef();
+    m_key.clear();
+    if (item) {
+        const yaml::Node root = m_workspace->verdict()->loaded.documents.value(item->file).root;
+        const yaml::Node written = yaml::at(root, config::entryPath(root, m_item));
+        int previousLine = -1;
+        for (const yaml::Entry &entry : written.entries()) {
+            const Position &at = entry.key.range().begin;
+            // The indentation belongs to the first key of a line.
+            const int column = std::exchange(previousLine, at.line) == at.line ? at.column : 0;
+            if (std::pair(at.line, column) <= std::pair(editor->caretLine(), editor->caretColumn()))
+                m_key = entry.key.text();
+        }
+    }
+    Q_EMIT changed();
+}
+
+} // namespace csis::shell
+
+#include "moc_selection.cpp"
