@@ -3,6 +3,7 @@
 #include "app/studio/commandlauncher.h"
 
 #include "app/studio/commandcontroller.h"
+#include "core/base/names.h"
 
 #include <QApplication>
 #include <QDir>
@@ -128,13 +129,36 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
             [this, name = request.outputName](const QByteArray &bytes) {
                 Q_EMIT m_workspace->saveBytesAsked(name, bytes);
             });
-    connect(command, &CommandController::finished, this, [this, prompt = request.applyPrompt](int exitCode) {
+    connect(command, &CommandController::finished, this, [this, dialog, request](int exitCode) {
         Q_EMIT finished();
-        if (exitCode == 0 && !prompt.isEmpty())
-            m_workspace->showStatus(prompt);
+        if (exitCode == 0 && !request.applyPrompt.isEmpty())
+            m_workspace->showStatus(request.applyPrompt);
+        if (exitCode == 0 && request.arguments.mid(0, 2) == QStringList{u"snapshot"_s, u"restore"_s})
+            finishRestore(dialog);
     });
     if (request.confirmation.isEmpty())
         start();
+}
+
+void CommandLauncher::finishRestore(shell::CommandDialog *dialog)
+{
+    if (m_workspace->target() == run::Target::Sandbox)
+        m_workspace->message(shell::Topic::Command)
+            ->showMessage(look::MessageBar::Kind::Warning,
+                          tr("This snapshot exists only in the sandbox. Take its snapshot_id out of the YAML "
+                             "before you share the project or apply it to AWS."));
+    const QString storage = safeName(dialog->value(u"--as"_s));
+    if (storage.isEmpty())
+        return;
+    dialog->accept();
+    auto *waiting = new QObject(m_workspace->project());
+    connect(m_workspace, &shell::Workspace::verdictChanged, waiting, [this, waiting, storage] {
+        if (!m_workspace->configuration() || !m_workspace->configuration()->storage(storage))
+            return;
+        m_workspace->disconnect(waiting);
+        waiting->deleteLater();
+        m_window->resources()->attach(storage, {});
+    });
 }
 
 void CommandLauncher::runInRows(const shell::CommandRequest &request, const Invocation &invocation)

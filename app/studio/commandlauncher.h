@@ -4,6 +4,7 @@
 
 #include "app/studio/backgroundcommand.h"
 #include "app/studio/saveguard.h"
+#include "widgets/operations/commanddialog.h"
 #include "widgets/shell/mainwindow.h"
 
 namespace csis::studio {
@@ -27,6 +28,7 @@ Q_SIGNALS:
 private:
     void readDeclarations(const shell::CommandRequest &request);
     void showDialog(const shell::CommandRequest &request, const Invocation &invocation);
+    void finishRestore(shell::CommandDialog *dialog);
     void runInRows(const shell::CommandRequest &request, const Invocation &invocation);
     Invocation invocationOf(const shell::CommandRequest &request, const QStringList &globalOptions) const;
 

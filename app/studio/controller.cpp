@@ -294,6 +294,17 @@ void Controller::addStateServerTab()
     auto *panel = new stateserver::StateServerPanel;
     new stateserver::StateServerController(panel);
     const int index = m_window.statePage()->tabs()->addTab(panel, tr("State server"));
+    QTabWidget *tabs = m_window.statePage()->tabs();
+    connect(m_window.workspace(), &shell::Workspace::verdictChanged, tabs, [this, tabs, index] {
+        const auto isServer = [](const config::BuilderPtr &backend) { return dynamic_cast<const model::HttpBackend *>(backend.get()) != nullptr; };
+        if (configuration())
+            tabs->setTabVisible(index, tabs->currentIndex() == index || std::ranges::any_of(configuration()->builders.value(config::BuilderClass::StateBackend), isServer));
+    });
+    connect(m_window.actions()->action(u"tools.state-server"_s), &QAction::triggered, tabs, [this, tabs, index] {
+        m_window.actions()->action(u"view.state"_s)->trigger();
+        tabs->setTabVisible(index, true);
+        tabs->setCurrentIndex(index);
+    });
     connect(m_window.statePage()->tabs(), &QTabWidget::currentChanged, this, [this, panel, index](int shown) {
         if (shown != index || !configuration())
             return;

@@ -126,6 +126,7 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
     if (planned.destroysData || planned.action == ReviewAction::Update)
         line.irreversible = irreversiblePart(line, planned.effects.contains(events::EffectKind::Snapshot),
                                              expected.settings + unlisted);
+    line.isFinal = planned.destroysData && !planned.effects.contains(events::EffectKind::Snapshot);
     if (planned.destroysData && line.irreversible.isEmpty())
         line.irreversible = tr("This change destroys data.");
     return line;
@@ -194,11 +195,12 @@ void ChangeSummary::addTo(Review &review, const events::Forecast &forecast)
             continue;
         SummaryLine &line = review.summary.emplace_back(expectedLine(one));
         line.isPlanned = isPlanned;
+        line.isFinal = one.isDeleted() && !one.keepsSnapshot;
         line.applied =
             review.remaining && !std::ranges::contains(review.remaining->items, one.ref(), &Expected::ref);
     }
     std::ranges::stable_sort(review.summary, {}, [](const SummaryLine &line) {
-        return std::tuple(line.irreversible.isEmpty(), line.item.kind.isEmpty(), line.action);
+        return std::tuple(!line.isFinal, line.irreversible.isEmpty(), line.item.kind.isEmpty(), line.action);
     });
 
     std::map<std::pair<bool, AccessChange>, QStringList> access; // true if it waits for a start

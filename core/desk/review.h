@@ -87,6 +87,7 @@ struct SummaryLine
     QString advice = {};      ///< why the run does not do all of it, and the next step
     bool isApplicable = true; ///< the run does at least a part of it
     bool exceedsList = false; ///< its plan holds more than the pending changes
+    bool isFinal = false;     ///< data is lost, and no copy is kept
 };
 
 struct ResourceDrift
@@ -150,7 +151,10 @@ struct Review
     std::optional<QList<events::PendingItem>> expected = {};
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
     std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
+    QStringList finalLosses = {};                    ///< those of `warnings` that announce one
+    bool isUntouched = false;                        ///< the run certainly changed nothing
 
+    bool asksToDelete() const { return nameQuestion && !asksToRevoke(); }
     bool asksToRevoke() const { return nameQuestion && nameQuestion->id == events::Ask::revocation; }
 
     /// Whether the run had nothing more to do, although something is not in effect.

@@ -165,8 +165,17 @@ void ReviewBuilder::take(const events::Ask &ask)
     m_roots[ask.root].plan.digest = ask.digest;
 }
 
+void ReviewBuilder::take(const events::Note &note)
+{
+    if (note.isFinal)
+        m_finalLosses.append(note.text);
+    else
+        (note.isResult ? m_results : m_warnings).append(note.text);
+}
+
 void ReviewBuilder::take(const events::Answer &answer)
 {
+    m_hasApproval |= answer.answer == Choice::Yes;
     m_nameQuestion.reset();
     if (answer.root.isEmpty())
         return;
@@ -405,8 +414,12 @@ Review ReviewBuilder::build() const
                   .accounts = m_accounts,
                   .blocks = m_blocks,
                   .notes = rootNotes(),
-                  .warnings = m_warnings,
-                  .remaining = m_remaining};
+                  .warnings = m_finalLosses + m_warnings,
+                  .remaining = m_remaining,
+                  .finalLosses = m_finalLosses,
+                  // An unattended apply can revoke access even though it is blocked.
+                  .isUntouched =
+                      !m_hasApproval && (m_started.options.asks() || !m_started.options.applies())};
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         addRoot(review, root);
         if (root.asked)

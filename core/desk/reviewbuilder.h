@@ -36,7 +36,7 @@ public:
     void take(const Diagnostic &diagnostic);
     void take(const events::TargetChecked &target);
     void take(const events::Blocked &blocked);
-    void take(const events::Note &note) { (note.isResult ? m_results : m_warnings).append(note.text); }
+    void take(const events::Note &note);
     void take(const events::StepsPlanned &planned);
     void take(const events::StepFinished &finished);
     void take(const events::ResourceProgress &progress);
@@ -76,6 +76,8 @@ private:
     QList<Diagnostic> m_validationErrors;
     QStringList m_warnings;
     QStringList m_results;
+    QStringList m_finalLosses;
+    bool m_hasApproval = false;
     QList<RunBlock> m_blocks;
     QList<RunBlock> m_failures;
 };

@@ -119,6 +119,8 @@ QString ReviewText::headline(const Review &review)
 {
     if (review.asksToRevoke())
         return tr("Only the revocation can be applied");
+    if (review.asksToDelete())
+        return tr("Delete everything?");
     if (review.isOutdated && review.status == Review::Status::AwaitingApproval)
         return tr("Plan is outdated");
     if (review.leavesChanges())
@@ -127,12 +129,11 @@ QString ReviewText::headline(const Review &review)
     return headline(review.status);
 }
 
-QString ReviewText::costSummary(const Review &review)
+QString ReviewText::costSummary(const Review &review, QString (*describe)(const cost::Difference &))
 {
     if (!review.cost)
         return {};
-    const QString amount =
-        review.cost->isEmpty() ? tr("no change") : cost::CostText::difference(*review.cost);
+    const QString amount = review.cost->isEmpty() ? tr("no change") : describe(*review.cost);
     const QString sentence = review.hasUnplannedRoots ? tr("Estimated cost of what is planned so far: %1.")
                                                       : tr("Estimated cost: %1.");
     return (QStringList{sentence.arg(amount)} + review.priceSources).join(u' ');
@@ -172,7 +173,9 @@ QString ReviewText::explanation(const Review &review)
                    : tr("Only some of the changes were applied.");
     case Blocked:
     case Cancelled:
-        return partly ? tr("Only some of the changes were applied.") : QString();
+        if (partly)
+            return tr("Only some of the changes were applied.");
+        return review.isUntouched ? tr("Nothing was touched.") : QString();
     case Stopped:
     case Failed:
         return review.items.isEmpty() ? QString() : tr("Plan again to see which changes remain.");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/costtext.h"
 #include "core/desk/review.h"
 
 #include <QCoreApplication>
@@ -17,7 +18,8 @@ public:
     /// Unlike the status alone, this does not call an outdated plan ready.
     static QString headline(const Review &review);
     /// The monthly difference and the source of the prices, in sentences. Empty if the review has no cost.
-    static QString costSummary(const Review &review);
+    static QString costSummary(const Review &review,
+                               QString (*describe)(const cost::Difference &) = cost::CostText::difference);
     static QString explanation(const Review &review);
     /// The heading of `Review::resources`, which lacks the root modules that a run did not finish.
     static QString resourcesTitle(const Review &review);

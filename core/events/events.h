@@ -56,6 +56,7 @@ struct Note
 {
     QString text;
     bool isResult = false; ///< it tells what has happened, not what will
+    bool isFinal = false;  ///< it announces a loss of which no copy is kept
 };
 
 /// One step of a run. The steps of a root module share a parent, which has no command.

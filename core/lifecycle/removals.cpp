@@ -32,25 +32,33 @@ bool isUndeclaredByFlag(const config::Configuration &configuration, const model:
     });
 }
 
-QString remainingCopy(const config::Configuration &configuration, const meta::MetaState &meta,
-                      const model::ItemRef &item)
+/// What is left of a deleted item.
+struct RemainingCopy
+{
+    QString sentence;
+    bool exists = false;
+};
+
+RemainingCopy remainingCopy(const config::Configuration &configuration, const meta::MetaState &meta,
+                            const model::ItemRef &item)
 {
     const meta::ResourceRecord record = aws::recordAtRemoval(configuration, meta, item);
     if (item.kind == aws::instancesKind)
-        return record.finalSnapshot ? RemovalText::tr("A snapshot of its root volume is kept.")
-                                    : RemovalText::tr("No copy of its root volume is kept.");
+        return record.finalSnapshot
+                   ? RemainingCopy{RemovalText::tr("A snapshot of its root volume is kept."), true}
+                   : RemainingCopy{RemovalText::tr("No copy of its root volume is kept."), false};
     const meta::StorageRecord state = meta.storageState.value(item.name);
     if (state.facts.contains(u"adopted"_s))
-        return RemovalText::tr("The adopted file system itself is kept.");
+        return RemainingCopy{RemovalText::tr("The adopted file system itself is kept."), true};
     const model::Storage *entry = configuration.storage(item.name);
     const bool isArchiveKept = state.state == "archived"_L1 && record.snapshot.keep;
     if (configuration.builderAs<model::EbsBuilder>(config::BuilderClass::Storage, recordedRoot(meta, item)) &&
         (isArchiveKept || (entry ? aws::takesFinalSnapshot(configuration, *entry) : record.finalSnapshot)))
-        return RemovalText::tr("A final snapshot is kept.");
+        return RemainingCopy{RemovalText::tr("A final snapshot is kept."), true};
     if (record.parts.contains(u"aws_efs_backup_policy.this[0]"_s) ||
         record.parts.contains(u"aws_dlm_lifecycle_policy.this[0]"_s))
-        return RemovalText::tr("No copy is made; only earlier backups remain.");
-    return RemovalText::tr("No copy of its data is made, so this cannot be undone.");
+        return RemainingCopy{RemovalText::tr("No copy is made; only earlier backups remain."), false};
+    return RemainingCopy{RemovalText::tr("No copy of its data is made, so this cannot be undone."), false};
 }
 
 } // namespace
@@ -152,9 +160,16 @@ QString describeRemoval(const config::Configuration &configuration, const meta::
             .arg(describeItem(decision.item), decision.id);
     QStringList sentences{
         RemovalText::tr("The %1 (%2) will be deleted.").arg(describeItem(decision.item), decision.id),
-        decision.reason, remainingCopy(configuration, meta, decision.item)};
+        decision.reason, remainingCopy(configuration, meta, decision.item).sentence};
     sentences.removeAll(QString());
     return sentences.join(u' ');
+}
+
+bool isFinalLoss(const config::Configuration &configuration, const meta::MetaState &meta,
+                 const RemovalDecision &decision)
+{
+    return decision.outcome != RemovalDecision::Outcome::Keep &&
+           !remainingCopy(configuration, meta, decision.item).exists;
 }
 
 QString describeItem(const model::ItemRef &item)

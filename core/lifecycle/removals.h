@@ -40,6 +40,9 @@ Result<model::RemovalRequest> requestRemoval(const config::Configuration &config
 /// For the review: what happens to the resource, on what evidence, and whether a copy of its data remains.
 QString describeRemoval(const config::Configuration &configuration, const meta::MetaState &meta,
                         const RemovalDecision &decision);
+/// Whether it deletes data of which no copy is kept.
+bool isFinalLoss(const config::Configuration &configuration, const meta::MetaState &meta,
+                 const RemovalDecision &decision);
 
 /// As in "storage 'data'".
 QString describeItem(const model::ItemRef &item);

@@ -126,7 +126,9 @@ void describeDailyUse(schema::Describe<Instance> &d)
               .doc = Say::tr("Packages of the distribution to install. None is ever uninstalled."),
               .check = checkPackage,
               .synonyms = {u"install"_s, u"software"_s},
-              .form = {Say::tr("Packages"), Section::Software}})
+              .form = {.label = Say::tr("Packages"),
+                       .section = Section::Software,
+                       .control = schema::Control::Words}})
         .custom({.name = u"updates"_s,
                  .type = FieldType::Choice,
                  .defaultText = noneWord,

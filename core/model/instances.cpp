@@ -136,7 +136,7 @@ const Kind &instanceKind()
                                           .form = {Say::tr("Start and stop times"), Section::Schedule, Traits::Permanent, {}, Control::Schedule}}, scheduleKind)
             .add(&Instance::userdata, {.name = u"userdata"_s, .doc = Say::tr("Shell lines at the end of the launch script."),
                                       .synonyms = {u"script"_s, u"startup_script"_s},
-                                       .form = {Say::tr("First-boot script")}})
+                                       .form = {.label = Say::tr("First-boot script"), .control = Control::Script}})
             .checked({.name = u"groups"_s, .type = FieldType::TextList,
                       .retired = u"Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
                                  "owning group lives on the instance image (DESIGN \u00a73F2, rev 12). Set 'group:' on the image "

@@ -20,6 +20,8 @@ enum class Control {
     TimeOfDay,
     TimeZone,
     PublicKeys,
+    Script,
+    Words, ///< a list of which several entries can be typed at once
 };
 
 /// The properties of an item that decide which of its fields apply.

@@ -121,6 +121,15 @@ FindBar::FindBar(YamlEditor *editor, QWidget *parent) : QFrame(parent), m_editor
             search();
     });
     connect(m_find, &QLineEdit::textChanged, &m_timer, qOverload<>(&QTimer::start));
+    connect(m_find, &QLineEdit::textEdited, this, [this] {
+        if (m_mode == Mode::Line)
+            return;
+        QTextCursor cursor = m_editor->textCursor();
+        cursor.setPosition(cursor.selectionStart());
+        m_editor->setTextCursor(cursor);
+        search();
+        find(true);
+    });
     connect(editor, &QPlainTextEdit::textChanged, this, [this] {
         if (isVisible() && m_mode != Mode::Line)
             m_timer.start();
@@ -175,7 +184,7 @@ void FindBar::search()
             auto matches = regex.globalMatch(all);
             while (matches.hasNext() && m_found.size() < mostMatches) {
                 const QRegularExpressionMatch match = matches.next();
-                if (match.capturedLength() > 0)
+                if (match.capturedLength() > 0 || m_found.isEmpty() || m_found.last().end != match.capturedStart())
                     m_found.append({int(match.capturedStart()), int(match.capturedEnd())});
             }
         }
@@ -229,7 +238,8 @@ void FindBar::find(bool forward)
     const QTextCursor cursor = m_editor->textCursor();
     const Match *hit = nullptr;
     if (forward) {
-        const auto at = std::ranges::lower_bound(m_found, cursor.selectionEnd(), {}, &Match::begin);
+        const int skipped = !cursor.hasSelection() && currentMatch() >= 0 ? 1 : 0; // an empty match, as of ^
+        const auto at = std::ranges::lower_bound(m_found, cursor.selectionEnd() + skipped, {}, &Match::begin);
         hit = at == m_found.end() ? &m_found.first() : &*at;
     } else {
         const auto at = std::ranges::lower_bound(m_found, cursor.selectionStart(), {}, &Match::begin);
@@ -244,7 +254,7 @@ void FindBar::find(bool forward)
 
 QString FindBar::replacementFor(const Match &match) const
 {
-    if (!m_regex->isChecked())
+    if (!m_regex->isChecked() || match.begin == match.end)
         return m_replace->text();
     QTextCursor cursor(m_editor->document());
     cursor.setPosition(match.begin);

@@ -76,19 +76,6 @@ Effects effectsOf(const rules::Verdict &verdict, int most)
         unknown.append(item.name);
     if (!unknown.isEmpty() && hasRoom())
         effects.lines.append({look::Role::Muted, u"help"_s, ChangeText::unknown(unknown), {}});
-    for (const lifecycle::Root &root : verdict.emission.roots) {
-        if (!root.dependsOn.isEmpty() &&
-            std::ranges::any_of(verdict.pending.items,
-                                [&](const Pending &item) { return root.dependsOn.contains(item.root); }) &&
-            hasRoom())
-            effects.lines.append(
-                {look::Role::Muted, u"waiting"_s,
-                 EffectView::tr("%1 is planned after %2, whose state it reads.")
-                     .arg(root.name, root.dependsOn.join(u", "_s)),
-                 verdict.loaded.configuration->locate(
-                     {root.lifecycle == "storage"_L1 ? u"storage_builders"_s : u"instance_builders"_s,
-                      root.name})});
-    }
     return effects;
 }
 

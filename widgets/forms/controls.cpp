@@ -5,6 +5,7 @@
 #include "core/rules/publickeys.h"
 #include "core/schema/scalars.h"
 #include "core/schema/shorthand.h"
+#include "widgets/forms/scripteditor.h"
 #include "widgets/look/icons.h"
 
 #include <QCheckBox>
@@ -226,6 +227,9 @@ FieldEditor *makeControl(const schema::Field &field, QWidget *parent)
         return new WeekdaysEditor(field, parent);
     case PublicKeys:
         return new PublicKeysEditor(field, parent);
+    case Script:
+        return new ScriptEditor(field, parent);
+    case Words:
     case Plain:
     case Switched:
     case TimeOfDay:

@@ -8,6 +8,7 @@
 #include "widgets/forms/itemform.h"
 #include "widgets/forms/listeditors.h"
 #include "widgets/forms/scalareditors.h"
+#include "widgets/forms/scripteditor.h"
 #include "widgets/look/icons.h"
 
 #include <QAction>
@@ -94,6 +95,8 @@ void commitTyping(const QWidget *near)
         form = form->parentWidget();
     if (!form)
         return;
+    if (auto *script = form->findChild<ScriptEditor *>())
+        script->commit();
     // Not just the one with the focus: a list of completions keeps a line from noticing that it was left.
     QList<QPointer<QLineEdit>> edits;
     for (QLineEdit *edit : form->findChildren<QLineEdit *>()) {

@@ -78,6 +78,7 @@ FieldRow::FieldRow(const schema::Field &field, int depth, QWidget *parent)
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(look::spaceSmall);
     grid->setVerticalSpacing(0);
+    grid->setColumnMinimumWidth(0, fieldLabelWidth - (depth * look::space));
     grid->setColumnStretch(1, 1);
     grid->setRowStretch(1, 1);
     grid->addWidget(makeLabel(depth), 0, 0, 2, 1, Qt::AlignTop);
@@ -121,24 +122,15 @@ FieldRow::FieldRow(const schema::Field &field, int depth, QWidget *parent)
 
 QWidget *FieldRow::makeLabel(int depth)
 {
-    auto *labels = new QWidget(this);
-    labels->setFixedWidth(fieldLabelWidth - (depth * look::space));
-    labels->setToolTip(tipOf(m_field));
-    auto *column = new QVBoxLayout(labels);
-    column->setContentsMargins(0, 2, 0, 0);
-    column->setSpacing(0);
-    auto *key = new look::ElidedLabel(Qt::ElideMiddle);
-    key->setText(m_field.name);
-    if (!m_field.form.label.isEmpty()) {
-        auto *label = new QLabel(m_field.form.label);
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
-        column->addWidget(label);
-        key->setFont(smaller(font()));
-        key->setForegroundRole(QPalette::PlaceholderText);
-    }
-    column->addWidget(key);
-    return labels;
+    // A key has no spaces to wrap at. The tooltip always has it.
+    QLabel *label = m_field.form.label.isEmpty() ? new look::ElidedLabel(Qt::ElideMiddle) : new QLabel;
+    label->setTextFormat(Qt::PlainText);
+    label->setText(m_field.label());
+    label->setWordWrap(!m_field.form.label.isEmpty());
+    label->setFixedWidth(fieldLabelWidth - (depth * look::space));
+    label->setContentsMargins(0, look::spaceTiny, 0, 0);
+    label->setToolTip(tipOf(m_field));
+    return label;
 }
 
 void FieldRow::setContent(const FormContent &content)

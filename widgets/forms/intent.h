@@ -5,6 +5,7 @@
 #include "core/config/projectedit.h"
 #include "core/schema/field.h"
 #include "core/yaml/edits.h"
+#include <QStringList>
 
 namespace csis::forms {
 
@@ -31,6 +32,7 @@ struct Intent {
     qsizetype target = -1;
     QString value;
     bool plain = false; ///< the value is a number or a truth value, written without quotes
+    QStringList further = {}; ///< entries that are added to the list in the same step
     QString undoText; ///< "set size of aws-ebs"
 };
 

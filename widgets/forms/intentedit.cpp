@@ -47,6 +47,8 @@ void carryOut(const Intent &intent, const config::Place &mapping, config::Projec
         edit.removeEntry(place / intent.entry);
         break;
     }
+    for (const QString &entry : intent.further)
+        edit.append(place, yaml::writeScalar(entry));
 }
 
 } // namespace csis::forms

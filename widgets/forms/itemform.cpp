@@ -144,7 +144,9 @@ void ItemForm::setContent(const FormContent &content)
             Look::instance().colour(role).name(), word, diagnostic.message.toHtmlEscaped()));
     }
     d->findings->setText(findings.join(u"<br/>"_s));
-    d->findings->setVisible(!findings.isEmpty());
+    // A key that is being typed in the editor must not move the rows.
+    if (other || busy || findings.isEmpty())
+        d->findings->setVisible(!findings.isEmpty());
     d->stack->setCurrentWidget(d->page);
     if (other)
         verticalScrollBar()->setValue(0);

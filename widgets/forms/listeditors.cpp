@@ -119,15 +119,21 @@ qsizetype ListEditor::indexOf(const QWidget *row) const
     return std::ranges::find(m_list, row, &Row::widget) - m_list.begin();
 }
 
-void ListEditor::commit(QWidget *widget, const QString &text)
+void ListEditor::commit(QWidget *widget, const QString &typed)
 {
+    const bool hasSeveral = m_field.form.control == schema::Control::Words && typed.contains(u',') && !typed.contains("{{"_L1);
+    const QStringList entries = hasSeveral ? QString(typed).replace(u',', u' ').split(u' ', Qt::SkipEmptyParts) : QStringList{typed};
+    const QString text = entries.value(0);
+    if (hasSeveral)
+        widget->findChild<QLineEdit *>()->setText(text);
     const qsizetype index = indexOf(widget);
-    if (index >= m_list.size() || m_list.at(index).shown == text || text.isEmpty())
+    if (index >= m_list.size() || m_list.at(index).shown == typed || text.isEmpty())
         return;
     m_list[index].shown = text;
     Intent intent = make(index < m_written ? Intent::Action::SetItem : Intent::Action::Append, text,
                          index < m_written ? setText() : addText());
     intent.index = index;
+    intent.further = entries.mid(1);
     Q_EMIT this->intent(intent);
 }
 

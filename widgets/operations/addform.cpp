@@ -7,6 +7,7 @@
 #include "core/aws/stockimage.h"
 #include "core/aws/usagehistory.h"
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/config/impliedentries.h"
 #include "core/config/projectedit.h"
 #include "core/config/runtimes.h"
@@ -15,6 +16,8 @@
 #include "core/model/instancekeys.h"
 #include "core/model/registry.h"
 #include "core/rules/publickeys.h"
+#include "core/rules/trialedit.h"
+#include "widgets/operations/guided.h"
 #include "widgets/operations/itemedits.h"
 
 #include <map>
@@ -296,6 +299,42 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
             append(storage->ref(), u"groups"_s, yaml::writeScalar(group));
     }
     return edit.edits();
+}
+
+QMultiMap<QString, Diagnostic> AddForm::problems(const QList<FileEdit> &edits) const
+{
+    const rules::Verdict after = rules::validateEdited(m_verdict->tree, edits);
+    const QList<Diagnostic> caused =
+        config::newErrors(rules::validateEdited(m_verdict->tree).diagnostics, after.diagnostics);
+    const config::Configuration &project =
+        after.loaded.configuration ? *after.loaded.configuration : m_project;
+    const model::ItemRef added{m_kind, safeName(m_values.value(u"name"_s))};
+    QMultiMap<QString, Diagnostic> byRow;
+    for (const Diagnostic &found : after.diagnostics) {
+        const Position &at = found.where.range.begin;
+        const model::Item *item = project.itemAt(found.where.file, at.line);
+        const bool isOwn = item && item->ref() == added;
+        // notes() has the missing key.
+        if (!caused.contains(found) &&
+            (!isOwn || found.severity != Severity::Warning || found.id == "user.no-key"_L1))
+            continue;
+        Diagnostic problem = withPlainMessage(found);
+        QString path =
+            isOwn ? yaml::pathAt(after.loaded.documents.value(found.where.file).root, at.line, at.column)
+                        .value(2)
+                        .key
+                  : QString();
+        if (item && found.id == "storage.single-attach"_L1) {
+            path = isOwn ? instancesRow : storagesRow;
+            problem.message = isOwn ? tr("A disk fits one instance. For several, use a shared folder.")
+                                    : tr("%1 is already on %2. For several instances, use a shared folder.")
+                                          .arg(item->name, mountedBy(m_project, item->name).join(u", "_s));
+        } else if (found.id == "launch.immutable"_L1) { // replacing the instance is the next step
+            problem.severity = Severity::Warning;
+        }
+        byRow.insert(m_values.contains(path) ? path : QString(), problem);
+    }
+    return byRow;
 }
 
 QStringList AddForm::notes() const

@@ -35,6 +35,8 @@ public:
     Result<QList<FileEdit>> edits(const QString &file) const;
     /// What the user should know before adding it.
     QStringList notes() const;
+    /// The problems that the edits cause, by the path of their row, which is empty if none fits.
+    QMultiMap<QString, Diagnostic> problems(const QList<FileEdit> &edits) const;
 
 private:
     FormField row(const QString &key, const QString &value = {}) const;

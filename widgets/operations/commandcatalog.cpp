@@ -62,6 +62,10 @@ CommandRequest CommandCatalog::request(const QString &id, const QMap<QString, QS
     CommandRequest request = requests().value(id);
     for (CommandField &field : request.fields)
         field.value = values.value(field.option, field.value);
+    // The self-test deletes only what it creates.
+    if (const auto project = m_workspace->configuration();
+        project && request.isIrreversible && id != "self-test"_L1)
+        request.namesToConfirm = {project->settings.id};
     return request;
 }
 
@@ -106,21 +110,25 @@ CommandCatalog::Requests CommandCatalog::projectRequests() const
                                     tr("Make it a new project"), {requiredField(tr("New ID"), u"id"_s)})},
         {u"destroy"_s,
          declared(
-             u"destroy"_s, tr("Shut down this project"),
-             tr("Deletes all its instances, storages and images, and what was created to prepare the "
+             u"destroy"_s, tr("Delete everything"),
+             tr("Deletes all of this project's instances, storages and images, and what was created to "
+                "prepare the "
                 "account. You first see the list and type the project's name. Afterward, State shows what is "
                 "still billed."),
              tr("Show what is deleted"),
              {{.label = tr("Keep the roles, endpoints and state bucket"), .option = u"--keep-bootstrap"_s},
               {.label = tr("Also delete the state bucket"), .option = u"--delete-state"_s}})}};
     all[u"write-defaults"_s].isIrreversible = all[u"project-new"_s].isIrreversible = true;
+    for (const char *id :
+         {"write-defaults", "upgrade-defaults", "upgrade-modules", "project-rename", "project-new"})
+        all[QString::fromLatin1(id)].editsOnlyFiles = true;
     all[u"destroy"_s].run = {.mode = run::Mode::Apply, .target = m_workspace->target(), .isShutdown = true};
     return all;
 }
 
 CommandCatalog::Requests CommandCatalog::accessRequests() const
 {
-    const CommandField member = nameField(tr("Member"), u"--member"_s, u"users"_s);
+    const CommandField member = nameField(tr("User"), u"--member"_s, u"users"_s);
     const CommandField identity{.label = tr("Private key"),
                                 .option = u"--identity"_s,
                                 .hint = tr("optional"),
@@ -136,12 +144,12 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
                                    {nameField(tr("User"), u"--user"_s, u"users"_s), identity, entries})},
         {u"member-kit"_s,
          declared(
-             u"ssh-config"_s, tr("Export a member's kit"),
-             tr("Writes scripts and instructions with which a member starts, stops and logs in to their own "
+             u"ssh-config"_s, tr("Export a user's kit"),
+             tr("Writes scripts and instructions with which a user starts, stops and logs in to their own "
                 "instances, without Studio. It contains no credentials. They also need their AWS policy."),
              tr("Export"), {member, requiredField(tr("Directory"), u"--export"_s, Browse::Directory)})},
-        {u"member-policy"_s, declared(u"iam-policy"_s, tr("Show a member's AWS policy"),
-                                      tr("Attach this policy to the member's IAM user, role or permission "
+        {u"member-policy"_s, declared(u"iam-policy"_s, tr("Show a user's AWS policy"),
+                                      tr("Attach this policy to their IAM user, role or permission "
                                          "set. Do not attach it to someone who also applies the project."),
                                       tr("Show the policy"), {member})}};
     all[u"ssh-config"_s].withheld = {u"--member"_s, u"--export"_s};
@@ -237,11 +245,9 @@ CommandCatalog::Requests CommandCatalog::recoveryRequests() const
                      "volume is not changed."),
                   tr("Declare storage"),
                   {requiredField(tr("Snapshot"), u"name"_s), requiredField(tr("New storage"), u"--as"_s)})},
-        {u"snapshot-delete"_s,
-         declared(
-             u"snapshot delete | --yes"_s, tr("Delete snapshots"),
-             tr("This cannot be undone. The snapshot of a deleted storage is the last copy of its data."),
-             tr("Delete"), {requiredField(tr("Snapshots"), u"name"_s)})}};
+        {u"snapshot-delete"_s, declared(u"snapshot delete | --yes"_s, tr("Delete snapshots"),
+                                        tr("The snapshot of a deleted storage is the last copy of its data."),
+                                        tr("Delete"), {requiredField(tr("Snapshots"), u"name"_s)})}};
     all[u"undelete"_s].applyPrompt = tr("It is declared again. The next apply brings it back.");
     all[u"snapshot-restore"_s].applyPrompt = tr("The next apply restores the snapshot.");
     all[u"snapshot-restore"_s].withheld = {u"--in-place"_s}; // that is "Roll back"

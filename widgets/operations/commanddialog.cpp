@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/commanddialog.h"
 
+#include "widgets/look/card.h"
 #include "widgets/look/look.h"
 #include "widgets/run/targetstrip.h"
 
@@ -32,7 +33,7 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     auto *header = new QHBoxLayout;
     header->addWidget(title, 1);
     header->addWidget(strip);
-    if (!target)
+    if (!target || request.editsOnlyFiles)
         strip->hide();
     auto *explanation = new QLabel(request.explanation);
     explanation->setTextFormat(Qt::PlainText);
@@ -58,6 +59,10 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     layout->addLayout(header);
     layout->addWidget(explanation);
     layout->addWidget(m_form);
+    layout->addWidget(m_typed);
+    m_typed->ask(tr("This cannot be undone."), request.namesToConfirm);
+    if (!request.namesToConfirm.isEmpty())
+        look::emphasize(m_confirm, look::Role::Destroy);
     layout->addWidget(m_output, 100);
     layout->addStretch(1);
     layout->addWidget(m_result);
@@ -69,8 +74,13 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     QPushButton *marked = request.isIrreversible ? m_close : m_confirm;
     marked->setDefault(true);
     (m_form->focusProxy() ? static_cast<QWidget *>(m_form) : marked)->setFocus(Qt::TabFocusReason);
-    const auto enableConfirm = [this] { m_confirm->setEnabled(m_form->isComplete()); };
+    const auto enableConfirm = [this] {
+        m_confirm->setEnabled(m_form->isComplete() && m_typed->isConfirmed());
+    };
     enableConfirm();
+    connect(m_typed->input(), &QLineEdit::textChanged, this, enableConfirm);
+    if (!m_form->focusProxy() && !m_typed->isHidden())
+        m_typed->setFocus();
     connect(m_form, &CommandForm::changed, this, enableConfirm);
     connect(m_close, &QPushButton::clicked, this, &CommandDialog::reject);
     connect(m_confirm, &QPushButton::clicked, this, &CommandDialog::confirmed);
@@ -80,6 +90,7 @@ void CommandDialog::setRunning()
 {
     m_exitCode.reset();
     m_confirm->hide();
+    m_typed->setEnabled(false);
     m_form->setEnabled(false);
     m_stopClicks = {};
     m_result->dismiss();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "widgets/look/messagebar.h"
+#include "widgets/look/typedconfirmation.h"
 #include "widgets/operations/commandform.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/run/stopclicks.h"
@@ -27,6 +28,7 @@ public:
     CommandDialog(const CommandRequest &request, std::optional<run::Target> target, QWidget *parent);
     /// The arguments that the user entered.
     QStringList arguments() const { return m_form->arguments(); }
+    QString value(const QString &option) const { return m_form->value(option); }
     void setRunning();
     void appendOutput(const QByteArray &bytes);
     /// Also keeps the bytes, if the request lets the user save them.
@@ -45,6 +47,7 @@ Q_SIGNALS:
 private:
     run::StopClicks m_stopClicks;
     CommandForm *m_form;
+    look::TypedConfirmation *m_typed = new look::TypedConfirmation(this);
     QPlainTextEdit *m_output;
     QProgressBar *m_progress;
     look::MessageBar *m_result;

@@ -100,6 +100,12 @@ QWidget *CommandForm::makeInput(qsizetype index)
     return box;
 }
 
+QString CommandForm::value(const QString &option) const
+{
+    const auto field = std::ranges::find(m_fields, option, &CommandField::option);
+    return field == m_fields.end() ? QString() : field->value;
+}
+
 bool CommandForm::isComplete() const
 {
     return std::ranges::all_of(m_fields, [](const CommandField &field) {

@@ -17,6 +17,7 @@ public:
     explicit CommandForm(const QList<CommandField> &fields);
 
     bool isComplete() const;
+    QString value(const QString &option) const;
     /// An option whose value is empty is left out.
     QStringList arguments() const;
 

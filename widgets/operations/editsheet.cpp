@@ -32,6 +32,16 @@ namespace {
 constexpr int keysMilliseconds = 30; // keys that come faster are one change
 constexpr qsizetype mostRows = 600;
 
+QString problemsHtml(const QList<Diagnostic> &problems)
+{
+    QStringList lines;
+    for (const Diagnostic &problem : problems) {
+        const QColor color = look::Look::instance().colour(problem.severity == Severity::Error ? look::Role::Error : look::Role::Warning);
+        lines.append(u"<span style=\"color:%1\">%2</span>"_s.arg(color.name(), problem.message.toHtmlEscaped()));
+    }
+    return lines.join(u"<br/>"_s);
+}
+
 } // namespace
 
 ChangeRows changeRows(const QString &file, const QString &before, const QString &after, int context)
@@ -172,8 +182,10 @@ void EditSheet::layOut()
     for (int number = 0; number < m_rows.size(); ++number) {
         const Row &row = m_rows.at(number);
         if (row.label)
-            m_grid->addWidget(row.label, number, 0);
-        m_grid->addWidget(row.editor, number, row.label ? 1 : 0, 1, row.label ? 1 : 2);
+            m_grid->addWidget(row.label, 2 * number, 0);
+        if (row.problems)
+            m_grid->addWidget(row.problems, 2 * number + 1, 1);
+        m_grid->addWidget(row.editor, 2 * number, row.label ? 1 : 0, 1, row.label ? 1 : 2);
         if (before)
             setTabOrder(before, row.input);
         before = row.input;
@@ -232,6 +244,10 @@ void EditSheet::setFields(const QList<FormField> &fields, const Names &names, co
                                             u"%1: %2"_s.arg(field.field.name, field.field.doc)));
         row.path = field.path;
         row.shape = shape;
+        row.problems = new QLabel(this);
+        row.problems->setObjectName(field.path);
+        row.problems->setWordWrap(true);
+        row.problems->hide();
         connect(input, &SheetInput::changed, this, [this, path = field.path] {
             choiceChanged();
             Q_EMIT fieldChanged(path);
@@ -242,7 +258,7 @@ void EditSheet::setFields(const QList<FormField> &fields, const Names &names, co
             rows.append(row);
             continue;
         }
-        for (QWidget *gone : {row.label, row.editor}) {
+        for (QWidget *gone : {row.label, row.editor, static_cast<QWidget *>(row.problems)}) {
             gone->hide();
             gone->deleteLater();
         }
@@ -358,6 +374,10 @@ void EditSheet::take(const std::shared_ptr<const Shown> &shown)
     for (const Row &row : std::as_const(m_rows)) {
         if (!row.label)
             row.editor->setVisible(tick++ < outcome.ticks);
+        if (row.problems) {
+            row.problems->setText(problemsHtml(outcome.problems.values(row.path)));
+            row.problems->setVisible(outcome.problems.contains(row.path));
+        }
     }
     showNotes();
     m_changes->setCode(u"change.yaml"_s, shown->text);
@@ -366,8 +386,8 @@ void EditSheet::take(const std::shared_ptr<const Shown> &shown)
     const int files = outcome.edits ? int(outcome.edits->size()) : 0;
     m_count->setText(shown->places == 0 ? tr("nothing") : tr("%n place(s)", nullptr, shown->places) + u" · "_s + tr("%n file(s)", nullptr, files));
     m_apply->setText(outcome.apply);
-    m_apply->setEnabled(shown->places > 0);
-    if (std::exchange(m_applyThen, false) && shown->places > 0)
+    m_apply->setEnabled(shown->places > 0 && !std::ranges::contains(outcome.problems, Severity::Error, &Diagnostic::severity));
+    if (std::exchange(m_applyThen, false) && m_apply->isEnabled())
         apply();
 }
 
@@ -383,6 +403,8 @@ void EditSheet::showNotes()
     if (m_made && !m_made->outcome.edits)
         warn(tr("Cannot apply yet:"), m_made->outcome.edits.error().message);
     if (m_made) {
+        if (m_made->outcome.problems.contains(QString()))
+            notes.append(problemsHtml(m_made->outcome.problems.values(QString())));
         for (const QString &note : m_made->outcome.notes)
             notes.append(note.toHtmlEscaped());
     }

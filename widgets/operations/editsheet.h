@@ -53,6 +53,7 @@ public:
         TextOf text;           ///< the texts that the edits are made for; asked in any thread
         QString explanation{}; ///< in the place of the one that the sheet began with
         qsizetype ticks = 0;   ///< so many of the first ticks have a meaning
+        QMultiMap<QString, Diagnostic> problems{}; ///< by the path of a row; an error prevents the edit
     };
     /// Makes the outcome, in any thread.
     using Job = std::function<Outcome()>;
@@ -102,6 +103,7 @@ private:
         QWidget *label = nullptr;
         QWidget *editor = nullptr; ///< alone: over both columns
         QWidget *input = nullptr;  ///< that has the value
+        QLabel *problems = nullptr;
     };
     struct Shown;
     Row makeRow(const QString &label, QWidget *editor, const QString &doc);

@@ -48,12 +48,9 @@ QStringList templateNotes(const QList<Mention> &mentions)
                                               .arg(joinedSome(places))};
 }
 
-QStringList recordNotes(const rules::Verdict &verdict, const model::ItemRef &item, const QString &directory,
-                        const QString &sentence)
+QStringList noteIfRecorded(const rules::Verdict &verdict, const model::ItemRef &item, const QString &sentence)
 {
-    const QStringList records = rules::recordsNaming(verdict.meta, item);
-    return records.isEmpty() ? QStringList()
-                             : QStringList{sentence.arg(directory + records.join(u", "_s + directory))};
+    return rules::recordsNaming(verdict.meta, item).isEmpty() ? QStringList() : QStringList{sentence};
 }
 
 EditSheet::TextOf textOf(const rules::VerdictPtr &verdict)
@@ -113,8 +110,7 @@ QString removalNote(const model::RemovalRequest &request, const meta::MetaState 
     return ItemOperations::tr("The next apply deletes %1. %2 You review the plan first.").arg(name, fate);
 }
 
-EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemRef &item, Referrers referrers,
-                            const QString &directory)
+EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemRef &item, Referrers referrers)
 {
     const QList<Mention> mentions = mentionsOf(verdict->loaded, item);
     const QList<Fallback> fallbacks = fallbacksOf(verdict->loaded, item, mentions);
@@ -161,10 +157,9 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
             made.notes.append(removalNote(request, records));
         return made;
     }
-    made.notes += recordNotes(
-        *verdict, item, directory,
-        ItemOperations::tr(
-            "It is recorded in %1. The next apply removes the deployed resource if the gate allows it."));
+    made.notes += noteIfRecorded(
+        *verdict, item,
+        ItemOperations::tr("The next apply removes the deployed resource if the gate allows it."));
     return made;
 }
 
@@ -238,19 +233,19 @@ void ItemOperations::startRename(const model::ItemRef &item, const QString &prop
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, item, directory = m_workspace->targetDirectory(), wish = name->text().trimmed()] {
+        return [verdict, item, wish = name->text().trimmed()] {
             const QList<Mention> mentions = mentionsOf(verdict->loaded, item);
             return EditSheet::Outcome{
                 wish == item.name
                     ? QList<FileEdit>()
                     : lifecycle::renameEdits(verdict->loaded, verdict->tree.files, verdict->meta, item, wish),
                 tr("rename %1 to %2").arg(item.name, wish), tr("Rename"),
-                recordNotes(
-                    *verdict, item, directory,
-                    item.kind == "storages"_L1 || item.kind == "instances"_L1 || item.kind == "users"_L1
-                        ? tr("The old name is recorded in %1. With moved_from, the next apply renames the "
-                             "deployed resource and keeps its data.")
-                        : tr("The old name is recorded in %1. A run treats the renamed item as a new one.")) +
+                noteIfRecorded(*verdict, item,
+                               item.kind == "storages"_L1 || item.kind == "instances"_L1 ||
+                                       item.kind == "users"_L1
+                                   ? tr("The next apply renames the "
+                                        "deployed resource and keeps its data.")
+                                   : tr("A run treats the renamed item as a new one.")) +
                     templateNotes(mentions),
                 textOf(verdict)};
         };
@@ -321,12 +316,16 @@ void ItemOperations::startAdd(const QString &kind)
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, form = AddForm(verdict, kind, sheet->values()),
+        return [verdict, kind, form = AddForm(verdict, kind, sheet->values()),
                 path = file ? file->currentText() : only, name = sheet->value(u"name"_s)] {
             const Result<QList<FileEdit>> edits = form.edits(path);
-            return EditSheet::Outcome{edits, tr("add %1").arg(name), tr("Add %1").arg(name),
-                                      form.notes() + (edits ? effectNotes(*verdict, *edits) : QStringList()),
-                                      textOf(verdict)};
+            EditSheet::Outcome made{edits, tr("add %1").arg(name), tr("Add %1").arg(name), form.notes(),
+                                    textOf(verdict)};
+            if (edits && isEveryday(kind))
+                made.problems = form.problems(*edits);
+            else if (edits) // a builder or an image can need further entries before it is valid
+                made.notes += effectNotes(*verdict, *edits);
+            return made;
         };
     });
     connect(sheet, &QDialog::accepted, this,
@@ -377,9 +376,7 @@ void ItemOperations::startDelete(const model::ItemRef &item)
         const Referrers referrers = !with->isChecked()       ? Referrers::Keep
                                     : toDefault->isChecked() ? Referrers::RemoveToDefault
                                                              : Referrers::Remove;
-        return [verdict, item, referrers, directory = m_workspace->targetDirectory()] {
-            return deletion(verdict, item, referrers, directory);
-        };
+        return [verdict, item, referrers] { return deletion(verdict, item, referrers); };
     });
     sheet->open();
 }

@@ -17,34 +17,28 @@ using namespace Qt::StringLiterals;
 namespace csis::run {
 
 ApprovalBar::ApprovalBar(QWidget *parent)
-    : QFrame(parent), m_question(new QLabel), m_warning(new QLabel), m_confirmation(new QLineEdit),
+    : QFrame(parent), m_question(new QLabel), m_confirmation(new look::TypedConfirmation(this)),
       m_cancel(new QPushButton(tr("Cancel"))), m_apply(new QPushButton(tr("Apply")))
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
     auto *texts = new QVBoxLayout;
-    for (QLabel *label : {m_question, m_warning}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
-        texts->addWidget(label);
-    }
-    m_warning->setFont(look::Look::heading(font()));
-    m_warning->setBuddy(m_confirmation);
-    m_confirmation->setAccessibleName(tr("Names of the items whose data is destroyed"));
-    m_confirmation->setMinimumWidth(180);
+    m_question->setTextFormat(Qt::PlainText);
+    m_question->setWordWrap(true);
+    texts->addWidget(m_question);
+    texts->addWidget(m_confirmation);
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(look::spaceLarge, look::space, look::spaceLarge, look::space);
     layout->setSpacing(look::spaceSmall);
     layout->addLayout(texts, 1);
-    layout->addWidget(m_confirmation);
-    layout->addWidget(m_cancel);
-    layout->addWidget(m_apply);
+    layout->addWidget(m_cancel, 0, Qt::AlignBottom);
+    layout->addWidget(m_apply, 0, Qt::AlignBottom);
     layout->addWidget(m_planAgain);
     connect(m_planAgain, &QPushButton::clicked, this, [this] {
         dismiss();
         Q_EMIT planAgainAsked();
     });
-    connect(m_confirmation, &QLineEdit::textChanged, this, &ApprovalBar::updateApplyButton);
+    connect(confirmation(), &QLineEdit::textChanged, this, &ApprovalBar::updateApplyButton);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         dismiss();
         Q_EMIT declined();
@@ -62,7 +56,7 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
     const bool isNew = review.approvable != m_shown.approvable ||
                        review.nameQuestion.has_value() != m_shown.nameQuestion.has_value();
     m_shown = review;
-    m_names = review.namesToConfirm();
+    const QStringList names = review.namesToConfirm();
     const QString roots = review.kind == events::RunKind::Project && review.expected
                               ? tr("this project")
                               : review.approvable.keys().join(u", "_s);
@@ -88,22 +82,20 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
     m_apply->setText(review.asksToRevoke() ? tr("Revoke access")
                      : review.nameQuestion ? tr("Delete everything")
                                            : tr("Apply"));
-    m_warning->setText((destroys || review.nameQuestion ? tr("This destroys data. To confirm, type: %1")
-                                                        : tr("This widens access. To confirm, type: %1"))
-                           .arg(m_names.join(u' ')));
+    m_confirmation->ask(destroys || review.nameQuestion ? tr("This destroys data.")
+                                                        : tr("This widens access."),
+                        isOutdated ? QStringList() : names);
     if (isOutdated)
         m_question->setText(tr("This plan is out of date and cannot be applied."));
-    m_warning->setVisible(!m_names.isEmpty() && !isOutdated);
-    m_confirmation->setVisible(!m_names.isEmpty() && !isOutdated);
     m_apply->setVisible(!isOutdated);
     m_planAgain->setVisible(isOutdated);
-    look::emphasize(m_apply, m_names.isEmpty() ? look::Role::Accent : look::Role::Destroy);
+    look::emphasize(m_apply, names.isEmpty() ? look::Role::Accent : look::Role::Destroy);
     show();
     if (isNew) {
-        m_confirmation->clear();
+        confirmation()->clear();
         // A stray key press must never approve a plan.
         if (isVisible())
-            (m_names.isEmpty() || isOutdated ? static_cast<QWidget *>(m_cancel) : m_confirmation)->setFocus();
+            (names.isEmpty() || isOutdated ? static_cast<QWidget *>(m_cancel) : m_confirmation)->setFocus();
     }
     updateApplyButton();
 }
@@ -116,10 +108,7 @@ void ApprovalBar::dismiss()
 
 void ApprovalBar::updateApplyButton()
 {
-    const QStringList typed = m_confirmation->text().replace(u',', u' ').split(u' ', Qt::SkipEmptyParts);
-    m_apply->setEnabled(!m_shown.loading && std::ranges::all_of(m_names, [&](const QString &name) {
-        return typed.contains(name) || m_confirmation->text().trimmed() == name;
-    }));
+    m_apply->setEnabled(!m_shown.loading && m_confirmation->isConfirmed());
 }
 
 } // namespace csis::run

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/desk/review.h"
+#include "widgets/look/typedconfirmation.h"
 
 #include <QFrame>
 #include <QLabel>
@@ -24,7 +25,7 @@ public:
     void ask(const desk::Review &review, bool isOutdated = false);
     void dismiss();
     QPushButton *applyButton() const { return m_apply; }
-    QLineEdit *confirmation() const { return m_confirmation; }
+    QLineEdit *confirmation() const { return m_confirmation->input(); }
 Q_SIGNALS:
     /// `shown` is the review that the question was about.
     void approved(const csis::desk::Review &shown);
@@ -35,13 +36,11 @@ private:
     void updateApplyButton();
 
     QLabel *m_question;
-    QLabel *m_warning;
-    QLineEdit *m_confirmation;
+    look::TypedConfirmation *m_confirmation;
     QPushButton *m_cancel;
     QPushButton *m_apply;
     QPushButton *m_planAgain = new QPushButton(tr("Plan again"));
     desk::Review m_shown;
-    QStringList m_names;
 };
 
 } // namespace csis::run

@@ -13,7 +13,6 @@
 #include <QFrame>
 #include <QHBoxLayout>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTimer>
 #include <QToolButton>
@@ -47,14 +46,11 @@ QString monospaced(const QString &html)
         look::Look::fixedFont().family().toHtmlEscaped(), html);
 }
 
-// Sentences from the run mark code with backticks.
 QString sentencesHtml(const QStringList &sentences)
 {
-    static const QRegularExpression code(u"`([^`]+)`"_s);
     QString html;
     for (const QString &sentence : sentences)
-        html += u"<p style=\"margin:0 0 4px 0\">%1</p>"_s.arg(
-            escapedLines(sentence).replace(code, monospaced(u"\\1"_s)));
+        html += u"<p style=\"margin:0 0 4px 0\">%1</p>"_s.arg(withCodeSpans(sentence));
     return html;
 }
 
@@ -157,6 +153,7 @@ void ReviewCards::setReview(const desk::Review &review, bool remediesEnabled)
 {
     if (review.run != m_review.run) {
         m_expanded.clear();
+        m_showsDetails = false;
         m_limit = pageSize;
     }
     if (review.run != m_review.run || review.status != m_review.status)
@@ -188,16 +185,13 @@ void ReviewCards::rebuild()
     }
     if (!m_review.summary.isEmpty())
         layout->addWidget(new SummaryCard(m_review, m_limit));
-    if (!m_review.warnings.isEmpty()) {
-        auto *notes = new look::Card(u"warning"_s,
-                                     m_review.nameQuestion && !m_review.asksToRevoke() ? tr("What is deleted")
-                                                                                       : tr("Notes"),
-                                     look::Role::Warning);
-        notes->body()->addWidget(new look::TextBlock(sentencesHtml(m_review.warnings.mid(0, m_limit))));
-        layout->addWidget(notes);
-    }
+    addNotes(layout);
     if (!m_review.resources.isEmpty() && m_review.status > desk::Review::Status::Applying)
         layout->addWidget(resourcesCard());
+    if (!m_review.summary.isEmpty())
+        layout->addWidget(detailsToggle());
+    if (m_showsDetails && !m_review.summary.isEmpty())
+        layout->addWidget(new look::TextBlock(sentencesHtml({m_review.notes.join(u' ')})));
     QList<desk::ItemChanges> items = m_review.items;
     items.removeIf([this](const desk::ItemChanges &item) {
         return !item.item.name.contains(m_filter, Qt::CaseInsensitive) &&
@@ -209,6 +203,13 @@ void ReviewCards::rebuild()
         layout->addWidget(new QLabel(tr("The filter hides %1 of %2 items.")
                                          .arg(m_review.items.size() - items.size())
                                          .arg(m_review.items.size())));
+    items.removeIf([this](const desk::ItemChanges &item) {
+        const bool isUnderWay =
+            !item.applied && std::ranges::any_of(item.resources, [](const desk::ResourceChange &one) {
+                return one.progress.has_value();
+            });
+        return !showsDetails() && !isUnderWay && !item.isExposed;
+    });
     for (const desk::ItemChanges &item : items.mid(0, m_limit))
         layout->addWidget(itemCard(item));
     if (!m_review.drift.isEmpty())
@@ -239,6 +240,47 @@ void ReviewCards::rebuild()
     QTimer::singleShot(0, content, [this, position] { verticalScrollBar()->setValue(position); });
 }
 
+bool ReviewCards::showsDetails() const
+{
+    return m_showsDetails || m_review.summary.isEmpty();
+}
+
+QWidget *ReviewCards::detailsToggle()
+{
+    auto *toggle = new QToolButton;
+    toggle->setObjectName(u"plan-details"_s);
+    toggle->setAutoRaise(true);
+    toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    toggle->setIcon(look::icon(m_showsDetails ? u"chevron-down"_s : u"chevron-right"_s));
+    toggle->setText(tr("Plan details"));
+    connect(toggle, &QToolButton::clicked, this, [this] {
+        m_showsDetails = !m_showsDetails;
+        rebuild();
+        Q_EMIT detailsToggled();
+        widget()->findChild<QWidget *>(u"plan-details"_s)->setFocus();
+    });
+    return toggle;
+}
+
+void ReviewCards::addNotes(QLayout *layout) const
+{
+    const auto add = [&](const QString &title, look::Role role, const QStringList &sentences) {
+        if (sentences.isEmpty())
+            return;
+        auto *card = new look::Card(u"warning"_s, title, role);
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(sentences)));
+        layout->addWidget(card);
+    };
+    const QStringList losses = m_review.asksToDelete() ? m_review.finalLosses : QStringList();
+    QStringList others = m_review.warnings;
+    others.removeIf([&](const QString &one) { return losses.contains(one); });
+    add(tr("Deleted without a copy"), look::Role::Destroy, losses);
+    add(!m_review.asksToDelete() ? tr("Notes")
+        : losses.isEmpty()       ? tr("What is deleted")
+                                 : tr("The rest"),
+        look::Role::Warning, others.mid(0, m_limit));
+}
+
 QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
 {
     auto *card = new look::Card(u"error"_s, block.title, look::Role::Error);
@@ -262,7 +304,8 @@ QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
         }
         row->insertWidget(row->count() - 1, button);
     }
-    if (!block.advice.isEmpty())
+    // The advice of a blocked plan says the same as the gate.
+    if (!block.advice.isEmpty() && (showsDetails() || m_review.status != desk::Review::Status::Blocked))
         card->body()->addWidget(new look::TextBlock(monospaced(tinted(reasons, look::Role::Muted))));
     return card;
 }
@@ -277,14 +320,14 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
                                     : look::kindIcon(item.item.kind),
                                 title, item.applied ? look::Role::Muted : actionRole(item.action));
     if (!item.cost.isEmpty() && m_review.summary.isEmpty())
-        card->header()->addWidget(look::makeBadge(cost::CostText::difference(item.cost), look::Role::Muted));
+        card->header()->addWidget(look::makeBadge(costInWords(item.cost), look::Role::Muted));
     if (item.blocked)
         card->header()->addWidget(look::makeBadge(tr("Blocked"), look::Role::Error));
     if (item.applied)
         card->header()->addWidget(look::makeBadge(tr("Applied"), look::Role::Muted));
     else if (QLabel *progress = progressBadge(item))
         card->header()->addWidget(progress);
-    else if (item.destroysData)
+    else if (item.destroysData && !isCalledOff(m_review))
         card->header()->addWidget(look::makeBadge(tr("Destroys data"), look::Role::Destroy));
     card->header()->addWidget(look::makeBadge(ReviewText::action(item.action), actionRole(item.action)));
     if (!item.notes.isEmpty())

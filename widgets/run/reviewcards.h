@@ -22,12 +22,18 @@ public:
     void setReview(const desk::Review &review, bool remediesEnabled);
     /// Shows only the items whose name or addresses contain `text`.
     void setFilter(const QString &text);
+    /// Whether resources and root modules are shown. Below a summary, that takes a click.
+    bool showsDetails() const;
+
 Q_SIGNALS:
+    void detailsToggled();
     void remedyChosen(const csis::desk::Remedy &remedy);
     void overviewAsked();
 
 private:
     void rebuild();
+    QWidget *detailsToggle();
+    void addNotes(QLayout *layout) const;
     QWidget *blockCard(const desk::RunBlock &block);
     QWidget *itemCard(const desk::ItemChanges &item);
     QWidget *resourcesCard();
@@ -38,6 +44,7 @@ private:
     desk::Review m_review;
     QHash<model::ItemRef, bool> m_expanded; ///< the user's choices
     QString m_filter;
+    bool m_showsDetails = false;
     bool m_showsGateDetails = false;
     qsizetype m_limit = pageSize;
     bool m_remediesEnabled = false;

@@ -7,6 +7,7 @@
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "widgets/run/summarycard.h"
 
 #include <QClipboard>
 #include <QFont>
@@ -28,7 +29,7 @@ look::Role headlineRole(const desk::Review &review)
     const desk::Review::Status status = review.status;
     if ((status == AwaitingApproval && review.isOutdated) || review.leavesChanges())
         return look::Role::Warning;
-    if (status == Blocked || status == Failed)
+    if (status == Blocked || status == Failed || review.asksToDelete())
         return look::Role::Error;
     return status == Applied || status == NoChanges || status == DryRunPassed ? look::Role::Ok
                                                                               : look::Role::Text;
@@ -72,7 +73,6 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     m_cost->setWordWrap(true);
     m_summary->setTextFormat(Qt::PlainText);
     m_summary->setWordWrap(true);
-    m_summary->setForegroundRole(QPalette::PlaceholderText);
     connect(m_planAgain, &QPushButton::clicked, planAndApply, &QAction::trigger);
     auto *exportButton = new QPushButton(tr("Export"));
     auto *menu = new QMenu(exportButton);
@@ -94,13 +94,14 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     m_filter->setAccessibleName(tr("Filter the changes"));
     m_filter->setClearButtonEnabled(true);
     connect(m_filter, &QLineEdit::textChanged, m_cards, &ReviewCards::setFilter);
+    connect(m_cards, &ReviewCards::detailsToggled, this, &ReviewPanel::showFilter);
     auto *header = new QVBoxLayout;
     header->setContentsMargins(look::spaceLarge, look::space, look::spaceLarge, look::space);
     header->setSpacing(look::spaceSmall);
     header->addLayout(top);
+    header->addWidget(m_summary);
     header->addLayout(m_totals);
     header->addWidget(m_cost);
-    header->addWidget(m_summary);
     header->addWidget(m_filter);
     return header;
 }
@@ -111,8 +112,6 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     // A filter must not hide any change that the user is asked to approve.
     if (review.run != m_review.run || review.approvable != m_review.approvable)
         m_filter->clear();
-    constexpr qsizetype fewItems = 8;
-    m_filter->setVisible(review.items.size() > fewItems);
     m_review = review;
     showHeadline();
     showProgress();
@@ -126,16 +125,30 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
                             review.kind != events::RunKind::Bake);
     while (m_totals->count() > 1)
         delete m_totals->itemAt(0)->widget();
-    for (const auto &[action, count] : review.totals.asKeyValueRange())
+    // These count resources, which would contradict the items of a summary.
+    const auto totals = review.summary.isEmpty() ? review.totals : decltype(review.totals)();
+    for (const auto &[action, count] : totals.asKeyValueRange())
         m_totals->insertWidget(m_totals->count() - 1,
                                look::makeBadge(ReviewText::total(action, count), actionRole(action)));
     desk::Review withoutSources = review;
     withoutSources.priceSources.clear();
-    m_cost->setText(ReviewText::costSummary(withoutSources));
+    m_cost->setText((ReviewText::costSummary(withoutSources, costInWords) + u' ' + m_costNote).trimmed());
     m_cost->setToolTip(Qt::convertFromPlainText(review.priceSources.join(u'\n'), Qt::WhiteSpaceNormal));
-    m_cost->setVisible(review.cost.has_value());
-    m_summary->setText((ReviewText::explanation(review) + u' ' + review.notes.join(u' ')).trimmed());
+    m_cost->setVisible(review.cost && !isCalledOff(review));
+    m_summary->setText((ReviewText::explanation(review) + u' ' +
+                        (review.summary.isEmpty() ? review.notes.join(u' ') : QString()))
+                           .trimmed());
+    m_summary->setVisible(!m_summary->text().isEmpty());
     m_cards->setReview(review, remediesEnabled);
+    showFilter();
+}
+
+void ReviewPanel::showFilter()
+{
+    constexpr qsizetype fewItems = 8;
+    m_filter->setVisible(m_cards->showsDetails() && m_review.items.size() > fewItems);
+    if (m_filter->isHidden())
+        m_filter->clear();
 }
 
 void ReviewPanel::showHeadline()

@@ -32,6 +32,8 @@ public:
     void setProgress(bool active, int done, int total);
     /// Explains why the review is out of date. Empty if it is current.
     void setNotice(const QString &text);
+    /// A sentence that follows the cost of the next review.
+    void setCostNote(const QString &text) { m_costNote = text; }
     const desk::Review &review() const { return m_review; }
     ReviewCards *cards() const { return m_cards; }
     ApprovalBar *approval() const { return m_approval; }
@@ -41,10 +43,12 @@ Q_SIGNALS:
 private:
     QLayout *makeHeader(QAction *planAndApply);
 
+    void showFilter();
     void showHeadline();
     void showProgress();
 
     desk::Review m_review;
+    QString m_costNote;
     std::pair<int, int> m_steps; ///< done and total
     QStackedLayout *m_stack;
     QLabel *m_headline;

@@ -124,13 +124,21 @@ double RunModel::secondsOf(const Node &node) const
         if (step.state == StepState::Running && step.started.isValid() && m_now.isValid())
             return std::max(0.0, double(step.started.msecsTo(m_now)) / 1000);
     }
+    // Parts can overlap, so their sum is only an upper limit.
     double sum = -1;
+    double begin = qInf();
+    double end = 0;
     for (const auto &part : node.children) {
         const double seconds = secondsOf(*part);
-        if (seconds >= 0)
-            sum = std::max(sum, 0.0) + seconds;
+        if (seconds < 0)
+            continue;
+        sum = std::max(sum, 0.0) + seconds;
+        if (const QDateTime started = m_state.steps.value(part->step).started; started.isValid()) {
+            begin = std::min(begin, double(started.toMSecsSinceEpoch()) / 1000);
+            end = std::max(end, double(started.toMSecsSinceEpoch()) / 1000 + seconds);
+        }
     }
-    return sum;
+    return begin <= end ? std::min(sum, end - begin) : sum;
 }
 
 QModelIndex RunModel::indexOf(const Node *node, int column) const

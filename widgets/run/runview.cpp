@@ -49,7 +49,7 @@ RunView::RunView(RunFollower *follower, QWidget *parent)
     m_status->setTextFormat(Qt::PlainText);
     m_status->setAccessibleName(tr("Run status"));
 
-    auto *split = new QSplitter;
+    auto *split = new QSplitter(Qt::Vertical);
     split->addWidget(m_tree);
     auto *empty = new look::EmptyState;
     empty->setContent(u"runs"_s, tr("What a run would do"),
@@ -78,19 +78,25 @@ RunView::RunView(RunFollower *follower, QWidget *parent)
     column->addWidget(about);
     column->addWidget(m_side, 1);
     split->addWidget(side);
-    split->setSizes({380, 560});
+    split->setSizes({240, 440});
     split->setChildrenCollapsible(false);
     m_tabs->setDocumentMode(true);
     m_tabs->setAccessibleName(tr("Views of the run"));
     m_tabs->addTab(split, tr("Steps and logs"));
-    m_tabs->setCornerWidget(m_sequence);
+    auto *corner = new QWidget;
+    auto *cornerRow = new QHBoxLayout(corner);
+    cornerRow->setContentsMargins(0, 0, 0, 0);
+    cornerRow->addWidget(m_allSteps = new QCheckBox(tr("All steps")));
+    cornerRow->addWidget(m_sequence);
+    m_tabs->setCornerWidget(corner);
+    connect(m_tabs, &QTabWidget::currentChanged, corner, [this, corner, split] { corner->setVisible(m_tabs->currentWidget() == split); });
+    connect(m_allSteps, &QCheckBox::toggled, this, &RunView::hideRoutineSteps);
     auto *page = new QSplitter;
     page->addWidget(m_history);
     page->addWidget(m_tabs);
     page->setStretchFactor(1, 1);
     page->setSizes({280, 930});
     page->setChildrenCollapsible(false);
-    connect(m_sequence, &QToolButton::clicked, split, [this, split] { m_tabs->setCurrentWidget(split); });
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -237,6 +243,7 @@ QWidget *RunView::makeSetup()
             m_tree->setFocus();
     });
     row->addWidget(m_status, 1);
+    bar->hide();
 
     return bar;
 }
@@ -247,8 +254,25 @@ void RunView::addOption(QWidget *control)
     setTabOrder(m_lifecycles.last(), control);
 }
 
+void RunView::setSetupShown(bool shown)
+{
+    m_setup->parentWidget()->setVisible(shown);
+}
+
+void RunView::hideRoutineSteps()
+{
+    for (const StepRow &step : isSequenceShown() ? QList<StepRow>() : m_follower->state().steps) {
+        if (step.planned.kind != events::StepKind::Clean && step.planned.kind != events::StepKind::ApplyCheck)
+            continue;
+        if (const QModelIndex row = m_follower->model()->indexOf(step.planned.id); row.isValid())
+            m_tree->setRowHidden(row.row(), row.parent(), !m_allSteps->isChecked() && step.state != StepState::Failed && step.state != StepState::Refused);
+    }
+}
+
 void RunView::showChoice()
 {
+    if (choice().lifecycles != RunChoice().lifecycles)
+        setSetupShown(true);
     Q_EMIT choiceChanged(choice());
     refreshSequence();
     refresh();
@@ -288,6 +312,7 @@ void RunView::setMayStart(bool may)
 
 void RunView::focusChoice()
 {
+    setSetupShown(true);
     m_lifecycles.first()->setFocus();
 }
 
@@ -308,6 +333,7 @@ void RunView::refresh()
         m_sequence->setChecked(false);
     m_sequence->setVisible(!shownActive && m_follower->state().phase != RunState::Phase::Idle);
     showModel();
+    hideRoutineSteps();
     refreshStatus();
 }
 

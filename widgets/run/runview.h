@@ -58,6 +58,8 @@ public:
     QString statusText() const;
     /// Puts the focus where a run is set up.
     void focusChoice();
+    /// The lifecycles and options are hidden until they are asked for or differ from the usual ones.
+    void setSetupShown(bool shown);
     /// False when no run may start now (errors in the tree, nothing open).
     void setMayStart(bool may);
 
@@ -67,6 +69,7 @@ Q_SIGNALS:
 
 private:
     void link();
+    void hideRoutineSteps();
     void showChoice();
     void showModel();
     void refreshSequence();
@@ -86,6 +89,7 @@ private:
     QList<QCheckBox *> m_lifecycles;
     Mode m_mode = Mode::Dry;
     Target m_target = Target::Sandbox;
+    QCheckBox *m_allSteps = nullptr;
     QToolButton *m_sequence;
     RunModel *m_planned; ///< of a run that was not started
     QList<lifecycle::Root> m_roots;

@@ -16,39 +16,68 @@ namespace {
 QString inColor(const QString &text, look::Role role)
 {
     return u"<span style=\"color:%1\">%2</span>"_s.arg(look::Look::instance().colour(role).name(),
-                                                       text.toHtmlEscaped());
+                                                       withCodeSpans(text));
 }
 
-QString summaryRow(const desk::SummaryLine &line)
+// Red and the present tense are for what will happen.
+QString summaryRow(const desk::SummaryLine &line, bool isOff)
 {
     using desk::ReviewText;
     QString text = u"<b>%1</b>"_s.arg(ReviewText::item(line.item).toHtmlEscaped());
     if (!line.text.isEmpty())
         text += u": "_s + line.text.toHtmlEscaped();
-    if (!line.irreversible.isEmpty())
-        text += u". <b>%1</b>"_s.arg(inColor(line.irreversible, look::Role::Destroy));
-    if (line.applied || !line.isPlanned)
-        text +=
-            u' ' + inColor(line.applied ? SummaryCard::tr("(applied)") : SummaryCard::tr("(not planned yet)"),
-                           look::Role::Muted);
+    if (!line.irreversible.isEmpty() && isOff)
+        text += u". "_s + SummaryCard::tr("If it were applied: %1").arg(line.irreversible).toHtmlEscaped();
+    else if (!line.irreversible.isEmpty())
+        text += u". <b>%1</b>"_s.arg(
+            inColor(line.irreversible, line.isFinal ? look::Role::Destroy : look::Role::Text));
+    if (line.applied)
+        text += u' ' + inColor(SummaryCard::tr("(applied)"), look::Role::Muted);
     if (!line.advice.isEmpty())
         text += u"<br>"_s + inColor(line.advice, look::Role::Warning);
     return u"<tr><td style=\"white-space:nowrap;padding-right:8px\"><b>%1</b></td><td>%2</td>"
            u"<td align=\"right\" style=\"white-space:nowrap\">%3</td></tr>"_s.arg(
                inColor(desk::ChangeSummary::actionText(line),
-                       line.applied ? look::Role::Muted : actionRole(line.action)),
-               text, line.cost.isEmpty() ? QString() : cost::CostText::difference(line.cost).toHtmlEscaped());
+                       line.applied || isOff ? look::Role::Muted : actionRole(line.action)),
+               text, line.cost.isEmpty() ? QString() : costInWords(line.cost).toHtmlEscaped());
 }
 
 } // namespace
 
+bool isCalledOff(const desk::Review &review)
+{
+    return review.status == desk::Review::Status::Blocked || review.status == desk::Review::Status::Cancelled;
+}
+
+QString costInWords(const cost::Difference &change)
+{
+    QStringList parts;
+    if (const cost::Difference known{change.monthly, change.addsUsage && !change.removesUsage};
+        !known.isEmpty())
+        parts.append(cost::CostText::difference(known));
+    if (change.removesUsage)
+        parts.append(change.addsUsage ? SummaryCard::tr("other usage charges")
+                                      : SummaryCard::tr("usage charges end"));
+    if (change.hasUnknown)
+        parts.append(SummaryCard::tr("a price is unknown"));
+    return parts.join(u", "_s);
+}
+
+QString withCodeSpans(const QString &text)
+{
+    static const QRegularExpression code(u"`([^`]+)`"_s);
+    return text.toHtmlEscaped().replace(u'\n', u"<br>"_s).replace(code, u"<code>\\1</code>"_s);
+}
+
 SummaryCard::SummaryCard(const desk::Review &review, qsizetype limit)
-    : Card(u"effect"_s, tr("Summary"), look::Role::Accent)
+    : Card(u"effect"_s,
+           isCalledOff(review) && review.isUntouched ? tr("What was not applied") : tr("Summary"),
+           look::Role::Accent)
 {
     QString html = u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"3\">"_s;
     for (qsizetype i = 0; i < review.summary.size(); ++i) {
         if (i < limit || !review.summary[i].irreversible.isEmpty())
-            html += summaryRow(review.summary[i]);
+            html += summaryRow(review.summary[i], isCalledOff(review) && !review.summary[i].applied);
     }
     if (!review.access.isEmpty())
         html += u"<tr><td style=\"white-space:nowrap\"><b>%1</b></td><td>%2</td><td></td></tr>"_s.arg(
@@ -62,3 +91,4 @@ SummaryCard::SummaryCard(const desk::Review &review, qsizetype limit)
 } // namespace csis::run
 
 #include "moc_summarycard.cpp"
+#include <QRegularExpression>

@@ -17,4 +17,11 @@ public:
     SummaryCard(const desk::Review &review, qsizetype limit);
 };
 
+/// Whether the run was blocked or cancelled, so that the rest of its changes will not happen.
+bool isCalledOff(const desk::Review &review);
+/// A change of cost, with words for what has no amount.
+QString costInWords(const cost::Difference &change);
+/// Escapes a sentence from a run, in which backticks mark code.
+QString withCodeSpans(const QString &text);
+
 } // namespace csis::run

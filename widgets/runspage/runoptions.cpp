@@ -75,6 +75,8 @@ void RunOptionsButton::updateLabel()
     QStringList active{m_commit->isChecked() ? tr("commit") : QString(), m_runtime,
                        m_workspace->project()->overlays.isEmpty() ? QString() : tr("overlay")};
     active.removeAll(QString());
+    if (!active.isEmpty())
+        Q_EMIT optionChosen();
     setText(active.isEmpty() ? tr("Options") : tr("Options: %1").arg(active.join(u", "_s)));
 }
 

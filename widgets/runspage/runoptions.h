@@ -18,6 +18,7 @@ public:
     /// The flags for commit and runtime scope.
     QStringList arguments() const;
 Q_SIGNALS:
+    void optionChosen();
     void overlayFileAsked();
 
 private:

@@ -55,6 +55,20 @@ QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
     return marks;
 }
 
+// No apply creates them, so the toolbar has a cost that the first review lacks.
+QString endpointsNote(const cost::Estimate &estimate)
+{
+    cost::Estimate endpoints;
+    for (const cost::ItemCost &one : estimate.items) {
+        if (one.item.kind == "runtime_builders"_L1)
+            endpoints.append(one);
+    }
+    return endpoints.items.isEmpty()
+               ? QString()
+               : RunsPage::tr("The total in the toolbar also has %1 for the account's SSM endpoints.")
+                     .arg(cost::CostText::amount(endpoints));
+}
+
 } // namespace
 
 RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
@@ -67,6 +81,7 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     m_runView->tabs()->insertTab(0, m_review, tr("Review"));
     m_runView->tabs()->setCurrentWidget(m_review);
     m_runView->addOption(m_options);
+    connect(m_options, &RunOptionsButton::optionChosen, this, [this] { m_runView->setSetupShown(true); });
     m_runView->setChoice({.mode = run::Mode::Apply}); // list every step until a run is chosen
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -84,6 +99,8 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     connect(workspace, &Workspace::migrationAsked, this, &RunsPage::confirmMigration);
     connect(workspace, &Workspace::projectChanged, this, [this] {
         m_runView->setRoots({});
+        m_runView->setChoice({.mode = run::Mode::Apply, .target = m_workspace->target()});
+        m_runView->setSetupShown(!m_workspace->project()->overlays.isEmpty());
         setHistory({});
         refreshActions();
     });
@@ -111,23 +128,25 @@ void RunsPage::makeActions()
     Actions *actions = m_workspace->actions();
     const auto starts = [this](run::Mode mode) {
         return [this, mode] {
-            run::RunChoice choice = m_runView->choice();
-            choice.mode = mode;
-            start(choice);
+            m_workspace->commitEdits();
+            m_workspace->whenValidated([this, mode] { startIfValid(mode); });
         };
     };
     actions->add(u"run.dry"_s, u"dry-run"_s, tr("&Dry run"), {QKeySequence(Qt::Key_F5)},
                  starts(run::Mode::Dry));
     actions->add(u"run.plan"_s, u"gate"_s, tr("&Plan"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F5)},
                  starts(run::Mode::Judge));
-    actions->add(u"run.apply"_s, u"run"_s, tr("Plan and &apply…"), {QKeySequence(Qt::CTRL | Qt::Key_F5)},
+    actions->add(u"run.apply"_s, u"run"_s, tr("&Review"), {QKeySequence(Qt::CTRL | Qt::Key_F5)},
                  starts(run::Mode::Apply));
+    actions->action(u"run.apply"_s)->setData(u" apply"_s); // the palette finds it by the command's name
+    actions->action(u"run.apply"_s)
+        ->setToolTip(tr("Saves, plans and opens the review. Nothing changes until you apply."));
     actions->add(u"run.set-up"_s, {}, tr("Set &up a run"), {}, [this] {
         Q_EMIT pageNeeded();
         m_runView->focusChoice();
     });
     actions
-        ->add(u"run.stop"_s, u"stop"_s, tr("&Stop"), {QKeySequence(Qt::SHIFT | Qt::Key_F5)},
+        ->add(u"run.stop"_s, u"stop"_s, tr("&Stop the run"), {QKeySequence(Qt::SHIFT | Qt::Key_F5)},
               [this] { stop(); })
         ->setAutoRepeat(false);
     actions->add(u"tools.bootstrap"_s, u"cloud"_s, tr("Prepare the AWS account…"), {}, [this] {
@@ -146,7 +165,7 @@ void RunsPage::makeActions()
                .target = m_workspace->target(),
                .arguments = {u"--upgrade-providers"_s}});
     });
-    actions->add(u"run.review"_s, {}, tr("Show &review"), {}, [this] { showCurrentRun(); });
+    actions->add(u"run.review"_s, {}, tr("Show the run"), {}, [this] { showCurrentRun(); });
     actions
         ->add(u"run.sandbox"_s, u"sandbox"_s, tr("Target: &sandbox"), {},
               [this] { setTarget(run::Target::Sandbox); })
@@ -303,6 +322,21 @@ void RunsPage::setTarget(run::Target target)
     m_runView->setChoice(choice);
 }
 
+void RunsPage::startIfValid(run::Mode mode)
+{
+    run::RunChoice choice = m_runView->choice();
+    choice.mode = mode;
+    if (m_workspace->verdict()->count(Severity::Error) > 0) {
+        m_workspace->action(u"view.problems"_s)->trigger();
+        m_workspace->showMessage(look::MessageBar::Kind::Warning, tr("Fix the errors in the project first."));
+    } else if (choice.lifecycles.isEmpty()) {
+        m_workspace->action(u"run.set-up"_s)->trigger();
+        m_workspace->showMessage(look::MessageBar::Kind::Warning, tr("Include at least one lifecycle."));
+    } else {
+        start(choice);
+    }
+}
+
 void RunsPage::start(run::RunChoice choice)
 {
     if (!m_workspace->commitEdits() || m_follower->state().isActive() || m_workspace->root().isEmpty())
@@ -387,7 +421,7 @@ void RunsPage::reportResult()
     }
     if (m_follower->choice().isShutdown && m_follower->state().exitCode == 0)
         m_workspace->message(Topic::Run)
-            ->showMessage(Ok, tr("The project is shut down. State lists what is still billed."),
+            ->showMessage(Ok, tr("The deletion has finished. State lists what is still billed."),
                           {m_workspace->action(u"view.state"_s)});
     else if (failed && !review.sandbox && review.accounts.isEmpty() && review.gates.isEmpty() &&
              std::ranges::all_of(review.blocks, &QList<desk::Remedy>::isEmpty, &desk::RunBlock::remedies))
@@ -501,6 +535,9 @@ void RunsPage::refreshReview()
     else if (!review.gates.isEmpty() && m_shownOutdated)
         notice = tr("The configuration changed after this plan was made. Plan again to include your edits.");
     m_review->setNotice(notice);
+    m_review->setCostNote(m_workspace->views() && review.kind == events::RunKind::Project
+                              ? endpointsNote(m_workspace->views()->cost)
+                              : QString());
     m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());
     if (asks)
         m_review->approval()->ask(review, m_shownOutdated);
@@ -518,24 +555,21 @@ void RunsPage::refreshActions()
     const bool idle = !m_workspace->root().isEmpty() && !state.isActive();
     const bool hasErrors = m_workspace->verdict() && m_workspace->verdict()->count(Severity::Error) > 0;
     m_runView->setMayStart(idle && !hasErrors);
-    QString obstacle;
-    if (hasErrors)
-        obstacle = tr("Fix the errors in the project first");
-    else if (m_runView->choice().lifecycles.isEmpty())
-        obstacle = tr("Include at least one lifecycle on the Runs page");
-    for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s}) {
-        QAction *action = m_workspace->action(id);
-        action->setEnabled(idle && obstacle.isEmpty());
-        action->setStatusTip(obstacle);
+    // The count stays while a half-typed line keeps the project from loading.
+    if (const rules::VerdictPtr &verdict = m_workspace->verdict();
+        !verdict || verdict->loaded.configuration) {
+        const int count = verdict ? int(verdict->pending.items.size()) : 0;
+        m_workspace->action(u"run.apply"_s)
+            ->setText(count > 0 ? tr("&Review %n change(s)", nullptr, count) : tr("&Review"));
     }
-    for (const QString &id :
-         {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s, u"sandbox.reset"_s,
-          u"tools.bootstrap"_s, u"run.bake"_s, u"run.release"_s, u"run.upgrade-providers"_s,
-          u"command.destroy"_s, u"command.bootstrap"_s, u"command.bootstrap-remove"_s})
+    for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s, u"run.set-up"_s, u"run.sandbox"_s,
+                              u"run.cloud"_s, u"run.overlay"_s, u"sandbox.reset"_s, u"tools.bootstrap"_s,
+                              u"run.bake"_s, u"run.release"_s, u"run.upgrade-providers"_s,
+                              u"command.destroy"_s, u"command.bootstrap"_s, u"command.bootstrap-remove"_s})
         m_workspace->action(id)->setEnabled(idle);
     m_workspace->action(u"run.stop"_s)->setEnabled(state.isActive());
     m_workspace->action(u"run.stop"_s)
-        ->setText(state.phase == run::RunState::Phase::Stopping ? tr("Force &stop…") : tr("&Stop"));
+        ->setText(state.phase == run::RunState::Phase::Stopping ? tr("Force &stop…") : tr("&Stop the run"));
     m_options->setEnabled(idle);
     m_review->setProgress(state.isActive() && !state.asked, state.done(), state.total());
 }

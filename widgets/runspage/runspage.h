@@ -49,6 +49,7 @@ private:
     void makeActions();
     void connectCurrentRun();
     void connectHistory();
+    void startIfValid(run::Mode mode);
     void start(run::RunChoice choice);
     void stop();
     void planAgain();

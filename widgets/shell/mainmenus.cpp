@@ -88,12 +88,12 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
     menu(MenuText::tr("Tea&m"), {{"team.get", "team.share"},
                                  {"team.state", "state.sync"},
                                  {"command.member-kit", "command.member-policy"}});
-    menu(MenuText::tr("&Run"), {{"run.dry", "run.plan", "run.apply", "run.stop"},
+    menu(MenuText::tr("&Run"), {{"run.apply", "run.plan", "run.dry", "run.stop"},
                                 {"run.review", "run.plan-on-save"},
                                 {"run.sandbox", "run.cloud"},
                                 {"run.set-up", "run.overlay", "run.commit"}});
     menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.prices", "tools.found"},
-                                  {"state.drift", "state.import"},
+                                  {"state.drift", "state.import", "tools.state-server"},
                                   {"sandbox.reset", "sandbox.move-records"},
                                   {"tools.keys", "tools.settings"}});
     menu(MenuText::tr("&Help"), {{"help.manual", "help.what"}, {"help.about"}});

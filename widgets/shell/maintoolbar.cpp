@@ -3,11 +3,13 @@
 #include "widgets/shell/maintoolbar.h"
 
 #include "core/cost/costtext.h"
+#include "widgets/look/card.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 #include "widgets/run/runchoice.h"
 
 #include <QMenu>
+#include <QPushButton>
 #include <QSizePolicy>
 #include <QWidget>
 
@@ -18,8 +20,6 @@ namespace csis::shell {
 MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), m_workspace(workspace)
 {
     setObjectName(u"toolbar"_s);
-    workspace->action(u"file.open"_s)->setIconText(tr("Open"));
-    addAction(m_workspace->action(u"file.open"_s));
     addAction(m_workspace->action(u"file.save"_s));
     addSeparator();
 
@@ -29,17 +29,13 @@ MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), 
     m_targetButton->setMenu(new QMenu(m_targetButton));
     m_targetButton->menu()->addAction(m_workspace->action(u"run.sandbox"_s));
     m_targetButton->menu()->addAction(m_workspace->action(u"run.cloud"_s));
-    // Without a project, it could be mistaken for the target of the Terraform folder window.
-    connect(workspace, &Workspace::projectChanged, this, [workspace, target = addWidget(m_targetButton)] {
-        target->setVisible(!workspace->root().isEmpty());
-    });
-
+    addWidget(m_targetButton);
+    // Without a project, the target could be mistaken for that of the Terraform folder window.
+    connect(workspace, &Workspace::projectChanged, this,
+            [this] { setVisible(!m_workspace->root().isEmpty()); });
     addSeparator();
-    for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s, u"run.stop"_s})
-        addAction(workspace->action(id));
-    setShortenable({workspace->action(u"file.open"_s), workspace->action(u"file.save"_s),
-                    workspace->action(u"run.dry"_s), workspace->action(u"run.stop"_s),
-                    workspace->action(u"run.plan"_s)});
+    addRunButtons();
+    setShortenable({workspace->action(u"file.save"_s)});
     auto *gap = new QWidget;
     gap->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     addWidget(gap);
@@ -62,6 +58,29 @@ MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), 
     connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCost);
     connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCost);
     refreshTarget();
+}
+
+void MainToolBar::addRunButtons()
+{
+    QAction *review = m_workspace->action(u"run.apply"_s);
+    auto *reviewButton = new QPushButton;
+    reviewButton->setFocusPolicy(Qt::TabFocus);
+    const auto showReview = [review, reviewButton] {
+        reviewButton->setText(review->iconText());
+        reviewButton->setToolTip(review->toolTip());
+        reviewButton->setEnabled(review->isEnabled());
+    };
+    const auto emphasize = [reviewButton] { look::emphasize(reviewButton, look::Role::Accent); };
+    showReview();
+    emphasize();
+    connect(review, &QAction::changed, this, showReview);
+    connect(&look::Look::instance(), &look::Look::changed, this, emphasize);
+    connect(reviewButton, &QPushButton::clicked, review, &QAction::trigger);
+    addWidget(reviewButton);
+    auto *stop = new QToolButton;
+    stop->setDefaultAction(m_workspace->action(u"run.stop"_s));
+    stop->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    connect(stop->defaultAction(), &QAction::enabledChanged, addWidget(stop), &QAction::setVisible);
 }
 
 void MainToolBar::refreshCost()

@@ -11,7 +11,7 @@
 
 namespace csis::shell {
 
-/// The toolbar: file and run actions, the target and the number of problems.
+/// The toolbar: Save, the target, Review, the cost and the number of problems.
 class MainToolBar : public look::FittingToolBar
 {
     Q_OBJECT
@@ -19,6 +19,7 @@ public:
     explicit MainToolBar(Workspace *workspace);
 
 private:
+    void addRunButtons();
     void refreshTarget();
     void refreshCounter();
     void refreshCost();

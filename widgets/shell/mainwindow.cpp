@@ -141,12 +141,13 @@ void MainWindow::makeActions()
             Q_EMIT m_workspace->fieldNeeded(u"region"_s);
         }
     });
-    for (const auto &[kind, text] : {std::pair(u"users"_s, tr("Add a person…")), std::pair(u"instances"_s, tr("Add an instance…")), std::pair(u"storages"_s, tr("Add a storage…"))})
+    for (const auto &[kind, text] : {std::pair(u"users"_s, tr("Add a user…")), std::pair(u"instances"_s, tr("Add an instance…")), std::pair(u"storages"_s, tr("Add a storage…"))})
         actions->add(u"project.add-"_s + kind, look::kindIcon(kind), text, {}, [this, kind] { m_items->startAdd(kind); });
     CommandCatalog::addActions(m_workspace);
     actions->add(u"file.close-tree"_s, u"close"_s, tr("&Close project"), {}, {});
     actions->add(u"tools.validate"_s, u"check"_s, tr("&Validate again"),
                  {QKeySequence(Qt::CTRL | Qt::Key_F8)}, {});
+    actions->add(u"tools.state-server"_s, u"backend"_s, tr("State server"), {}, {});
     actions->add(u"tools.account"_s, u"check"_s, tr("Check against the &account"), {}, {});
     actions->add(u"go.to"_s, u"jump"_s, tr("&Go to item or file…"), {QKeySequence(Qt::CTRL | Qt::Key_P)},
                  [this] { m_palette->open(tr("Item or file"), m_editPage->navigator()->destinations()); });

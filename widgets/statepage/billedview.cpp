@@ -19,6 +19,15 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
+QString billedName(const operations::BilledResource &one)
+{
+    for (const QString &name : {one.instance, one.storage, one.name}) {
+        if (!name.isEmpty())
+            return name;
+    }
+    return one.id;
+}
+
 QString billedTitle(const operations::BilledResource &one)
 {
     if (!one.instance.isEmpty())
@@ -135,18 +144,39 @@ std::optional<CommandRequest> BilledView::restoration() const
 
 std::optional<CommandRequest> BilledView::removal() const
 {
+    constexpr qsizetype mostLines = 12;
     QStringList ids;
+    QStringList names;
+    QStringList lines;
     QSet<QString> kinds;
     for (const operations::BilledResource &one : selected()) {
         ids.append(one.id);
         kinds.insert(one.kind);
+        names.append(billedName(one));
+        if (lines.size() < mostLines)
+            lines.append(
+                u"• %1, %2 (%3)"_s.arg(billedTitle(one), DeployedModel::timeText(one.created), one.id));
     }
+    if (ids.size() > lines.size())
+        lines.append(tr("… and %n more", nullptr, int(ids.size() - lines.size())));
+    names.removeDuplicates();
     const CommandCatalog catalog(m_workspace);
+    const auto deletion = [&](const QString &id, const QString &title, const QStringList &options) {
+        CommandRequest request = catalog.request(id);
+        request.title = title;
+        request.explanation += u"\n\n"_s + lines.join(u'\n');
+        request.arguments += ids + options;
+        // No field may add to what the dialog lists.
+        request.fields.clear();
+        request.declaration.clear();
+        request.confirmation = tr("Delete");
+        request.namesToConfirm = names;
+        return request;
+    };
     if (kinds == QSet{u"snapshot"_s})
-        return catalog.request(u"snapshot-delete"_s, {{u"name"_s, ids.join(u", "_s)}});
+        return deletion(u"snapshot-delete"_s, tr("Delete %n snapshot(s)", nullptr, int(ids.size())), {});
     if (kinds == QSet{u"image"_s})
-        return catalog.request(u"dispose"_s,
-                               {{u"build"_s, ids.join(u", "_s)}, {u"--no-dry-run"_s, u"true"_s}});
+        return deletion(u"dispose"_s, tr("Delete %n AMI(s)", nullptr, int(ids.size())), {u"--no-dry-run"_s});
     if (kinds == QSet{u"endpoint"_s})
         return catalog.request(u"bootstrap-remove"_s);
     return std::nullopt;

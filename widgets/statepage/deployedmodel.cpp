@@ -31,7 +31,7 @@ QIcon stateIcon(const QString &state)
 QString typeText(const DeployedRow &row)
 {
     if (row.isPerson())
-        return row.hasSudo ? DeployedModel::tr("Administrator") : DeployedModel::tr("Member");
+        return row.hasSudo ? DeployedModel::tr("Administrator") : DeployedModel::tr("User");
     return row.type == "instance"_L1 ? row.size : u"%1 %2"_s.arg(row.type.toUpper(), row.size).trimmed();
 }
 

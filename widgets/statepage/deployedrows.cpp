@@ -170,11 +170,15 @@ private:
         }
         for (const model::User &user : m_project.users)
             declaredRow(m_people, user, u"user"_s).hasKey = !user.publicKeys.isEmpty();
-        // An OS builder's administrator has an account too, but is nobody in the team.
+        // An OS builder's administrator has an account too, which the builder declares.
         for (const config::BuilderPtr &builder : m_project.builders.value(config::BuilderClass::Os)) {
             if (const auto *os = dynamic_cast<const model::OsBuilder *>(builder.get());
-                os && !m_project.user(os->adminUser))
-                m_people.remove(os->adminUser);
+                os && !m_project.user(os->adminUser) && m_people.contains(os->adminUser)) {
+                DeployedRow &row = m_people[os->adminUser];
+                row.isDeclared = true;
+                row.hasKey |=
+                    !os->adminPublicKeys.isEmpty() || !m_project.settings.config.adminPublicKeys.isEmpty();
+            }
         }
     }
 

@@ -100,7 +100,7 @@ DeployedView::DeployedView(Workspace *workspace) : m_workspace(workspace)
 void DeployedView::makeTable()
 {
     m_table->setModel(m_model);
-    m_table->setAccessibleName(tr("Instances, storages and people"));
+    m_table->setAccessibleName(tr("Instances, storages and users"));
     m_table->setShowGrid(false);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);

@@ -77,7 +77,7 @@ QList<CommandRequest> RowCommands::others() const
     const DeployedRow row = m_rows.size() == 1 ? m_rows.first() : DeployedRow();
     const QString &name = row.item.name;
     const CommandCatalog catalog(m_workspace);
-    if (row.isPerson() && row.isDeclared)
+    if (row.isPerson() && m_workspace->configuration() && m_workspace->configuration()->user(name))
         return {catalog.request(u"member-kit"_s, {{u"--member"_s, name}}),
                 catalog.request(u"member-policy"_s, {{u"--member"_s, name}}),
                 catalog.request(u"ssh-config"_s, {{u"--user"_s, name}})};
@@ -117,13 +117,13 @@ Result<CommandRequest> RowCommands::stop() const
     const QStringList names = instancesExcept(u"stopped"_s);
     if (names.isEmpty())
         return unavailable(tr("Select one or more running instances."));
-    return inRows(
-        {tr("Stop instances"),
-         tr("Shuts down %1. This ends all sessions and programs there. Volumes are kept and still billed.")
-             .arg(names.join(u", "_s)),
-         {u"stop"_s, u"--yes"_s},
-         tr("Shut down")},
-        u"instances"_s, names, tr("stopping…"));
+    return inRows({tr("Stop instances"),
+                   tr("Stops %1. This ends all sessions and programs there. Nothing is deleted, and volumes "
+                      "are still billed.")
+                       .arg(names.join(u", "_s)),
+                   {u"stop"_s, u"--yes"_s},
+                   tr("Stop")},
+                  u"instances"_s, names, tr("stopping…"));
 }
 
 Result<QString> RowCommands::loginTarget() const

@@ -70,7 +70,8 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
     });
     setFocusProxy(m_tabs);
 
-    const auto showTarget = [workspace, header] {
+    const auto showTarget = [workspace, header, reset] {
+        reset->setVisible(workspace->target() == run::Target::Sandbox);
         header->setSubtitle(tr("%1 target, recorded in %2meta-state/")
                                 .arg(run::targetWord(workspace->target()), workspace->targetDirectory()));
     };

@@ -53,6 +53,8 @@ struct CommandRequest
     QList<model::ItemRef> items = {};
     QString activity = {};
     std::optional<run::RunChoice> run = {}; ///< the fields become the arguments of this run
+    QStringList namesToConfirm = {};        ///< of what is lost, for the user to type
+    bool editsOnlyFiles = false;            ///< so that the target does not limit it
 };
 
 } // namespace csis::shell

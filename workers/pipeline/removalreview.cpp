@@ -154,7 +154,7 @@ StageResult RemovalReview::confirmShutdown()
         lifecycle::RemovalDecision decision =
             lifecycle::decideRemoval(*m_run.emitted, meta, m_run.options(), item);
         decision.reason.clear();
-        m_run.note(removalNote(m_run, decision));
+        m_run.note(removalNote(m_run, decision), lifecycle::isFinalLoss(*m_run.emitted, meta, decision));
     }
     for (const QString &name : meta.launchParams.keys()) {
         if (meta::Resources(meta).find(aws::instancesKind, name).retained)

@@ -90,10 +90,10 @@ bool RunSession::askForName(const QString &question, const QString &prompt, cons
     return matches;
 }
 
-void RunSession::note(const QString &text) const
+void RunSession::note(const QString &text, bool isFinal) const
 {
     console.say(conceal(text));
-    events.send(events::Note{conceal(text)});
+    events.send(events::Note{conceal(text), false, isFinal});
 }
 
 void RunSession::noteResult(const QString &text) const
