@@ -613,7 +613,7 @@
     </message>
     <message>
         <source>sandbox: stopped</source>
-        <translation>Sandbox: angehalten</translation>
+        <translation>Sandbox: gestoppt</translation>
     </message>
     <message>
         <source>Files in %1/</source>
@@ -1389,7 +1389,7 @@
     </message>
     <message>
         <source>stopped</source>
-        <translation>angehalten</translation>
+        <translation>gestoppt</translation>
     </message>
     <message>
         <source>--force-bake has no effect: a run does not bake; use `bake --force`</source>
@@ -2127,10 +2127,6 @@
         <translation>die Richtlinien der Rollen</translation>
     </message>
     <message>
-        <source>New volumes are encrypted with the key %1. If it is customer managed, you need the KMS statements of `iam-policy`, or AWS drops each volume after accepting it.</source>
-        <translation>Neue Volumes werden mit dem Schlüssel %1 verschlüsselt. Ist er kundenverwaltet, benötigen Sie die KMS-Anweisungen aus `iam-policy`, sonst verwirft AWS jedes Volume nachträglich.</translation>
-    </message>
-    <message>
         <source>Volume %1 was not detached within 10 minutes. Stop instance %2, and apply again.</source>
         <translation>Das Volume %1 wurde nicht innerhalb von 10 Minuten getrennt. Stoppen Sie die Instanz %2 und wenden Sie erneut an.</translation>
     </message>
@@ -2149,6 +2145,10 @@
     <message>
         <source>The role %1 still has access to s3://%2. Run `cs-image-system bootstrap` to take it away.</source>
         <translation>Die Rolle %1 hat noch Zugriff auf s3://%2. Führen Sie `cs-image-system bootstrap` aus, um ihn zu entziehen.</translation>
+    </message>
+    <message>
+        <source>New volumes are encrypted with the key %1. If it is customer managed, you need permission to use it, or AWS drops each volume after accepting it.</source>
+        <translation>Neue Volumes werden mit dem Schlüssel %1 verschlüsselt. Ist er kundenverwaltet, müssen Sie ihn verwenden dürfen, sonst verwirft AWS jedes Volume nach der Annahme.</translation>
     </message>
 </context>
 <context>
@@ -2909,6 +2909,10 @@
         <source>it is terminated before the new one is launched, which will be running</source>
         <translation>sie wird vor dem Start der neuen Instanz beendet, die danach läuft</translation>
     </message>
+    <message>
+        <source>what already exists in AWS is adopted</source>
+        <translation>was in AWS schon existiert, wird übernommen</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::FailureCause</name>
@@ -3041,6 +3045,10 @@
     <message>
         <source>The repository has no default branch with a project. Share the project first, or set that branch on the server.</source>
         <translation>Das Repository hat keinen Standard-Branch mit einem Projekt. Teilen Sie das Projekt zuerst oder legen Sie den Branch auf dem Server fest.</translation>
+    </message>
+    <message>
+        <source>That repository has another project already. Use a new repository, or open that project with File &gt; Open a shared project.</source>
+        <translation>Dieses Repository enthält schon ein anderes Projekt. Verwenden Sie ein neues Repository, oder öffnen Sie jenes Projekt über das Menü „Datei“ als geteiltes Projekt.</translation>
     </message>
 </context>
 <context>
@@ -3482,6 +3490,14 @@
     <message>
         <source>Only the revocation can be applied</source>
         <translation>Nur der Entzug kann angewendet werden</translation>
+    </message>
+    <message>
+        <source>Delete everything?</source>
+        <translation>Alles löschen?</translation>
+    </message>
+    <message>
+        <source>Nothing was touched.</source>
+        <translation>Es wurde nichts verändert.</translation>
     </message>
 </context>
 <context>
@@ -4065,11 +4081,11 @@
     <name>csis::forms::ItemForm</name>
     <message>
         <source>Form of the selected item</source>
-        <translation>Formular des gewählten Objekts</translation>
+        <translation>Formular des gewählten Eintrags</translation>
     </message>
     <message>
         <source>No item is selected</source>
-        <translation>Kein Objekt gewählt</translation>
+        <translation>Kein Eintrag gewählt</translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -4194,10 +4210,6 @@
 <context>
     <name>csis::forms::Sections</name>
     <message>
-        <source>Size</source>
-        <translation>Größe</translation>
-    </message>
-    <message>
         <source>Storage</source>
         <translation>Speicher</translation>
     </message>
@@ -4224,6 +4236,10 @@
     <message>
         <source>Other settings</source>
         <translation>Weitere Einstellungen</translation>
+    </message>
+    <message>
+        <source>Capacity</source>
+        <translation>Kapazität</translation>
     </message>
 </context>
 <context>
@@ -4938,8 +4954,15 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Wählen Sie eine kleinere `size` oder beantragen Sie in Service Quotas ein höheres EBS-Kontingent. Versuchen Sie es dann erneut.</translation>
     </message>
     <message>
-        <source>AWS drops a new volume if you may not use its KMS key. Add the KMS statements of `iam-policy` to your permissions, or ask the key&apos;s owner. Then try again.</source>
-        <translation>AWS verwirft ein neues Volume, wenn Sie seinen KMS-Schlüssel nicht verwenden dürfen. Ergänzen Sie Ihre Berechtigungen um die KMS-Anweisungen aus `iam-policy` oder fragen Sie den Eigentümer des Schlüssels. Versuchen Sie es dann erneut.</translation>
+        <source>AWS drops a new volume if you may not use its KMS key. Ask the key&apos;s owner for kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt*. Then try again.</source>
+        <translation>AWS verwirft ein neues Volume, wenn Sie seinen KMS-Schlüssel nicht verwenden dürfen. Bitten Sie den Eigentümer des Schlüssels um kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext und kms:ReEncrypt*. Versuchen Sie es dann erneut.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::live::TreeDisk</name>
+    <message>
+        <source>There is no project in %1. Choose the folder that has csis.yaml or cfg.</source>
+        <translation>In %1 gibt es kein Projekt. Wählen Sie den Ordner, der csis.yaml oder cfg enthält.</translation>
     </message>
 </context>
 <context>
@@ -5018,6 +5041,13 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Dismiss this message</source>
         <translation>Diese Meldung schließen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::look::TypedConfirmation</name>
+    <message>
+        <source>%1 To confirm, type: %2</source>
+        <translation>%1 Geben Sie zur Bestätigung ein: %2</translation>
     </message>
 </context>
 <context>
@@ -7251,10 +7281,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Speicher</translation>
     </message>
     <message>
-        <source>Storage builder</source>
-        <translation>Speicher-Builder</translation>
-    </message>
-    <message>
         <source>Mount point</source>
         <translation>Einhängepunkt</translation>
     </message>
@@ -7521,6 +7547,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Volume to replace</source>
         <translation>Zu ersetzendes Volume</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
     </message>
 </context>
 <context>
@@ -7971,10 +8001,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Files</source>
         <translation>Dateien</translation>
     </message>
-    <message>
-        <source>Records</source>
-        <translation>Verzeichnisse</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %n entries</source>
         <translation>
@@ -8012,6 +8038,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>externally managed</source>
         <translation>extern verwaltet</translation>
     </message>
+    <message>
+        <source>Implied</source>
+        <translation>Implizit</translation>
+    </message>
+    <message>
+        <source>Meta-state</source>
+        <translation>Meta-Zustand</translation>
+    </message>
 </context>
 <context>
     <name>csis::outline::OutlineView</name>
@@ -8032,22 +8066,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Hinzufügen …</translation>
     </message>
     <message>
-        <source>Duplicate…</source>
-        <translation>Verdoppeln …</translation>
-    </message>
-    <message>
-        <source>Rename…</source>
-        <translation>Umbenennen …</translation>
-    </message>
-    <message>
-        <source>Find references</source>
-        <translation>Verweise suchen</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Löschen …</translation>
-    </message>
-    <message>
         <source>%1…</source>
         <translation>%1 …</translation>
     </message>
@@ -8057,15 +8075,11 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>Add an item</source>
-        <translation>Ein Objekt hinzufügen</translation>
+        <translation>Einen Eintrag hinzufügen</translation>
     </message>
     <message>
         <source>Builder</source>
         <translation>Builder</translation>
-    </message>
-    <message>
-        <source>Move to another file…</source>
-        <translation>In eine andere Datei verschieben …</translation>
     </message>
     <message>
         <source>Outline of the project</source>
@@ -8286,10 +8300,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Nur Ä&amp;nderungen</translation>
     </message>
     <message>
-        <source>Fo&amp;llow</source>
-        <translation>F&amp;olgen</translation>
-    </message>
-    <message>
         <source>Generated files</source>
         <translation>Erzeugte Dateien</translation>
     </message>
@@ -8323,10 +8333,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>%1 changed</source>
         <translation>%1 geändert</translation>
-    </message>
-    <message>
-        <source>against disk</source>
-        <translation>gegen die Platte</translation>
     </message>
     <message>
         <source>against last commit</source>
@@ -8377,10 +8383,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Ansicht</translation>
     </message>
     <message>
-        <source>Highlight the lines generated by the item at the cursor</source>
-        <translation>Die vom Eintrag am Cursor erzeugten Zeilen hervorheben</translation>
-    </message>
-    <message>
         <source>Go back</source>
         <translation>Zurück</translation>
     </message>
@@ -8405,8 +8407,12 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Wie die gespeicherte Datei.</translation>
     </message>
     <message>
-        <source>against sandbox</source>
-        <translation>gegen die Sandbox</translation>
+        <source>against last run</source>
+        <translation>mit letztem Lauf</translation>
+    </message>
+    <message>
+        <source>against last sandbox run</source>
+        <translation>mit letztem Sandbox-Lauf</translation>
     </message>
 </context>
 <context>
@@ -8632,7 +8638,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>%1 was stopped</source>
-        <translation>%1 wurde angehalten</translation>
+        <translation>%1 wurde gestoppt</translation>
     </message>
     <message>
         <source>the lock %1 is a link; remove it</source>
@@ -8640,7 +8646,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>stopped while waiting for %1</source>
-        <translation>angehalten beim Warten auf %1</translation>
+        <translation>gestoppt beim Warten auf %1</translation>
     </message>
     <message>
         <source>%1 timed out after %2 s</source>
@@ -8967,6 +8973,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>This run did not apply %1. Run an apply that includes and allows it.</source>
         <translation>Dieser Lauf hat %1 nicht angewendet. Starten Sie einen Lauf, der es einschließt und erlaubt.</translation>
     </message>
+    <message>
+        <source>%1 will be rolled back, after a snapshot of its current data.</source>
+        <translation>%1 wird nach einem Snapshot der aktuellen Daten zurückgesetzt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::ItemComparison</name>
@@ -9025,7 +9035,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>Stopped by %1: %2</source>
-        <translation>Angehalten durch %1: %2</translation>
+        <translation>Gestoppt durch %1: %2</translation>
     </message>
     <message>
         <source>Remove `is_default` here</source>
@@ -9294,6 +9304,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Turn on backups</source>
         <translation>Backups einschalten</translation>
     </message>
+    <message>
+        <source>%1 cannot be reverted by itself. Undo the edit, or write the applied value: %2</source>
+        <translation>%1 lässt sich nicht einzeln zurücknehmen. Machen Sie die Änderung rückgängig, oder tragen Sie den angewendeten Wert ein: %2</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -9395,24 +9409,12 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Anwenden</translation>
     </message>
     <message>
-        <source>Names of the items whose data is destroyed</source>
-        <translation>Namen der Einträge, deren Daten gelöscht werden</translation>
-    </message>
-    <message>
         <source>Apply the changes in %1 to the sandbox?</source>
         <translation>Die Änderungen in %1 auf die Sandbox anwenden?</translation>
     </message>
     <message>
         <source>Apply the changes in %1 to AWS (%2)?</source>
         <translation>Die Änderungen in %1 auf AWS (%2) anwenden?</translation>
-    </message>
-    <message>
-        <source>This destroys data. To confirm, type: %1</source>
-        <translation>Dabei werden Daten gelöscht. Zur Bestätigung eingeben: %1</translation>
-    </message>
-    <message>
-        <source>This widens access. To confirm, type: %1</source>
-        <translation>Dies erweitert den Zugriff. Geben Sie zur Bestätigung ein: %1</translation>
     </message>
     <message>
         <source>This plan is out of date and cannot be applied.</source>
@@ -9445,6 +9447,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Revoke access</source>
         <translation>Zugang entziehen</translation>
+    </message>
+    <message>
+        <source>This destroys data.</source>
+        <translation>Dabei gehen Daten verloren.</translation>
+    </message>
+    <message>
+        <source>This widens access.</source>
+        <translation>Das erweitert den Zugriff.</translation>
     </message>
 </context>
 <context>
@@ -9521,18 +9531,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
 <context>
     <name>csis::run::HistoryView</name>
     <message>
-        <source>dry run</source>
-        <translation>Probelauf</translation>
-    </message>
-    <message>
-        <source>apply</source>
-        <translation>anwenden</translation>
-    </message>
-    <message>
-        <source>plan</source>
-        <translation>planen</translation>
-    </message>
-    <message>
         <source>today %1</source>
         <translation>heute %1</translation>
     </message>
@@ -9546,7 +9544,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>stopped</source>
-        <translation>angehalten</translation>
+        <translation>gestoppt</translation>
     </message>
     <message>
         <source>failed</source>
@@ -9595,14 +9593,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Compare the two selected runs</source>
         <translation>Die beiden gewählten Läufe vergleichen</translation>
     </message>
-    <message>
-        <source>bootstrap</source>
-        <translation>Kontovorbereitung</translation>
-    </message>
-    <message>
-        <source>bake</source>
-        <translation>Backen</translation>
-    </message>
 </context>
 <context>
     <name>csis::run::PlannedRun</name>
@@ -9643,8 +9633,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Sichert die Daten eines Speichers oder stellt sie wieder her, wenn sich sein Zustand ändert.</translation>
     </message>
     <message>
-        <source>Writes the files shown in Preview. All later steps use them.</source>
-        <translation>Schreibt die Dateien aus der Vorschau. Alle weiteren Schritte verwenden sie.</translation>
+        <source>Writes the files shown under All files. All later steps use them.</source>
+        <translation>Schreibt die Dateien aus „Dateien“. Alle weiteren Schritte verwenden sie.</translation>
     </message>
     <message>
         <source>Runs after %1 because it reads that state.</source>
@@ -9757,6 +9747,18 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>What is deleted</source>
         <translation>Was gelöscht wird</translation>
     </message>
+    <message>
+        <source>Plan details</source>
+        <translation>Details des Plans</translation>
+    </message>
+    <message>
+        <source>Deleted without a copy</source>
+        <translation>Wird ohne Kopie gelöscht</translation>
+    </message>
+    <message>
+        <source>The rest</source>
+        <translation>Das Übrige</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::ReviewPanel</name>
@@ -9832,6 +9834,60 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
 </context>
 <context>
+    <name>csis::run::RunName</name>
+    <message>
+        <source>Update %1</source>
+        <translation>%1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>Create %1</source>
+        <translation>%1 erstellen</translation>
+    </message>
+    <message>
+        <source>Replace %1</source>
+        <translation>%1 ersetzen</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
+    </message>
+    <message>
+        <source>Stop managing %1</source>
+        <translation>%1 nicht mehr verwalten</translation>
+    </message>
+    <message>
+        <source>Account preparation</source>
+        <translation>Vorbereitung des Kontos</translation>
+    </message>
+    <message>
+        <source>Bake images</source>
+        <translation>Images bauen</translation>
+    </message>
+    <message>
+        <source>Dry run</source>
+        <translation>Probelauf</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n item(s)</source>
+        <translation>
+            <numerusform>%n Eintrag</numerusform>
+            <numerusform>%n Einträge</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planen</translation>
+    </message>
+    <message>
+        <source>Plan: %1</source>
+        <translation>Plan: %1</translation>
+    </message>
+</context>
+<context>
     <name>csis::run::RunView</name>
     <message>
         <source>create %1</source>
@@ -9875,7 +9931,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>stopped by you</source>
-        <translation>von Ihnen angehalten</translation>
+        <translation>von Ihnen gestoppt</translation>
     </message>
     <message>
         <source>finished</source>
@@ -9969,16 +10025,16 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Include:</source>
         <translation>Einbeziehen:</translation>
     </message>
+    <message>
+        <source>All steps</source>
+        <translation>Alle Schritte</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::SummaryCard</name>
     <message>
         <source>(applied)</source>
         <translation>(angewendet)</translation>
-    </message>
-    <message>
-        <source>(not planned yet)</source>
-        <translation>(noch nicht geplant)</translation>
     </message>
     <message>
         <source>Summary</source>
@@ -9991,6 +10047,26 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Summary of the change</source>
         <translation>Zusammenfassung der Änderung</translation>
+    </message>
+    <message>
+        <source>If it were applied: %1</source>
+        <translation>Falls es angewendet würde: %1</translation>
+    </message>
+    <message>
+        <source>other usage charges</source>
+        <translation>andere Nutzungskosten</translation>
+    </message>
+    <message>
+        <source>usage charges end</source>
+        <translation>Nutzungskosten entfallen</translation>
+    </message>
+    <message>
+        <source>a price is unknown</source>
+        <translation>ein Preis ist unbekannt</translation>
+    </message>
+    <message>
+        <source>What was not applied</source>
+        <translation>Was nicht angewendet wurde</translation>
     </message>
 </context>
 <context>
@@ -10084,7 +10160,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>stopped</source>
-        <translation>angehalten</translation>
+        <translation>gestoppt</translation>
     </message>
     <message>
         <source>account %1</source>
@@ -10534,7 +10610,7 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>Stopped. Run bootstrap again to continue.</source>
-        <translation>Angehalten. Führen Sie bootstrap erneut aus, um fortzufahren.</translation>
+        <translation>Gestoppt. Führen Sie bootstrap erneut aus, um fortzufahren.</translation>
     </message>
     <message>
         <source>A step failed. Fix the error above and run bootstrap again.</source>
@@ -10822,7 +10898,7 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>Instance %1 is stopped. AWS still bills for its volumes.</source>
-        <translation>Die Instanz %1 ist angehalten. AWS berechnet ihre Volumes weiterhin.</translation>
+        <translation>Die Instanz %1 ist gestoppt. AWS berechnet ihre Volumes weiterhin.</translation>
     </message>
     <message>
         <source>Instance %1 is running.</source>
@@ -10830,7 +10906,7 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>Would stop instance %1.</source>
-        <translation>Die Instanz %1 würde angehalten.</translation>
+        <translation>Die Instanz %1 würde gestoppt.</translation>
     </message>
     <message>
         <source>Would start instance %1.</source>
@@ -10838,7 +10914,7 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>Stop instance %1? This ends every session and program on it, and erases instance store disks. EBS volumes are kept.</source>
-        <translation>Instanz %1 anhalten? Alle Sitzungen und Programme darauf werden beendet, und Instance-Store-Datenträger werden gelöscht. EBS-Volumes bleiben erhalten.</translation>
+        <translation>Instanz %1 stoppen? Alle Sitzungen und Programme darauf werden beendet, und Instance-Store-Datenträger werden gelöscht. EBS-Volumes bleiben erhalten.</translation>
     </message>
     <message>
         <source>Not approved; nothing was changed. Use --yes to skip the prompt.</source>
@@ -12134,6 +12210,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>The instance &apos;%1&apos; (%2) is already terminated, so no snapshot is taken.</source>
         <translation>Die Instanz „%1“ (%2) ist bereits beendet, daher wird kein Snapshot erstellt.</translation>
     </message>
+    <message>
+        <source>Not checked: whether %1 has a backup policy already. Cause: %2</source>
+        <translation>Nicht geprüft: ob %1 schon eine Sicherungsrichtlinie hat. Ursache: %2</translation>
+    </message>
+    <message>
+        <source>waits for the storages</source>
+        <translation>wartet auf die Speicher</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::MetaStateUpdate</name>
@@ -12174,7 +12258,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <name>csis::runs::RunningStep</name>
     <message>
         <source>Stopping %1: %2</source>
-        <translation>%1 wird angehalten: %2</translation>
+        <translation>%1 wird gestoppt: %2</translation>
     </message>
     <message>
         <source>Waiting for the apply to save its state. Stopping again forces it to exit, which can leave resources untracked.</source>
@@ -12186,7 +12270,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>stopped</source>
-        <translation>angehalten</translation>
+        <translation>gestoppt</translation>
     </message>
     <message>
         <source>ended by signal %1</source>
@@ -12987,6 +13071,37 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
 </context>
 <context>
+    <name>csis::shell::AccountGuide</name>
+    <message>
+        <source>Account and region…</source>
+        <translation>Konto und Region …</translation>
+    </message>
+    <message>
+        <source>This project names no AWS account, so a run uses your default credentials.</source>
+        <translation>Dieses Projekt nennt kein AWS-Konto. Ein Lauf verwendet daher Ihre Standard-Zugangsdaten.</translation>
+    </message>
+    <message>
+        <source>Use account %1</source>
+        <translation>Konto %1 verwenden</translation>
+    </message>
+    <message>
+        <source>This edits csis.yaml and selects the Cloud target. Nothing is created until you apply.</source>
+        <translation>Das ändert csis.yaml und wählt das Ziel Cloud. Erst das Anwenden erstellt etwas.</translation>
+    </message>
+    <message>
+        <source>set the account</source>
+        <translation>Konto festlegen</translation>
+    </message>
+    <message>
+        <source>Use this account</source>
+        <translation>Dieses Konto verwenden</translation>
+    </message>
+    <message>
+        <source>Prepare the account once. Then review and apply the project.</source>
+        <translation>Bereiten Sie das Konto einmal vor. Prüfen Sie dann das Projekt und wenden Sie es an.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::Actions</name>
     <message>
         <source>%1 (%2)</source>
@@ -13001,7 +13116,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>The user gets an account on the instances of this group.</source>
-        <translation>Die Person erhält ein Konto auf den Instanzen dieser Gruppe.</translation>
+        <translation>Der Benutzer erhält ein Konto auf den Instanzen dieser Gruppe.</translation>
     </message>
     <message>
         <source>Group</source>
@@ -13013,7 +13128,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Lists the user as an administrator of the group.</source>
-        <translation>Trägt die Person als Administrator der Gruppe ein.</translation>
+        <translation>Trägt den Benutzer als Administrator der Gruppe ein.</translation>
     </message>
     <message>
         <source>Disk, for one instance (EBS)</source>
@@ -13026,10 +13141,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Bucket (S3)</source>
         <translation>Bucket (S3)</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>Art</translation>
     </message>
     <message>
         <source>These instances mount it under /mnt.</source>
@@ -13050,6 +13161,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>In this project, every user has sudo.</source>
         <translation>In diesem Projekt haben alle Benutzer sudo.</translation>
+    </message>
+    <message>
+        <source>A disk fits one instance. For several, use a shared folder.</source>
+        <translation>Eine Festplatte passt zu einer Instanz. Verwenden Sie für mehrere einen gemeinsamen Ordner.</translation>
+    </message>
+    <message>
+        <source>%1 is already on %2. For several instances, use a shared folder.</source>
+        <translation>%1 ist schon an %2 angehängt. Verwenden Sie für mehrere Instanzen einen gemeinsamen Ordner.</translation>
     </message>
 </context>
 <context>
@@ -13113,6 +13232,54 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Snapshot of the root volume of %1</source>
         <translation>Snapshot des Root-Volumes von %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>… and %n more</source>
+        <translation>
+            <numerusform>… und %n weiterer</numerusform>
+            <numerusform>… und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %n snapshot(s)</source>
+        <translation>
+            <numerusform>%n Snapshot löschen</numerusform>
+            <numerusform>%n Snapshots löschen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %n AMI(s)</source>
+        <translation>
+            <numerusform>%n AMI löschen</numerusform>
+            <numerusform>%n AMIs löschen</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ChangeMarks</name>
+    <message>
+        <source>Revert to the applied value</source>
+        <translation>Zum angewendeten Wert zurückkehren</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>Zurücknehmen</translation>
+    </message>
+    <message>
+        <source>%1 (not applied yet)</source>
+        <translation>%1 (noch nicht angewendet)</translation>
+    </message>
+    <message>
+        <source>revert %1</source>
+        <translation>%1 zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
     </message>
 </context>
 <context>
@@ -13186,14 +13353,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Zum neuen Projekt machen</translation>
     </message>
     <message>
-        <source>Shut down this project</source>
-        <translation>Dieses Projekt abbauen</translation>
-    </message>
-    <message>
-        <source>Deletes all its instances, storages and images, and what was created to prepare the account. You first see the list and type the project&apos;s name. Afterward, State shows what is still billed.</source>
-        <translation>Löscht alle seine Instanzen, Speicher und Images und was zur Vorbereitung des Kontos angelegt wurde. Sie sehen zuerst die Liste und geben den Projektnamen ein. Danach zeigt „Zustand“, was weiter berechnet wird.</translation>
-    </message>
-    <message>
         <source>Show what is deleted</source>
         <translation>Zeigen, was gelöscht wird</translation>
     </message>
@@ -13204,10 +13363,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Also delete the state bucket</source>
         <translation>Auch den Zustands-Bucket löschen</translation>
-    </message>
-    <message>
-        <source>Member</source>
-        <translation>Mitglied</translation>
     </message>
     <message>
         <source>Private key</source>
@@ -13238,28 +13393,12 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Benutzer</translation>
     </message>
     <message>
-        <source>Export a member&apos;s kit</source>
-        <translation>Kit für ein Mitglied exportieren</translation>
-    </message>
-    <message>
-        <source>Writes scripts and instructions with which a member starts, stops and logs in to their own instances, without Studio. It contains no credentials. They also need their AWS policy.</source>
-        <translation>Schreibt Skripte und eine Anleitung, mit denen ein Mitglied seine Instanzen ohne Studio startet, stoppt und sich anmeldet. Das Kit enthält keine Zugangsdaten. Zusätzlich ist die AWS-Richtlinie des Mitglieds nötig.</translation>
-    </message>
-    <message>
         <source>Export</source>
         <translation>Exportieren</translation>
     </message>
     <message>
         <source>Directory</source>
         <translation>Verzeichnis</translation>
-    </message>
-    <message>
-        <source>Show a member&apos;s AWS policy</source>
-        <translation>AWS-Richtlinie eines Mitglieds zeigen</translation>
-    </message>
-    <message>
-        <source>Attach this policy to the member&apos;s IAM user, role or permission set. Do not attach it to someone who also applies the project.</source>
-        <translation>Weisen Sie diese Richtlinie dem IAM-Benutzer, der Rolle oder dem Berechtigungssatz des Mitglieds zu, aber niemandem, der das Projekt auch anwendet.</translation>
     </message>
     <message>
         <source>Show the policy</source>
@@ -13424,10 +13563,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Delete snapshots</source>
         <translation>Snapshots löschen</translation>
-    </message>
-    <message>
-        <source>This cannot be undone. The snapshot of a deleted storage is the last copy of its data.</source>
-        <translation>Das lässt sich nicht rückgängig machen. Der Snapshot eines gelöschten Speichers ist die letzte Kopie seiner Daten.</translation>
     </message>
     <message>
         <source>Delete</source>
@@ -13597,6 +13732,34 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>Decrypt</source>
         <translation>Entschlüsseln</translation>
     </message>
+    <message>
+        <source>Delete everything</source>
+        <translation>Alles löschen</translation>
+    </message>
+    <message>
+        <source>Deletes all of this project&apos;s instances, storages and images, and what was created to prepare the account. You first see the list and type the project&apos;s name. Afterward, State shows what is still billed.</source>
+        <translation>Löscht alle Instanzen, Speicher und Images dieses Projekts und was zur Vorbereitung des Kontos erstellt wurde. Sie sehen zuerst die Liste und geben den Projektnamen ein. Danach zeigt „Zustand“, was weiter berechnet wird.</translation>
+    </message>
+    <message>
+        <source>Export a user&apos;s kit</source>
+        <translation>Paket für einen Benutzer exportieren</translation>
+    </message>
+    <message>
+        <source>Writes scripts and instructions with which a user starts, stops and logs in to their own instances, without Studio. It contains no credentials. They also need their AWS policy.</source>
+        <translation>Schreibt Skripte und eine Anleitung, mit denen ein Benutzer seine Instanzen ohne Studio startet, stoppt und sich dort anmeldet. Das Paket enthält keine Zugangsdaten. Er braucht außerdem seine AWS-Richtlinie.</translation>
+    </message>
+    <message>
+        <source>Show a user&apos;s AWS policy</source>
+        <translation>AWS-Richtlinie eines Benutzers anzeigen</translation>
+    </message>
+    <message>
+        <source>Attach this policy to their IAM user, role or permission set. Do not attach it to someone who also applies the project.</source>
+        <translation>Hängen Sie diese Richtlinie an seinen IAM-Benutzer, seine Rolle oder seinen Berechtigungssatz an. Geben Sie sie niemandem, der das Projekt auch anwendet.</translation>
+    </message>
+    <message>
+        <source>The snapshot of a deleted storage is the last copy of its data.</source>
+        <translation>Der Snapshot eines gelöschten Speichers ist die letzte Kopie seiner Daten.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::CommandDialog</name>
@@ -13614,7 +13777,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Stop</source>
-        <translation>Stopp</translation>
+        <translation>Stoppen</translation>
     </message>
     <message>
         <source>Close</source>
@@ -13643,6 +13806,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Save as…</source>
         <translation>Speichern unter…</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Das lässt sich nicht rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -13740,10 +13907,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Administrator</translation>
     </message>
     <message>
-        <source>Member</source>
-        <translation>Mitglied</translation>
-    </message>
-    <message>
         <source>idle stop %1 min</source>
         <translation>Leerlaufstopp %1 min</translation>
     </message>
@@ -13830,6 +13993,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>Apply to change the access</source>
         <translation>Anwenden, um den Zugang zu ändern</translation>
     </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::DeployedView</name>
@@ -13851,30 +14018,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Operations</source>
         <translation>Aktionen</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Starten</translation>
-    </message>
-    <message>
-        <source>Stop…</source>
-        <translation>Stoppen …</translation>
-    </message>
-    <message>
-        <source>Connect…</source>
-        <translation>Verbinden …</translation>
-    </message>
-    <message>
-        <source>Forward a port…</source>
-        <translation>Port weiterleiten …</translation>
-    </message>
-    <message>
-        <source>Snapshot…</source>
-        <translation>Snapshot …</translation>
-    </message>
-    <message>
-        <source>Restore a snapshot…</source>
-        <translation>Wiederherstellen …</translation>
     </message>
     <message>
         <source>Import a storage…</source>
@@ -13925,10 +14068,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Details der gewählten Zeile</translation>
     </message>
     <message>
-        <source>Instances, storages and people</source>
-        <translation>Instanzen, Speicher und Personen</translation>
-    </message>
-    <message>
         <source>Stop waiting</source>
         <translation>Nicht mehr warten</translation>
     </message>
@@ -13955,8 +14094,8 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Was er anlegt, erscheint hier, sobald er beendet ist.</translation>
     </message>
     <message>
-        <source>Roll back…</source>
-        <translation>Zurücksetzen…</translation>
+        <source>Instances, storages and users</source>
+        <translation>Instanzen, Speicher und Benutzer</translation>
     </message>
 </context>
 <context>
@@ -13968,18 +14107,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Outline</source>
         <translation>Gliederung</translation>
-    </message>
-    <message>
-        <source>Item</source>
-        <translation>Eintrag</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Vorschau</translation>
-    </message>
-    <message>
-        <source>Effect</source>
-        <translation>Wirkung</translation>
     </message>
     <message>
         <source>Help</source>
@@ -14007,7 +14134,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Re&amp;name item…</source>
-        <translation>Objekt um&amp;benennen …</translation>
+        <translation>Eintrag um&amp;benennen …</translation>
     </message>
     <message>
         <source>Find in projec&amp;t</source>
@@ -14046,13 +14173,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
     </message>
     <message numerus="yes">
-        <source>Replaced in %1: %n place(s). Nothing is saved yet.</source>
-        <translation>
-            <numerusform>Ersetzt in %1: %n Stelle. Noch ist nichts gespeichert.</numerusform>
-            <numerusform>Ersetzt in %1: %n Stellen. Noch ist nichts gespeichert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n file(s)</source>
         <translation>
             <numerusform>%n Datei</numerusform>
@@ -14062,6 +14182,33 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Update prices</source>
         <translation>Preise aktualisieren</translation>
+    </message>
+    <message>
+        <source>Form</source>
+        <translation>Formular</translation>
+    </message>
+    <message>
+        <source>HCL</source>
+        <translation>HCL</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>All files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replaced in %1: %n place(s).</source>
+        <translation>
+            <numerusform>Ersetzt in %1: %n Stelle.</numerusform>
+            <numerusform>Ersetzt in %1: %n Stellen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14239,8 +14386,8 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Umwandeln…</translation>
     </message>
     <message>
-        <source>These values are implied by csis.yaml. Edit a home volume in the form. For the rest, convert the project to separate files.</source>
-        <translation>Diese Werte ergeben sich aus csis.yaml. Ein Home-Volume bearbeiten Sie im Formular. Für alles andere wandeln Sie das Projekt in getrennte Dateien um.</translation>
+        <source>These values are implied by csis.yaml. To edit them, convert the project to separate files.</source>
+        <translation>Diese Werte ergeben sich aus csis.yaml. Wandeln Sie das Projekt in einzelne Dateien um, um sie zu ändern.</translation>
     </message>
 </context>
 <context>
@@ -14264,10 +14411,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         </translation>
     </message>
     <message>
-        <source>%1 is planned after %2, whose state it reads.</source>
-        <translation>%1 wird nach %2 geplant, dessen Zustand es liest.</translation>
-    </message>
-    <message>
         <source>No changes expected</source>
         <translation>Keine Änderungen erwartet</translation>
     </message>
@@ -14289,10 +14432,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Discard</source>
         <translation>Verwerfen</translation>
-    </message>
-    <message>
-        <source>This file is not saved. Save it or discard the changes, then close it.</source>
-        <translation>Diese Datei ist nicht gespeichert. Speichern Sie sie oder verwerfen Sie die Änderungen, dann schließen Sie sie.</translation>
     </message>
     <message>
         <source>This edit spans several files. Undo your later changes in %1 first.</source>
@@ -14353,6 +14492,18 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>The last session ended without saving: %1.</source>
         <translation>Die letzte Sitzung endete ohne zu speichern: %1.</translation>
+    </message>
+    <message>
+        <source>This file is not saved. Save it before closing?</source>
+        <translation>Diese Datei ist nicht gespeichert. Vor dem Schließen speichern?</translation>
+    </message>
+    <message>
+        <source>Locate…</source>
+        <translation>Ordner suchen …</translation>
+    </message>
+    <message>
+        <source>The folder %1 was moved or deleted, so nothing can be saved. Your edits are still here.</source>
+        <translation>Der Ordner %1 wurde verschoben oder gelöscht, daher lässt sich nichts speichern. Ihre Änderungen sind noch da.</translation>
     </message>
 </context>
 <context>
@@ -14572,6 +14723,45 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
 </context>
 <context>
+    <name>csis::shell::HclPanel</name>
+    <message>
+        <source>HCL of the selected item</source>
+        <translation>HCL des gewählten Eintrags</translation>
+    </message>
+    <message>
+        <source>The YAML has errors. This is the last valid HCL.</source>
+        <translation>Das YAML hat Fehler. Dies ist das letzte gültige HCL.</translation>
+    </message>
+    <message>
+        <source>Its part of %1</source>
+        <translation>Sein Anteil an %1</translation>
+    </message>
+    <message>
+        <source>The HCL appears once the errors in the YAML are fixed.</source>
+        <translation>Das HCL erscheint, sobald die Fehler im YAML behoben sind.</translation>
+    </message>
+    <message>
+        <source>Select an instance, a storage or a user to see its HCL.</source>
+        <translation>Wählen Sie eine Instanz, einen Speicher oder einen Benutzer, um das HCL zu sehen.</translation>
+    </message>
+    <message>
+        <source>%1 has no HCL, because it is managed outside this project.</source>
+        <translation>%1 hat kein HCL, weil es außerhalb dieses Projekts verwaltet wird.</translation>
+    </message>
+    <message>
+        <source>%1 has no HCL, because its state is %2.</source>
+        <translation>%1 hat kein HCL, weil sein Zustand %2 ist.</translation>
+    </message>
+    <message>
+        <source>%1 has no HCL of its own. It affects %2, which is under All files.</source>
+        <translation>%1 hat kein eigenes HCL. Es wirkt auf %2, das unter „Dateien“ steht.</translation>
+    </message>
+    <message>
+        <source>%1 has no HCL, because nothing in the next run uses it.</source>
+        <translation>%1 hat kein HCL, weil im nächsten Lauf nichts es verwendet.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::HelpView</name>
     <message>
         <source>Documentation</source>
@@ -14610,12 +14800,12 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Formulare, Schnellkorrekturen und Aktionen an Einträgen bearbeiten Ihre YAML-Dateien. Jede Änderung lässt sich rückgängig machen.</translation>
     </message>
     <message>
-        <source>Problems and Preview update as you type. Effect estimates what a run would do from the meta-state.</source>
-        <translation>Probleme und Vorschau werden während der Eingabe aktualisiert. „Wirkung“ schätzt anhand des Meta-Zustands, was ein Lauf täte.</translation>
+        <source>Problems and the HCL update as you type. Changes estimates what a run would do from the meta-state.</source>
+        <translation>Probleme und HCL werden während der Eingabe aktualisiert. „Änderungen“ schätzt anhand des Meta-Zustands, was ein Lauf täte.</translation>
     </message>
     <message>
-        <source>A dry run generates and validates files. Plan and apply shows the changes and the gate result, then asks for approval.</source>
-        <translation>Ein Probelauf erzeugt und validiert Dateien. „Planen und anwenden“ zeigt die Änderungen und das Gate-Ergebnis und bittet dann um Genehmigung.</translation>
+        <source>A dry run generates and validates files. Review shows the changes and the gate result, then asks for approval.</source>
+        <translation>Ein Probelauf erzeugt und validiert Dateien. „Prüfen“ zeigt die Änderungen und das Gate-Ergebnis und bittet dann um Genehmigung.</translation>
     </message>
     <message>
         <source>Press F1 in the editor, in a form or on a problem for an explanation.</source>
@@ -14690,6 +14880,48 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
 </context>
 <context>
+    <name>csis::shell::ItemActions</name>
+    <message>
+        <source>Edit in the form</source>
+        <translation>Im Formular bearbeiten</translation>
+    </message>
+    <message>
+        <source>Show its history</source>
+        <translation>Verlauf anzeigen</translation>
+    </message>
+    <message>
+        <source>Find references</source>
+        <translation>Verweise finden</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ItemHistory</name>
+    <message>
+        <source>History of the selected item</source>
+        <translation>Verlauf des gewählten Eintrags</translation>
+    </message>
+    <message>
+        <source>Select an instance, a storage or a user to see its history.</source>
+        <translation>Wählen Sie eine Instanz, einen Speicher oder einen Benutzer, um den Verlauf zu sehen.</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded about it for this target.</source>
+        <translation>Für dieses Ziel ist dazu nichts aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>Not finished: %1</source>
+        <translation>Nicht abgeschlossen: %1</translation>
+    </message>
+    <message>
+        <source>Applies from this folder</source>
+        <translation>Läufe aus diesem Ordner</translation>
+    </message>
+    <message>
+        <source>Meta-state: %1</source>
+        <translation>Meta-Zustand: %1</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::ItemOperations</name>
     <message numerus="yes">
         <source> and %n more</source>
@@ -14753,10 +14985,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Verweise darauf bleiben erhalten und werden zu Fehlern.</translation>
     </message>
     <message>
-        <source>It is recorded in %1. The next apply removes the deployed resource if the gate allows it.</source>
-        <translation>Der Eintrag ist in %1 erfasst. Das nächste Anwenden entfernt die bereitgestellte Ressource, wenn das Gate es erlaubt.</translation>
-    </message>
-    <message>
         <source>Nothing was edited: the file has changed or is read-only. Check the updated preview and try again.</source>
         <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt. Prüfen Sie die neue Vorschau und versuchen Sie es erneut.</translation>
     </message>
@@ -14799,14 +15027,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Rename</source>
         <translation>Umbenennen</translation>
-    </message>
-    <message>
-        <source>The old name is recorded in %1. With moved_from, the next apply renames the deployed resource and keeps its data.</source>
-        <translation>Der alte Name ist in %1 erfasst. Mit moved_from benennt das nächste Anwenden die Ressource um und behält ihre Daten.</translation>
-    </message>
-    <message>
-        <source>The old name is recorded in %1. A run treats the renamed item as a new one.</source>
-        <translation>Der alte Name ist in %1 erfasst. Ein Lauf behandelt den umbenannten Eintrag als neu.</translation>
     </message>
     <message>
         <source>The project has no file for a %1 yet.</source>
@@ -14929,12 +15149,24 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Ein Projekt in einer Datei hat nur Benutzer, Speicher und Instanzen. Wandeln Sie es um, wenn Sie mehr brauchen.</translation>
     </message>
     <message>
-        <source>You can change everything later in the Item tab.</source>
-        <translation>Sie können alles später im Reiter „Eintrag“ ändern.</translation>
-    </message>
-    <message>
         <source>Enable shared folders and buckets…</source>
         <translation>Gemeinsame Ordner und Buckets ermöglichen…</translation>
+    </message>
+    <message>
+        <source>The next apply removes the deployed resource if the gate allows it.</source>
+        <translation>Das nächste Anwenden entfernt die bereitgestellte Ressource, wenn das Gate es erlaubt.</translation>
+    </message>
+    <message>
+        <source>The next apply renames the deployed resource and keeps its data.</source>
+        <translation>Das nächste Anwenden benennt die bereitgestellte Ressource um und behält ihre Daten.</translation>
+    </message>
+    <message>
+        <source>A run treats the renamed item as a new one.</source>
+        <translation>Ein Lauf behandelt den umbenannten Eintrag als neuen.</translation>
+    </message>
+    <message>
+        <source>You can change everything later in the form.</source>
+        <translation>Sie können später alles im Formular ändern.</translation>
     </message>
 </context>
 <context>
@@ -14945,7 +15177,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>stopped</source>
-        <translation>angehalten</translation>
+        <translation>gestoppt</translation>
     </message>
     <message>
         <source>starting</source>
@@ -15001,10 +15233,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Toolbar</source>
         <translation>Werkzeugleiste</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>Öffnen</translation>
     </message>
     <message>
         <source>Show the problems</source>
@@ -15068,7 +15296,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Stop the run and close?</source>
-        <translation>Den Lauf anhalten und schließen?</translation>
+        <translation>Den Lauf stoppen und schließen?</translation>
     </message>
     <message>
         <source>Save before closing?</source>
@@ -15076,7 +15304,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Stop, save and close</source>
-        <translation>Anhalten, speichern und schließen</translation>
+        <translation>Stoppen, speichern und schließen</translation>
     </message>
     <message>
         <source>Save and close</source>
@@ -15084,7 +15312,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Stop and close</source>
-        <translation>Anhalten und schließen</translation>
+        <translation>Stoppen und schließen</translation>
     </message>
     <message>
         <source>Close without saving</source>
@@ -15104,7 +15332,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Item or file</source>
-        <translation>Objekt oder Datei</translation>
+        <translation>Eintrag oder Datei</translation>
     </message>
     <message>
         <source>Start from a &amp;template…</source>
@@ -15128,7 +15356,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>&amp;Go to item or file…</source>
-        <translation>&amp;Gehe zu Objekt oder Datei …</translation>
+        <translation>&amp;Gehe zu Eintrag oder Datei …</translation>
     </message>
     <message>
         <source>&amp;Command palette…</source>
@@ -15289,20 +15517,44 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Änderungen &amp;teilen…</translation>
     </message>
     <message>
-        <source>Account and region</source>
-        <translation>Konto und Region</translation>
-    </message>
-    <message>
-        <source>Add a person…</source>
-        <translation>Person hinzufügen…</translation>
-    </message>
-    <message>
         <source>Add an instance…</source>
         <translation>Instanz hinzufügen…</translation>
     </message>
     <message>
         <source>Add a storage…</source>
         <translation>Speicher hinzufügen…</translation>
+    </message>
+    <message>
+        <source>One file, with an instance and a volume</source>
+        <translation>Eine Datei, mit einer Instanz und einem Volume</translation>
+    </message>
+    <message>
+        <source>One file, with two instances and shared storage</source>
+        <translation>Eine Datei mit zwei Instanzen und gemeinsamem Speicher</translation>
+    </message>
+    <message>
+        <source>Two instances and each kind of storage, for the sandbox</source>
+        <translation>Zwei Instanzen und jede Art von Speicher, für die Sandbox</translation>
+    </message>
+    <message>
+        <source>For a team: several files, with state in S3</source>
+        <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
+    </message>
+    <message>
+        <source>The same, with several groups of users</source>
+        <translation>Dasselbe, mit mehreren Benutzergruppen</translation>
+    </message>
+    <message>
+        <source>Every feature, as a reference</source>
+        <translation>Alle Funktionen, zum Nachschlagen</translation>
+    </message>
+    <message>
+        <source>Add a user…</source>
+        <translation>Benutzer hinzufügen …</translation>
+    </message>
+    <message>
+        <source>State server</source>
+        <translation>Zustandsserver</translation>
     </message>
 </context>
 <context>
@@ -15368,46 +15620,42 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
-    <name>csis::shell::MergeWindow</name>
+    <name>csis::shell::MergeDialog</name>
     <message>
-        <source>changed by you</source>
-        <translation>von Ihnen geändert</translation>
+        <source>Merge %1</source>
+        <translation>%1 zusammenführen</translation>
     </message>
     <message>
-        <source>changed on disk</source>
-        <translation>auf der Platte geändert</translation>
+        <source>The result, compared with your version</source>
+        <translation>Das Ergebnis, verglichen mit Ihrer Fassung</translation>
     </message>
     <message>
-        <source>the same on both sides</source>
-        <translation>auf beiden Seiten gleich</translation>
+        <source>Theirs, on disk</source>
+        <translation>Andere, auf der Festplatte</translation>
     </message>
     <message>
-        <source>changed on both sides</source>
-        <translation>auf beiden Seiten geändert</translation>
+        <source>Theirs</source>
+        <translation>Andere</translation>
     </message>
     <message>
-        <source>Use this text</source>
-        <translation>Diesen Text nehmen</translation>
+        <source>(deleted)</source>
+        <translation>(gelöscht)</translation>
     </message>
     <message>
-        <source>Yours, not saved</source>
-        <translation>Ihres, nicht gespeichert</translation>
+        <source>Conflicts</source>
+        <translation>Konflikte</translation>
     </message>
     <message>
-        <source>On disk now</source>
-        <translation>Jetzt auf der Platte</translation>
+        <source>Conflict</source>
+        <translation>Konflikt</translation>
     </message>
     <message>
-        <source>All &amp;mine</source>
-        <translation>Alles &amp;meins</translation>
+        <source>Mine</source>
+        <translation>Meine</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>Line %1</source>
-        <translation>Zeile %1</translation>
+        <source>Keep</source>
+        <translation>Behalten</translation>
     </message>
     <message>
         <source>choose…</source>
@@ -15418,82 +15666,51 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>meins</translation>
     </message>
     <message>
+        <source>theirs</source>
+        <translation>vom Team</translation>
+    </message>
+    <message>
         <source>both, mine first</source>
         <translation>beides, meins zuerst</translation>
     </message>
+    <message>
+        <source>Version of %1</source>
+        <translation>Fassung von %1</translation>
+    </message>
+    <message>
+        <source>&amp;Mine in every conflict</source>
+        <translation>&amp;Meine bei jedem Konflikt</translation>
+    </message>
+    <message>
+        <source>&amp;Theirs in every conflict</source>
+        <translation>&amp;Andere bei jedem Konflikt</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
     <message numerus="yes">
-        <source>%n place(s) differ.</source>
+        <source>Choose a version for %n conflict(s). All other changes of both sides are kept.</source>
         <translation>
-            <numerusform>%n Stelle unterscheidet sich.</numerusform>
-            <numerusform>%n Stellen unterscheiden sich.</numerusform>
+            <numerusform>Wählen Sie eine Fassung für %n Konflikt. Alle übrigen Änderungen beider Seiten bleiben erhalten.</numerusform>
+            <numerusform>Wählen Sie eine Fassung für %n Konflikte. Alle übrigen Änderungen beider Seiten bleiben erhalten.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Both texts are the same.</source>
-        <translation>Beide Texte sind gleich.</translation>
+        <source>The result is not valid YAML: %1</source>
+        <translation>Das Ergebnis ist kein gültiges YAML: %1</translation>
     </message>
     <message>
-        <source>%1: your version and the file on disk</source>
-        <translation>%1: Ihre Version und die gespeicherte Datei</translation>
+        <source>The changes do not conflict. The result has those of both sides.</source>
+        <translation>Die Änderungen widersprechen sich nicht. Das Ergebnis enthält die beider Seiten.</translation>
     </message>
     <message>
-        <source>Differences</source>
-        <translation>Unterschiede</translation>
+        <source>Every conflict is decided. All other changes of both sides are kept.</source>
+        <translation>Alle Konflikte sind entschieden. Alle übrigen Änderungen beider Seiten bleiben erhalten.</translation>
     </message>
     <message>
-        <source>Common base</source>
-        <translation>Gemeinsame Basis</translation>
-    </message>
-    <message>
-        <source>All from &amp;disk</source>
-        <translation>Alles aus der &amp;Datei</translation>
-    </message>
-    <message>
-        <source>from disk</source>
-        <translation>aus der Datei</translation>
-    </message>
-    <message>
-        <source>original</source>
-        <translation>Original</translation>
-    </message>
-    <message>
-        <source>Version to use at line %1</source>
-        <translation>Version für Zeile %1</translation>
-    </message>
-    <message>
-        <source>The merge is one undo step and is not saved automatically.</source>
-        <translation>Das Zusammenführen ist in einem Schritt widerrufbar und wird nicht automatisch gespeichert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of them changed on both sides: choose a version.</source>
-        <translation>
-            <numerusform>%n davon wurde auf beiden Seiten geändert: Wählen Sie eine Version.</numerusform>
-            <numerusform>%n davon wurden auf beiden Seiten geändert: Wählen Sie eine Version.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: your version and your colleague&apos;s</source>
-        <translation>%1: Ihre Version und die des Teams</translation>
-    </message>
-    <message>
-        <source>Yours</source>
-        <translation>Ihre</translation>
-    </message>
-    <message>
-        <source>Your colleague&apos;s</source>
-        <translation>Die des Teams</translation>
-    </message>
-    <message>
-        <source>All &amp;theirs</source>
-        <translation>Alles vom &amp;Team</translation>
-    </message>
-    <message>
-        <source>changed by your colleague</source>
-        <translation>vom Team geändert</translation>
-    </message>
-    <message>
-        <source>theirs</source>
-        <translation>vom Team</translation>
+        <source>Use this text</source>
+        <translation>Diesen Text nehmen</translation>
     </message>
 </context>
 <context>
@@ -15524,7 +15741,7 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
         <source>No item here</source>
-        <translation>Hier ist kein Objekt</translation>
+        <translation>Hier ist kein Eintrag</translation>
     </message>
     <message>
         <source>%1, by a template</source>
@@ -15751,6 +15968,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>You can add an account later, under Project &gt; Account and region.</source>
         <translation>Sie können später unter Projekt &gt; Konto und Region ein Konto angeben.</translation>
+    </message>
+    <message>
+        <source>Account and region</source>
+        <translation>Konto und Region</translation>
     </message>
 </context>
 <context>
@@ -16000,6 +16221,22 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Let group %1 use this storage</source>
         <translation>Gruppe %1 diesen Speicher verwenden lassen</translation>
     </message>
+    <message>
+        <source>Attach to an instance…</source>
+        <translation>An eine Instanz anhängen …</translation>
+    </message>
+    <message>
+        <source>There is no other instance to attach %1 to.</source>
+        <translation>Es gibt keine weitere Instanz, an die sich %1 anhängen lässt.</translation>
+    </message>
+    <message>
+        <source>Attach %1 to an instance</source>
+        <translation>%1 an eine Instanz anhängen</translation>
+    </message>
+    <message>
+        <source>Mount on</source>
+        <translation>Einbinden auf</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::RowCommands</name>
@@ -16022,14 +16259,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Stop instances</source>
         <translation>Instanzen stoppen</translation>
-    </message>
-    <message>
-        <source>Shuts down %1. This ends all sessions and programs there. Volumes are kept and still billed.</source>
-        <translation>Fährt %1 herunter. Das beendet dort alle Sitzungen und Programme. Volumes bleiben erhalten und werden weiter berechnet.</translation>
-    </message>
-    <message>
-        <source>Shut down</source>
-        <translation>Herunterfahren</translation>
     </message>
     <message>
         <source>Instances in the sandbox are simulated, so there is nothing to log in to.</source>
@@ -16215,6 +16444,42 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Request rollback</source>
         <translation>Zurücksetzen anfordern</translation>
     </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Stop…</source>
+        <translation>Stoppen …</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Verbinden …</translation>
+    </message>
+    <message>
+        <source>Forward a port…</source>
+        <translation>Port weiterleiten …</translation>
+    </message>
+    <message>
+        <source>Snapshot…</source>
+        <translation>Snapshot …</translation>
+    </message>
+    <message>
+        <source>Restore a snapshot…</source>
+        <translation>Wiederherstellen …</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Zurücksetzen…</translation>
+    </message>
+    <message>
+        <source>Stops %1. This ends all sessions and programs there. Nothing is deleted, and volumes are still billed.</source>
+        <translation>Stoppt %1. Das beendet dort alle Sitzungen und Programme. Nichts wird gelöscht, und Volumes werden weiter berechnet.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::RunOptionsButton</name>
@@ -16267,7 +16532,7 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
         <source>Review</source>
-        <translation>Übersicht</translation>
+        <translation>Prüfung</translation>
     </message>
     <message>
         <source>&amp;Dry run</source>
@@ -16278,20 +16543,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>P&amp;lanen</translation>
     </message>
     <message>
-        <source>Plan and &amp;apply…</source>
-        <translation>Planen und an&amp;wenden …</translation>
-    </message>
-    <message>
         <source>Set &amp;up a run</source>
         <translation>Lauf &amp;einrichten</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Stopp</translation>
-    </message>
-    <message>
-        <source>Show &amp;review</source>
-        <translation>Ü&amp;bersicht anzeigen</translation>
     </message>
     <message>
         <source>Target: &amp;sandbox</source>
@@ -16310,14 +16563,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Ergebnis des Laufs: %1.</translation>
     </message>
     <message>
-        <source>Save all and run</source>
-        <translation>Alles speichern und starten</translation>
-    </message>
-    <message>
-        <source>A run uses the saved files. Not saved: %1</source>
-        <translation>Ein Lauf verwendet die gespeicherten Dateien. Nicht gespeichert: %1</translation>
-    </message>
-    <message>
         <source>Migrate state</source>
         <translation>Zustand migrieren</translation>
     </message>
@@ -16332,10 +16577,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The configuration changed after this plan was made. Plan again to include your edits.</source>
         <translation>Die Konfiguration wurde nach diesem Plan geändert. Planen Sie erneut, um Ihre Änderungen einzubeziehen.</translation>
-    </message>
-    <message>
-        <source>Fix the errors in the project first</source>
-        <translation>Beheben Sie zuerst die Fehler im Projekt</translation>
     </message>
     <message>
         <source>This moves %1 into or out of stateless mode. Only ownership tags change, and you review the plan first.</source>
@@ -16356,10 +16597,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Force &amp;stop…</source>
         <translation>&amp;Stopp erzwingen…</translation>
-    </message>
-    <message>
-        <source>Include at least one lifecycle on the Runs page</source>
-        <translation>Beziehen Sie auf der Seite „Läufe“ mindestens einen Lebenszyklus ein</translation>
     </message>
     <message>
         <source>This edits the project&apos;s files. Nothing changes in AWS until you apply.</source>
@@ -16386,12 +16623,47 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Anwenden fehlgeschlagen</translation>
     </message>
     <message>
-        <source>The project is shut down. State lists what is still billed.</source>
-        <translation>Das Projekt ist abgebaut. „Zustand“ zeigt, was weiter berechnet wird.</translation>
-    </message>
-    <message>
         <source>The run ended before it reached the AWS account. If your session has expired, sign in.</source>
         <translation>Der Lauf endete, bevor er das AWS-Konto erreichte. Melden Sie sich an, falls Ihre Sitzung abgelaufen ist.</translation>
+    </message>
+    <message>
+        <source>The total in the toolbar also has %1 for the account&apos;s SSM endpoints.</source>
+        <translation>Die Summe in der Werkzeugleiste enthält außerdem %1 für die SSM-Endpunkte des Kontos.</translation>
+    </message>
+    <message>
+        <source>&amp;Review</source>
+        <translation>P&amp;rüfen</translation>
+    </message>
+    <message>
+        <source>Saves, plans and opens the review. Nothing changes until you apply.</source>
+        <translation>Speichert, plant und öffnet die Prüfung. Erst das Anwenden ändert etwas.</translation>
+    </message>
+    <message>
+        <source>&amp;Stop the run</source>
+        <translation>Lauf &amp;stoppen</translation>
+    </message>
+    <message>
+        <source>Show the run</source>
+        <translation>Lauf anzeigen</translation>
+    </message>
+    <message>
+        <source>Fix the errors in the project first.</source>
+        <translation>Beheben Sie zuerst die Fehler im Projekt.</translation>
+    </message>
+    <message>
+        <source>Include at least one lifecycle.</source>
+        <translation>Wählen Sie mindestens einen Lebenszyklus.</translation>
+    </message>
+    <message>
+        <source>The deletion has finished. State lists what is still billed.</source>
+        <translation>Das Löschen ist beendet. „Zustand“ zeigt, was weiter berechnet wird.</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Review %n change(s)</source>
+        <translation>
+            <numerusform>%n Änderung p&amp;rüfen</numerusform>
+            <numerusform>%n Änderungen p&amp;rüfen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -16401,8 +16673,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>OpenTofu plant keine Änderungen.</translation>
     </message>
     <message>
-        <source>The gate allows the changes below. Choose Plan and apply to review and approve them.</source>
-        <translation>Das Gate erlaubt die folgenden Änderungen. Wählen Sie „Planen und anwenden“, um sie zu prüfen und zu genehmigen.</translation>
+        <source>The gate allows the changes below. Choose Review to approve them.</source>
+        <translation>Das Gate erlaubt die folgenden Änderungen. Wählen Sie „Prüfen“, um sie zu genehmigen.</translation>
     </message>
     <message>
         <source>This change would be blocked. Choose Plan to see what you can do.</source>
@@ -17027,10 +17299,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>validating…</source>
         <translation>prüft …</translation>
     </message>
-    <message>
-        <source>validated in %1 ms</source>
-        <translation>geprüft in %1 ms</translation>
-    </message>
     <message numerus="yes">
         <source>%n change(s) to get</source>
         <translation>
@@ -17062,6 +17330,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Sharing</source>
         <translation>Teilen</translation>
     </message>
+    <message>
+        <source>News</source>
+        <translation>Neuigkeiten</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::TreeAssist</name>
@@ -17085,16 +17357,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
 <context>
     <name>csis::shell::Welcome</name>
     <message>
-        <source>Start from a &amp;template…</source>
-        <translation>Mit einer &amp;Vorlage beginnen …</translation>
-    </message>
-    <message>
         <source>Try the &amp;sandbox</source>
         <translation>Die &amp;Sandbox ausprobieren</translation>
-    </message>
-    <message>
-        <source>Templates</source>
-        <translation>Vorlagen</translation>
     </message>
     <message>
         <source>Recent projects</source>
@@ -17120,38 +17384,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>&amp;New project…</source>
         <translation>&amp;Neues Projekt …</translation>
     </message>
-    <message>
-        <source>Terrafor&amp;m folder…</source>
-        <translation>Terrafor&amp;m-Ordner…</translation>
-    </message>
-    <message>
-        <source>Check, plan and adopt in any Terraform folder, without a state file.</source>
-        <translation>In jedem Terraform-Ordner prüfen, planen und übernehmen, ohne Zustandsdatei.</translation>
-    </message>
-    <message>
-        <source>One file, with an instance and a volume</source>
-        <translation>Eine Datei, mit einer Instanz und einem Volume</translation>
-    </message>
-    <message>
-        <source>Two instances and each kind of storage, for the sandbox</source>
-        <translation>Zwei Instanzen und jede Art von Speicher, für die Sandbox</translation>
-    </message>
-    <message>
-        <source>For a team: several files, with state in S3</source>
-        <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
-    </message>
-    <message>
-        <source>The same, with several groups of users</source>
-        <translation>Dasselbe, mit mehreren Benutzergruppen</translation>
-    </message>
-    <message>
-        <source>Every feature, as a reference</source>
-        <translation>Alle Funktionen, zum Nachschlagen</translation>
-    </message>
-    <message>
-        <source>Open a shared project…</source>
-        <translation>Geteiltes Projekt öffnen…</translation>
-    </message>
 </context>
 <context>
     <name>csis::shell::Workspace</name>
@@ -17167,8 +17399,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         </translation>
     </message>
     <message>
-        <source>The text is still being validated; try again.</source>
-        <translation>Der Text wird noch geprüft; versuchen Sie es erneut.</translation>
+        <source>Fix the errors in the project first.</source>
+        <translation>Beheben Sie zuerst die Fehler im Projekt.</translation>
     </message>
 </context>
 <context>
@@ -18444,7 +18676,7 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
         <source>Review</source>
-        <translation>Übersicht</translation>
+        <translation>Prüfung</translation>
     </message>
     <message>
         <source>cs-image-system ended without a result.</source>
@@ -18783,6 +19015,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <source>Try again</source>
         <translation>Erneut versuchen</translation>
     </message>
+    <message>
+        <source>This snapshot exists only in the sandbox. Take its snapshot_id out of the YAML before you share the project or apply it to AWS.</source>
+        <translation>Diesen Snapshot gibt es nur in der Sandbox. Entfernen Sie seine snapshot_id aus dem YAML, bevor Sie das Projekt teilen oder in AWS anwenden.</translation>
+    </message>
 </context>
 <context>
     <name>csis::studio::Controller</name>
@@ -18823,10 +19059,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>Die Dateien des Laufs liegen in %1</translation>
     </message>
     <message>
-        <source>The project is ready. Add what your team needs, and then plan and apply it.</source>
-        <translation>Das Projekt ist bereit. Fügen Sie hinzu, was Ihr Team braucht, und wählen Sie dann „Planen und anwenden“.</translation>
-    </message>
-    <message>
         <source>SSH public key</source>
         <translation>Öffentlicher SSH-Schlüssel</translation>
     </message>
@@ -18841,6 +19073,22 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Studio saves and closes when the run has finished.</source>
         <translation>Studio speichert und schließt, sobald der Lauf beendet ist.</translation>
+    </message>
+    <message>
+        <source>Where is the project now?</source>
+        <translation>Wo liegt das Projekt jetzt?</translation>
+    </message>
+    <message>
+        <source>The project is ready. Add what your team needs, and then review and apply it.</source>
+        <translation>Das Projekt ist bereit. Fügen Sie hinzu, was Ihr Team braucht. Prüfen Sie es dann und wenden Sie es an.</translation>
+    </message>
+    <message>
+        <source>Studio stays open, because the run did not succeed.</source>
+        <translation>Studio bleibt offen, weil der Lauf nicht erfolgreich war.</translation>
+    </message>
+    <message>
+        <source>Studio stays open, because a dialog was open when the run finished.</source>
+        <translation>Studio bleibt offen, weil am Ende des Laufs ein Dialog offen war.</translation>
     </message>
 </context>
 <context>
@@ -18931,10 +19179,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         </translation>
     </message>
     <message>
-        <source>You and a colleague changed the same lines in %1. Nothing is merged until you choose what to keep.</source>
-        <translation>Sie und jemand im Team haben dieselben Zeilen in %1 geändert. Zusammengeführt wird erst, wenn Sie wählen, was bleibt.</translation>
-    </message>
-    <message>
         <source>Open a shared project</source>
         <translation>Geteiltes Projekt öffnen</translation>
     </message>
@@ -18949,6 +19193,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Getting the project…</source>
         <translation>Projekt wird geholt…</translation>
+    </message>
+    <message>
+        <source>Nothing was merged.</source>
+        <translation>Es wurde nichts zusammengeführt.</translation>
     </message>
 </context>
 <context>

@@ -172,6 +172,16 @@
     </message>
 </context>
 <context>
+    <name>csis::run::RunName</name>
+    <message numerus="yes">
+        <source>%n item(s)</source>
+        <translation>
+            <numerusform>%n item</numerusform>
+            <numerusform>%n items</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::settings::KeyboardPage</name>
     <message numerus="yes">
         <source>Actions with conflicting shortcuts: %n. These shortcuts do nothing.</source>
@@ -188,6 +198,30 @@
         <translation>
             <numerusform>%n provider in %1</numerusform>
             <numerusform>%n providers in %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::BilledView</name>
+    <message numerus="yes">
+        <source>… and %n more</source>
+        <translation>
+            <numerusform>… and %n more</numerusform>
+            <numerusform>… and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %n snapshot(s)</source>
+        <translation>
+            <numerusform>Delete %n snapshot</numerusform>
+            <numerusform>Delete %n snapshots</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %n AMI(s)</source>
+        <translation>
+            <numerusform>Delete %n AMI</numerusform>
+            <numerusform>Delete %n AMIs</numerusform>
         </translation>
     </message>
 </context>
@@ -214,17 +248,17 @@
 <context>
     <name>csis::shell::EditPage</name>
     <message numerus="yes">
-        <source>Replaced in %1: %n place(s). Nothing is saved yet.</source>
-        <translation>
-            <numerusform>Replaced in %1: %n place. Nothing is saved yet.</numerusform>
-            <numerusform>Replaced in %1: %n places. Nothing is saved yet.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n file(s)</source>
         <translation>
             <numerusform>%n file</numerusform>
             <numerusform>%n files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Replaced in %1: %n place(s).</source>
+        <translation>
+            <numerusform>Replaced in %1: %n place.</numerusform>
+            <numerusform>Replaced in %1: %n places.</numerusform>
         </translation>
     </message>
 </context>
@@ -345,19 +379,12 @@
     </message>
 </context>
 <context>
-    <name>csis::shell::MergeWindow</name>
+    <name>csis::shell::MergeDialog</name>
     <message numerus="yes">
-        <source>%n place(s) differ.</source>
+        <source>Choose a version for %n conflict(s). All other changes of both sides are kept.</source>
         <translation>
-            <numerusform>%n place differs.</numerusform>
-            <numerusform>%n places differ.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of them changed on both sides: choose a version.</source>
-        <translation>
-            <numerusform>%n of them changed on both sides: choose a version.</numerusform>
-            <numerusform>%n of them changed on both sides: choose a version.</numerusform>
+            <numerusform>Choose a version for %n conflict. All other changes of both sides are kept.</numerusform>
+            <numerusform>Choose a version for %n conflicts. All other changes of both sides are kept.</numerusform>
         </translation>
     </message>
 </context>
@@ -378,6 +405,16 @@
         <translation>
             <numerusform>%n place refers to %1</numerusform>
             <numerusform>%n places refer to %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::RunsPage</name>
+    <message numerus="yes">
+        <source>&amp;Review %n change(s)</source>
+        <translation>
+            <numerusform>&amp;Review %n change</numerusform>
+            <numerusform>&amp;Review %n changes</numerusform>
         </translation>
     </message>
 </context>

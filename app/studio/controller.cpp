@@ -183,13 +183,18 @@ void Controller::connectWindow()
     });
     connect(&m_window, &MainWindow::templateAsked, this, [this](const QString &destination, const QString &name) { startFromTemplate(name, destination, true); });
     connect(m_window.actions()->action(u"file.sandbox"_s), &QAction::triggered, this, [this] {
-        const QString trial = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + "/csis-quickstart"_L1;
-        if (QDir(trial).exists(u"cfg"_s))
+        const QString trial = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + "/csis-lab"_L1;
+        if (!QDir(trial).isEmpty())
             Q_EMIT m_window.openAsked(trial);
         else
-            startFromTemplate(u"quickstart"_s, trial, true);
+            startFromTemplate(u"lab"_s, trial, true);
     });
-    connect(m_window.actions()->action(u"file.new"_s), &QAction::triggered, this, &Controller::showWizard);
+    connect(m_window.actions()->action(u"file.new"_s), &QAction::triggered, this, [this] {
+        auto *wizard = new shell::ProjectWizard(&m_window);
+        connectWizard(wizard);
+        wizard->open();
+    });
+    connect(m_window.account(), &shell::AccountGuide::wizardOpened, this, &Controller::connectWizard);
     connect(m_window.actions()->action(u"file.stateless"_s), &QAction::triggered, this, &Controller::showTerraformFolder);
     constexpr int layoutPauseMs = 1000;
     m_layoutTimer.setSingleShot(true);
@@ -238,22 +243,20 @@ void Controller::connectWindow()
     });
 }
 
-void Controller::showWizard()
+void Controller::connectWizard(shell::ProjectWizard *wizard)
 {
-    auto *wizard = new shell::ProjectWizard(&m_window);
     auto *controller = new WizardController(wizard, commandLine());
     connect(controller, &WizardController::created, this, [this](const QString &directory) {
         leaveProject([this, directory] {
             open(directory);
             connect(&m_session, &live::Session::opened, this, [workspace = m_window.workspace()] {
-                workspace->message(shell::Topic::Guide)->showMessage(look::MessageBar::Kind::Ok, tr("The project is ready. Add what your team needs, and then plan and apply it."),
+                workspace->message(shell::Topic::Guide)->showMessage(look::MessageBar::Kind::Ok, tr("The project is ready. Add what your team needs, and then review and apply it."),
                                                    {workspace->action(u"project.add-users"_s), workspace->action(u"project.add-instances"_s), workspace->action(u"project.add-storages"_s)});
             }, Qt::SingleShotConnection);
         });
     }, Qt::QueuedConnection);
     connect(wizard, &shell::ProjectWizard::signInAsked, m_window.actions()->action(u"command.sign-in"_s), &QAction::trigger);
     connect(&m_commands, &CommandLauncher::finished, controller, &WizardController::readProfiles);
-    wizard->open();
 }
 
 void Controller::chooseKeyFile(QObject *owner, const std::function<void(const QString &)> &then)

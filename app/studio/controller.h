@@ -67,7 +67,7 @@ private:
     void connectRunsPage();
     void addStateServerTab();
     void showTerraformFolder();
-    void showWizard();
+    void connectWizard(shell::ProjectWizard *wizard);
     void chooseKeyFile(QObject *owner, const std::function<void(const QString &)> &then);
     /// Calls `leave` once the user has saved or discarded the project's unsaved files.
     void leaveProject(const std::function<void()> &leave);

@@ -10,7 +10,35 @@
 #include <QProcessEnvironment>
 #include <QtConcurrentRun>
 
+using namespace Qt::StringLiterals;
+
 namespace csis::studio {
+
+namespace {
+
+/// What the wizard proposes for a new project.
+struct Proposals
+{
+    QString directory = u"csis-project"_s;
+    QString user;
+    QString keyFile;
+};
+
+Proposals findProposals()
+{
+    Proposals found;
+    for (int number = 2; QDir::home().exists(found.directory); ++number)
+        found.directory = u"csis-project-%1"_s.arg(number);
+    if (const QString login = qEnvironmentVariable("USER"); login != "root"_L1)
+        found.user = login;
+    for (const QString &file : {u".ssh/id_rsa.pub"_s, u".ssh/id_ecdsa.pub"_s, u".ssh/id_ed25519.pub"_s}) {
+        if (QDir::home().exists(file))
+            found.keyFile = u"~/"_s + file;
+    }
+    return found;
+}
+
+} // namespace
 
 Result<QStringList> awsProfileNames()
 {
@@ -26,6 +54,9 @@ WizardController::WizardController(shell::ProjectWizard *wizard, const QString &
 {
     using shell::ProjectWizard;
     readProfiles();
+    QtConcurrent::run(findProposals).then(this, [wizard](const Proposals &found) {
+        wizard->propose(u"~/"_s + found.directory, found.user, found.keyFile);
+    });
     connect(wizard, &ProjectWizard::discoveryAsked, this,
             [this, wizard](const QString &profile, const QString &region, const QString &vpc) {
                 QtConcurrent::run(cloud::discoverAccount, profile, region, vpc,

@@ -33,7 +33,7 @@ const Kind &storageMappingKind()
                                             .form = {Say::tr("Storage"), Section::General}})
             .add(&StorageMapping::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                          .refersTo = u"storage_builders"_s, .doc = Say::tr("Follows the storage's builder."),
-                                         .form = {Say::tr("Storage builder")}})
+                                         .form = {Say::tr("Kind")}})
             .add(&StorageMapping::mountPoint, {.name = u"mount_point"_s, .defaultText = u"/mnt/storage"_s,
                                                .doc = Say::tr("Absolute path on the instance. The instance's `mount_root` changes the default."),
                                                .synonyms = {u"mount"_s, u"path"_s, u"mount_path"_s, u"mount_at"_s, u"target"_s},

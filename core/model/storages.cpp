@@ -174,7 +174,7 @@ const Kind &storageKind()
         describeItem(d);
         d.add(&Storage::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                .refersTo = u"storage_builders"_s, .doc = Say::tr("The storage builder that owns it."),
-                               .form = {Say::tr("Storage builder"), Section::General}})
+                               .form = {Say::tr("Kind"), Section::General}})
             .add(&Storage::runtime, {.name = u"runtime"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                      .refersTo = u"runtime_builders"_s, .effect = Effect::None,
                                      .doc = Say::tr("Accepted; the builder's runtime governs."),

@@ -58,8 +58,6 @@ private Q_SLOTS:
         QCOMPARE(edits.size(), 2);
         QVERIFY(edits.at(0)->hasFocus());
         QTest::keyClicks(edits.at(0), u"devs"_s);
-        QTRY_COMPARE(bar->status(), u"2 match(es)"_s);
-        QTest::keyClick(edits.at(0), Qt::Key_Return);
         QCOMPARE(f.editor->textCursor().selectedText(), u"devs"_s);
         QCOMPARE(bar->status(), u"1 of 2"_s);
         QTest::keyClick(edits.at(0), Qt::Key_Return, Qt::ShiftModifier);

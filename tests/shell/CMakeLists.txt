@@ -14,7 +14,7 @@ csis_test(shell_work WIDGETS SOURCES tst_work.cpp USES csis_tests_studio TIMEOUT
 csis_test(shell_guided WIDGETS SOURCES tst_guided.cpp sheets.h USES csis_tests_studio TIMEOUT 240)
 csis_test(shell_secrets WIDGETS SOURCES tst_secrets.cpp USES csis_tests_studio)
 csis_test(shell_desk WIDGETS SOURCES tst_deskwork.cpp USES csis_tests_studio TIMEOUT 240 LABELS slow)
-csis_test(shell_account WIDGETS SOURCES tst_account.cpp ../cloud/standin.h ../cloud/standin.cpp USES csis_tests_studio)
+csis_test(shell_account WIDGETS SIMULATED SOURCES tst_account.cpp USES csis_tests_studio)
 csis_test(shell_pages WIDGETS SOURCES tst_pages.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system TIMEOUT 240 LABELS slow)
 csis_test(shell_costs WIDGETS SOURCES tst_costs.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_deployed WIDGETS SOURCES tst_deployed.cpp userinput.h sheets.h USES csis_tests_studio)
@@ -24,6 +24,9 @@ csis_test(shell_removals WIDGETS SOURCES tst_removals.cpp userinput.h sheets.h U
 csis_test(shell_images WIDGETS SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_plan_on_save WIDGETS SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)
+csis_test(shell_hcl WIDGETS SIMULATED SOURCES tst_hcl.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
+csis_test(shell_kept_work WIDGETS SOURCES tst_keptwork.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
+csis_test(shell_random_input STANDALONE WIDGETS SOURCES tst_randominput.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_sharing WIDGETS SOURCES tst_sharing.cpp userinput.h USES csis_tests_studio)
 csis_test(shell_lab WIDGETS SOURCES tst_lab.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS e2e
   TIMEOUT 1500 COST 200 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1200000)

@@ -112,15 +112,14 @@ private Q_SLOTS:
     void everyTemplateIsOffered()
     {
         test::Studio studio;
-        const QStringList names{u"quickstart"_s, u"complete"_s, u"minimal"_s, u"standard-aws"_s, u"standard-aws-posix"_s};
+        const QStringList names{u"quickstart"_s, u"complete"_s, u"lab"_s, u"minimal"_s, u"standard-aws"_s, u"standard-aws-posix"_s};
         QCOMPARE(live::exampleNames(test::sourceDir() + u"/examples"_s), names);
         studio.controller().setExamples(test::sourceDir() + u"/examples"_s);
         studio.controller().show();
         const QTemporaryDir folder;
         studio.window().askFolder = [&](const QString &) { return folder.filePath(u"new"_s); };
-        QAction *offered = studio.window().findChild<QAction *>(u"template.standard-aws-posix"_s);
-        QVERIFY(offered);
-        offered->trigger();
+        studio.window().askTemplate = [](const QStringList &list) { return list.last(); };
+        studio.window().actions()->action(u"file.template"_s)->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(studio.session().isOpen() && studio.session().verdict(), 20'000);
         QCOMPARE(studio.session().root(), folder.filePath(u"new"_s));
         QVERIFY(studio.session().files().contains(u"groups/users.yaml"_s));

@@ -116,7 +116,7 @@ private Q_SLOTS:
         setField(studio, u"machine_type"_s, u"zz99.enormous"_s);
         press(studio.window(), Qt::Key_Return);
         CSIS_SHOWS(*studio.window().editPage()->form(), u"+ unknown"_s);
-        clickTab(studio.window(), u"Effect"_s);
+        clickTab(studio.window(), u"Changes"_s);
         CSIS_SHOWS(*studio.window().editPage()->costs(), u"$20.00"_s);
     }
 };

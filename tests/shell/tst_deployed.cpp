@@ -155,9 +155,9 @@ private Q_SLOTS:
             selectDeployed(studio, name, Qt::ControlModifier);
         QVERIFY(!button(studio.window(), u"Start"_s)->isEnabled());
         click(studio.window(), u"Stop…"_s);
-        CSIS_SHOWS(*dialog(studio), u"Shuts down analysis, notebook."_s);
+        CSIS_SHOWS(*dialog(studio), u"Stops analysis, notebook."_s);
         QVERIFY(!QFile::exists(studio.path(u"commands.txt"_s)));
-        click(*dialog(studio), u"Shut down"_s);
+        click(*dialog(studio), u"Stop"_s);
         QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes analysis notebook --target cloud\n");
         QTRY_VERIFY(!dialog(studio));
     }
@@ -170,7 +170,7 @@ private Q_SLOTS:
                           "while [ ! -e go ]; do sleep 0.05; done\necho 'Not authorized.' >&2; exit 1\n");
         selectDeployed(studio, u"notebook"_s);
         click(studio.window(), u"Stop…"_s);
-        confirmInRows(studio, u"Shut down"_s);
+        confirmInRows(studio, u"Stop"_s);
         QCOMPARE(deployedCell(studio, u"notebook"_s, Column::Status), u"stopping…"_s);
         studio.write(u"go"_s, {});
         QTRY_COMPARE(deployedCell(studio, u"notebook"_s, Column::NextStep), u"Not authorized."_s);
@@ -209,7 +209,7 @@ private Q_SLOTS:
         name->selectAll();
         QTest::keyClicks(name, u"monday"_s);
         click(*dialog(studio), u"Declare storage"_s);
-        QTRY_COMPARE(dialog(studio)->exitCode(), 0);
+        QTRY_VERIFY(!studio.window().findChild<shell::CommandDialog *>());
         QVERIFY(
             studio.read(u"commands.txt"_s).endsWith("snapshot restore --target cloud snap-2 --as=monday\n"));
         CSIS_SHOWS(studio.window(), u"The next apply restores the snapshot."_s);

@@ -310,7 +310,7 @@ private Q_SLOTS:
         shell::MainWindow &window = studio.window();
         run::HistoryView *history = window.runsPage()->view()->history();
         QTRY_COMPARE(history->list()->topLevelItemCount(), 2);
-        QVERIFY(history->list()->topLevelItem(0)->text(1).contains(u"Sandbox"_s));
+        QVERIFY(history->list()->topLevelItem(0)->text(0).contains(u"Sandbox"_s));
         QTest::keyClick(&window, Qt::Key_3, Qt::ControlModifier);
         QTRY_VERIFY(isRaised(window, u"runs"_s));
 
@@ -392,7 +392,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         preview::PreviewView *preview = window.editPage()->preview();
-        window.actions()->action(u"view.preview"_s)->trigger();
+        window.actions()->action(u"view.files"_s)->trigger();
         // No repository: said, and back to the disk.
         preview->baseBox()->setFocus();
         QTest::keyClick(preview->baseBox(), Qt::Key_Down);

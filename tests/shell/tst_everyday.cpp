@@ -174,7 +174,7 @@ private Q_SLOTS:
         openActive(studio);
         runFromPalette(studio, u"Add group"_s);
         click(studio.window(), u"Convert to separate files…"_s);
-        finishCommand(studio, u"Convert"_s);
+        finishCommand(studio, u"Convert"_s, u"minimal"_s);
         QTRY_COMPARE(studio.window().workspace()->configuration()->defaultsVersion, 0);
         QVERIFY(studio.settle());
         QVERIFY(!visibleText(studio.window()).contains("was deleted"_L1));

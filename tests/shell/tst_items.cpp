@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whole items: added, copied, renamed, moved and deleted through their sheets, and who refers to them.
 #include "tests/shell/sheets.h"
+#include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
@@ -122,7 +123,7 @@ private Q_SLOTS:
             QVERIFY(sheet);
             retype(sheet->findChild<QLineEdit *>(), to);
             const QString notes = sheet->notesText();
-            QCOMPARE(notes.contains(u"meta-state/storage-state.yaml"_s), item.name == u"results"_s);
+            QCOMPARE(notes.contains(u"renames the deployed resource"_s), item.name == u"results"_s);
             apply(sheet);
             QVERIFY(studio.settle());
             // A storage that is recorded under its old name is one that is gone now: that is for the rules to say.
@@ -234,8 +235,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         choose(studio, {u"storages"_s, u"archive"_s});
-        Q_EMIT studio.window().editPage()->outline()->duplicateAsked(studio.window().editPage()->outline()->model()->target(
-            studio.window().editPage()->outline()->model()->find({u"storages"_s, u"archive"_s})));
+        runFromPalette(studio, u"archive: Duplicate"_s);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
         QCOMPARE(sheet->findChild<QLineEdit *>()->text(), u"archive-copy"_s);

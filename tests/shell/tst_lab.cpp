@@ -238,7 +238,10 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(button(window(), u"Restore a snapshot…"_s)->isEnabled(), commandTimeout);
         keepPictures(&window(), u"lab-state"_s);
         click(window(), u"Restore a snapshot…"_s);
-        finishCommand(*m_studio, u"Declare storage"_s);
+        click(window(), u"Declare storage"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(window().findChild<shell::EditSheet *>(), commandTimeout);
+        CSIS_SHOWS(window(), u"exists only in the sandbox"_s);
+        finishSheet(*m_studio, sheetOf(*m_studio));
         QTRY_VERIFY(window().workspace()->configuration()->storage(u"data-restored"_s));
 
         press(window(), Qt::Key_1, Qt::ControlModifier);
@@ -256,7 +259,7 @@ private Q_SLOTS:
         CSIS_SHOWS(window(), u"restored from snap-"_s);
         approveOnce();
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        awaitCell(u"data-restored"_s, Column::Status, u"available"_s);
+        awaitCell(u"data-restored"_s, Column::Status, u"in use"_s);
         awaitCell(u"data-restored"_s, Column::Type, u"EBS 500 GiB"_s);
     }
 
@@ -292,28 +295,32 @@ private Q_SLOTS:
 
     void shutDownAndSeeWhatIsStillBilled()
     {
-        runFromPalette(*m_studio, u"Shut down this project"_s);
+        runFromPalette(*m_studio, u"Delete everything"_s);
         confirmInRows(*m_studio, u"Show what is deleted"_s);
         QTRY_VERIFY(window().runsPage()->current()->state().isActive());
         awaitReview(*m_studio, Status::AwaitingApproval);
         QVERIFY(!button(window(), u"Delete everything"_s)->isEnabled());
         QTest::keyClicks(window().focusWidget(), u"lab"_s);
+        CSIS_SHOWS(window(), u"Deleted without a copy The storage 'shared'"_s);
         keepPictures(&window(), u"lab-shutdown"_s);
         click(window(), u"Delete everything"_s);
         awaitReview(*m_studio, Status::Applied);
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        const auto *billed = window().findChild<shell::BilledView *>()->findChild<QTreeWidget *>();
+        auto *billed = window().findChild<shell::BilledView *>()->findChild<QTreeWidget *>();
         QTRY_VERIFY_WITH_TIMEOUT(!billed->findItems(u"Snapshot of web-home"_s, Qt::MatchExactly).isEmpty(),
                                  commandTimeout);
         QCOMPARE(billed->findItems(u"Snapshot of the root volume of web"_s, Qt::MatchExactly).size(), 1);
         keepPictures(&window(), u"lab-billed"_s);
         QCOMPARE(lifecycle::deployedItems(m_studio->session().verdict()->meta).size(), 0);
 
+        billed->scrollToItem(billed->findItems(u"Snapshot of web-home"_s, Qt::MatchExactly).first());
         const int before = billed->topLevelItemCount();
-        QTest::mouseClick(billed->viewport(), Qt::LeftButton, {},
-                          billed->visualItemRect(billed->topLevelItem(0)).center());
+        QTest::mouseClick(
+            billed->viewport(), Qt::LeftButton, {},
+            billed->visualItemRect(billed->findItems(u"Snapshot of web-home"_s, Qt::MatchExactly).first())
+                .center());
         click(window(), u"Delete…"_s);
-        finishCommand(*m_studio, u"Delete"_s);
+        finishCommand(*m_studio, u"Delete"_s, u"web-home"_s);
         QTRY_COMPARE_WITH_TIMEOUT(billed->topLevelItemCount(), before - 1, commandTimeout);
     }
 };

@@ -29,6 +29,7 @@
 #include <QSvgRenderer>
 #include <QTableWidget>
 #include <QTest>
+#include <QToolBar>
 #include <QTreeWidget>
 #include <QWheelEvent>
 #include <QWidget>
@@ -134,7 +135,7 @@ private Q_SLOTS:
         CSIS_SHOWS(studio.window(), u"Not saved:"_s);
         QCOMPARE(studio.read(storagesFile), theirs);
         click(studio.window(), u"Compare"_s);
-        CSIS_SHOWS(studio.window(), u"1 of them changed on both sides"_s);
+        CSIS_SHOWS(studio.window(), u"Choose a version for 1 conflict"_s);
     }
 
     void latin1IsNeverSavedLossily()
@@ -211,7 +212,7 @@ private Q_SLOTS:
     {
         Studio studio;
         openActive(studio);
-        clickTab(studio.window(), u"Preview"_s);
+        clickTab(studio.window(), u"All files"_s);
         typeAtTop(studio, storagesFile, u"@"_s);
         QVERIFY(studio.window().editPage()->preview()->isStale());
         press(studio.window(), Qt::Key_Backspace);
@@ -223,18 +224,16 @@ private Q_SLOTS:
         QVERIFY(image.pixelColor(1, 1).lightness() < 80);
     }
 
-    void aProjectOpensOnAnItemWithItsFormAndPreview()
+    void aProjectOpensOnAnItemWithItsHcl()
     {
         Studio studio;
         openActive(studio);
         QVERIFY(studio.settle());
         const shell::EditPage *page = studio.window().editPage();
         QCOMPARE(page->currentItem().name, u"analysis"_s);
-        QTRY_VERIFY(field(studio, u"machine_type"_s));
-        QVERIFY(shell::isInView(page->form()->parentWidget()));
-        QVERIFY(shell::isInView(page->preview()->parentWidget()));
+        QVERIFY(shell::isInView(page->hcl()->parentWidget()));
         QVERIFY(!shell::isInView(page->problems()->parentWidget()));
-        QTRY_VERIFY(page->preview()->code()->toPlainText().contains("analysis"_L1));
+        QTRY_VERIFY(page->hcl()->code()->toPlainText().contains("instance_analysis"_L1));
         keepPictures(&studio.window(), u"first-open"_s);
 
         studio.window().tabs()->openFile(storagesFile);
@@ -258,7 +257,8 @@ private Q_SLOTS:
         studio.playScript(started() + "read -r line\n");
         press(studio.window(), Qt::Key_3, Qt::ControlModifier);
         QVERIFY(studio.settle());
-        const QWidget *start = button(studio.window(), u"Plan and apply…"_s);
+        const QWidget *start =
+            studio.window().findChild<QToolBar *>(u"toolbar"_s)->findChild<QPushButton *>();
         const QPoint point = start->mapTo(&studio.window(), start->rect().center());
         for (int i = 0; i < 2; ++i) {
             QTest::mouseClick(studio.window().windowHandle(), Qt::LeftButton, {}, point);
@@ -359,7 +359,7 @@ private Q_SLOTS:
         Studio studio;
         openActive(studio);
         choose(studio, {u"instances"_s, u"analysis"_s});
-        clickTab(studio.window(), u"Item"_s);
+        clickTab(studio.window(), u"Form"_s);
         QTRY_VERIFY(field(studio, u"Value 1 of tags"_s));
         QTRY_VERIFY(!field(studio, u"Value 1 of tags"_s)->size().isEmpty());
         setField(studio, u"Value 1 of tags"_s, u"oops"_s);
@@ -446,7 +446,7 @@ private Q_SLOTS:
         openActive(studio);
         QVERIFY(studio.window().editPage()->effect()->sentences().join(u'\n').contains(
             QRegularExpression(u"Instance notebook – .*users: [^→]*erin"_s)));
-        clickTab(studio.window(), u"Effect"_s);
+        clickTab(studio.window(), u"Changes"_s);
         keepPictures(&studio.window(), u"pending-access"_s);
     }
 

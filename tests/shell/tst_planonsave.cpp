@@ -54,7 +54,7 @@ private Q_SLOTS:
         open(studio, run::Target::Sandbox);
         editAndSave(studio);
         expectNoPlan(studio);
-        clickTab(studio.window(), u"Effect"_s);
+        clickTab(studio.window(), u"Changes"_s);
         QTRY_COMPARE(commands(studio), "plan --speculative --events - --target sandbox\n");
         editAndSave(studio);
         QTRY_COMPARE(commands(studio).count("--speculative"), 2);
@@ -68,7 +68,7 @@ private Q_SLOTS:
     {
         Studio studio;
         open(studio, run::Target::Cloud);
-        clickTab(studio.window(), u"Effect"_s);
+        clickTab(studio.window(), u"Changes"_s);
         editAndSave(studio);
         expectNoPlan(studio);
         QTest::keyClick(button(studio.window(), u"Plan on save"_s), Qt::Key_Space);
@@ -88,7 +88,7 @@ private Q_SLOTS:
     {
         Studio studio;
         open(studio, run::Target::Sandbox);
-        clickTab(studio.window(), u"Effect"_s);
+        clickTab(studio.window(), u"Changes"_s);
         editAndSave(studio, u": :"_s);
         CSIS_SHOWS(studio.window(), u"Fix the errors and save"_s);
         expectNoPlan(studio);
@@ -105,7 +105,7 @@ private Q_SLOTS:
         Studio studio;
         open(studio, run::Target::Sandbox);
         studio.playScript("echo 'tofu is missing' >&2; exit 1\n");
-        clickTab(studio.window(), u"Effect"_s);
+        clickTab(studio.window(), u"Changes"_s);
         editAndSave(studio);
         CSIS_SHOWS(studio.window(), u"The plan failed."_s);
         QVERIFY(studio.window().editPage()->planOnSave()->view()->lines().join(u' ').contains(

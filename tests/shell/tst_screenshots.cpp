@@ -190,7 +190,7 @@ private Q_SLOTS:
         const auto tree = studio.session().verdict()->loaded.configuration;
         window.workspace()->jump(tree->locate(tree->instances.first().ref()));
         QVERIFY(studio.settle());
-        for (const QString &dock : {u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"problems"_s, u"map"_s, u"runs"_s, u"state"_s, u"log"_s, u"search"_s,
+        for (const QString &dock : {u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"history"_s, u"files"_s, u"problems"_s, u"map"_s, u"runs"_s, u"state"_s, u"log"_s, u"search"_s,
                                     u"references"_s, u"help"_s}) {
             window.actions()->action(u"view."_s + dock)->trigger();
             QVERIFY(studio.settle());

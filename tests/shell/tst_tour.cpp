@@ -125,7 +125,7 @@ private Q_SLOTS:
         look::Look::instance().install(*qApp);
         const QString readme = QString::fromUtf8(fileBytes(sourceDir() + u"/README.md"_s));
         m_tour = readme.mid(readme.indexOf("1. **Look around"_L1)).section(u"\n\n"_s, 0, 0).simplified();
-        m_studio = std::make_unique<Studio>();
+        m_studio = std::make_unique<Studio>(u"lab"_s);
         m_studio->controller().setSurveying(false);
         m_studio->controller().setCommandLine(environment("CSIS_PROGRAM"));
     }
@@ -147,7 +147,7 @@ private Q_SLOTS:
         example = example.sliced(example.indexOf("defaults:"));
         example.truncate(example.indexOf("```"));
         example.replace("AAAA…", "AAAAC3NzaC1lZDI1NTE5AAAAI" + QByteArray(43, 'A'));
-        auto quickstart = std::exchange(m_studio, std::make_unique<Studio>(u"minimal"_s));
+        auto lab = std::exchange(m_studio, std::make_unique<Studio>(u"minimal"_s));
         m_studio->controller().setSurveying(false);
         m_studio->write(u"csis.yaml"_s, example);
         QVERIFY(m_studio->open());
@@ -155,80 +155,50 @@ private Q_SLOTS:
         choose(*m_studio, {u"instances"_s, u"gpu"_s});
         QVERIFY(m_studio->settle());
         QCOMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
-        screenshot(u"example"_s);
-        m_studio = std::move(quickstart);
+        CSIS_SHOWS(*window().editPage()->hcl(), uR"(module "instance_gpu")"_s);
+        m_studio = std::move(lab);
     }
 
     void lookAround()
     {
-        readmeSays("1. **Look around.** `./run` opens the quickstart project: two instances, two volumes, a "
-                   "file system and a bucket. Click `analysis` in the outline to see its YAML.");
+        readmeSays("1. **Look around.** `./run` opens a project in one file, with two instances, three "
+                   "storages and two users. Click `analysis` in the outline to see its YAML and its HCL.");
         QVERIFY(m_studio->open());
         activate(window());
         QCOMPARE(window().workspace()->configuration()->instances.size(), 2);
-        QCOMPARE(window().workspace()->configuration()->storages.size(), 4);
+        QCOMPARE(window().workspace()->configuration()->storages.size(), 5);
         choose(*m_studio, {u"instances"_s, u"analysis"_s});
         QVERIFY(currentLine().contains("name: analysis"_L1));
     }
 
-    void useTheForm()
-    {
-        readmeSays("2. **Use the form.** In the Item tab, change the machine type to `t3.xlarge` and press "
-                   "`Enter`: the YAML changes too. `Ctrl+Z` reverts both.");
-        QVERIFY(m_studio->settle());
-        setField(*m_studio, u"machine_type"_s, u"t3.xlarge"_s);
-        press(window(), Qt::Key_Return);
-        QVERIFY(m_studio->settle());
-        QVERIFY(editor()->toPlainText().contains("t3.xlarge"_L1));
-        press(window(), Qt::Key_Z, Qt::ControlModifier);
-        QVERIFY(m_studio->settle());
-        QVERIFY(m_studio->session().modifiedFiles().isEmpty());
-        QCOMPARE(field(*m_studio, u"machine_type"_s)->text(), u"t3.large"_s);
-    }
-
     void fixAMistake()
     {
-        readmeSays("3. **Fix a mistake.** Click `results` in the outline and change `research` to `reserch`. "
-                   "The word is underlined at once. Press `Ctrl+.`, then `Enter`, to accept the quick fix.");
-        choose(*m_studio, {u"storages"_s, u"results"_s});
-        changeWord(u"groups: ["_s, u"research"_s, u"reserch"_s);
+        readmeSays("2. **Fix a mistake.** Change `[data, shared]` to `[dta, shared]`. The word is underlined "
+                   "at once. Press `Ctrl+.`, then `Enter`, to accept the quick fix.");
+        changeWord(u"storages: ["_s, u"data"_s, u"dta"_s);
         QVERIFY(!editor()->diagnosticsAt(editor()->caretLine(), editor()->caretColumn()).isEmpty());
         acceptQuickFix(*m_studio);
         QVERIFY(m_studio->settle());
         QVERIFY(m_studio->session().modifiedFiles().isEmpty());
     }
 
-    void previewTheResult()
-    {
-        readmeSays(
-            "4. **Preview the result.** Click `disks` in the outline and change `size: "
-            "20` to `size: 30`. Preview jumps to the generated line that changed. Save with `Ctrl+S`.");
-        choose(*m_studio, {u"storage_builders"_s, u"disks"_s});
-        changeWord(u"size: "_s, u"20"_s, u"30"_s);
-        const preview::CodeView *code = window().editPage()->preview()->code();
-        QCOMPARE(code->document()->findBlockByNumber(code->markedFirst()).text().simplified(),
-                 u"size = 30"_s);
-        save();
-        screenshot(u"edit"_s);
-    }
-
     void planAndApply()
     {
-        readmeSays("5. **Plan and apply.** Press `Ctrl+F5`. The target is the sandbox, so no AWS account is "
-                   "involved. The Runs page sums up the whole change and its cost.");
-        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        readmeSays(
+            "3. **Review and apply.** Click **Review 7 changes**. The target is the sandbox, so no AWS "
+            "account is involved. The review sums up the changes and their cost. Click **Apply**.");
+        click(window(), u"Review 7 changes"_s);
         awaitStatus(Status::AwaitingApproval);
         QVERIFY(review().sandbox);
-        QCOMPARE(review().approvable.keys(), (QStringList{u"buckets"_s, u"disks"_s, u"shares"_s}));
+        QCOMPARE(review().approvable.keys(), (QStringList{u"disks"_s, u"efs"_s}));
         CSIS_SHOWS(window(), u"Instance analysis: t3.large"_s);
-        CSIS_SHOWS(window(), u"alice gains sudo on analysis, notebook."_s);
-        CSIS_SHOWS(window(), u"+$2.40/month"_s);
+        CSIS_SHOWS(window(), u"owner gains sudo on analysis, web."_s);
+        CSIS_SHOWS(window(), u"+$1.60/month"_s);
         screenshot(u"review"_s);
 
-        readmeSays("Click **Apply**. Afterward, the page shows the instances' IDs and addresses.");
         click(window(), u"Apply"_s);
         awaitStatus(Status::Applied);
-        QCOMPARE(review().resources.size(), 6);
+        QCOMPARE(review().resources.size(), 7);
         const desk::DeployedResource first = review().resources.first();
         QVERIFY(first.id.startsWith("i-"_L1) && !first.address.isEmpty());
         CSIS_SHOWS(window(), first.id);
@@ -238,61 +208,93 @@ private Q_SLOTS:
 
     void seeWhatIsDeployed()
     {
-        readmeSays("6. **See what is deployed.** `Ctrl+2` opens the Map and `Ctrl+4` the State page.");
+        readmeSays("4. **See what is deployed.** `Ctrl+2` opens the Map and `Ctrl+4` the State page.");
         press(window(), Qt::Key_2, Qt::ControlModifier);
         QTRY_COMPARE(std::ranges::count(window().mapPage()->view()->graph().nodes, desk::MapStatus::Deployed,
                                         &desk::MapNode::status),
-                     6);
+                     7);
         screenshot(u"map"_s);
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 4);
+        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 5);
         QVERIFY(m_studio->settle());
         QCOMPARE(window().editPage()->effect()->sentences(), QStringList());
         QVERIFY(!QFile::exists(m_studio->path(u"meta-state/storage-state.yaml"_s)));
         awaitCell(u"analysis"_s, Column::Status, u"running"_s);
-        QCOMPARE(deployedCell(*m_studio, u"results"_s, Column::Type), u"EBS 30 GiB"_s);
+        QCOMPARE(deployedCell(*m_studio, u"data"_s, Column::Type), u"EBS 100 GiB"_s);
         selectDeployed(*m_studio, u"analysis"_s);
         screenshot(u"state"_s);
     }
 
+    void changeSomething()
+    {
+        readmeSays(
+            "5. **Change something.** Press `Ctrl+1`, click `web`, and change `t3.small` to `t3.large`. The "
+            "YAML and the HCL mark the line, and the new cost appears. Click **Revert** to take it back.");
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        choose(*m_studio, {u"instances"_s, u"web"_s});
+        changeWord(u"t3."_s, u"small"_s, u"large"_s);
+        press(window(), Qt::Key_Escape);
+        const shell::HclPanel *hcl = window().editPage()->hcl();
+        QCOMPARE(hcl->code()->extraSelections().value(0).cursor.block().text().simplified(),
+                 uR"(instance_type = "t3.large")"_s);
+        QCOMPARE(editor()->extraSelections().value(0).cursor.block().text(), currentLine());
+        CSIS_SHOWS(*hcl, u"/month → $"_s);
+        screenshot(u"edit"_s);
+        click(*hcl, u"Revert"_s);
+        QTRY_VERIFY(m_studio->session().modifiedFiles().isEmpty());
+    }
+
+    void useTheForm()
+    {
+        readmeSays("6. **Use the form.** In the **Form** tab, change the machine type to `t3.xlarge` and "
+                   "press `Enter`. The YAML changes too, and `Ctrl+Z` undoes both.");
+        QVERIFY(m_studio->settle());
+        setField(*m_studio, u"machine_type"_s, u"t3.xlarge"_s);
+        press(window(), Qt::Key_Return);
+        QVERIFY(m_studio->settle());
+        QVERIFY(editor()->toPlainText().contains("t3.xlarge"_L1));
+        press(window(), Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(m_studio->settle());
+        QVERIFY(m_studio->session().modifiedFiles().isEmpty());
+        QCOMPARE(field(*m_studio, u"machine_type"_s)->text(), u"t3.small"_s);
+    }
+
     void meetTheGate()
     {
-        readmeSays("7. **Meet the gate.** Press `Ctrl+1`. Under `disks`, change `encrypted: true` to "
-                   "`encrypted: false`, save, and press `Ctrl+F5`. That would replace both volumes, so the "
-                   "gate blocks the plan and explains why.");
-        press(window(), Qt::Key_1, Qt::ControlModifier);
+        readmeSays("7. **Meet the gate.** Click `data`, change `encrypted: true` to `encrypted: false`, and "
+                   "click **Review 1 change**. That would replace the volume, so the gate blocks it. Press "
+                   "`Ctrl+1`, and then `Ctrl+Alt+Z` to revert it.");
+        choose(*m_studio, {u"storages"_s, u"data"_s});
         changeWord(u"encrypted: "_s, u"true"_s, u"false"_s);
-        save();
-        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        click(window(), u"Review 1 change"_s);
         awaitStatus(Status::Blocked);
         screenshot(u"blocked"_s);
-        QCOMPARE(review().totals.value(desk::ReviewAction::Replace), 2);
+        QCOMPARE(review().totals.value(desk::ReviewAction::Replace), 1);
+        CSIS_SHOWS(window(), u"Nothing was touched."_s);
+        QVERIFY(!visibleText(window()).contains(u"WHITELISTED"_s));
+        click(window(), u"Plan details"_s);
         CSIS_SHOWS(window(), u"DESTROY NOT WHITELISTED"_s);
         CSIS_SHOWS(window(), u"forces replacement"_s);
         QVERIFY2(review().drift.isEmpty(),
                  qPrintable(desk::ReviewText::markdown(review()).section(u"## Drift"_s, 1)));
 
-        readmeSays("Press `Ctrl+1`, undo with `Ctrl+Z` until it reads `true` again, and save.");
         press(window(), Qt::Key_1, Qt::ControlModifier);
-        for (int i = 0; i < 3 && !currentLine().endsWith("true"_L1); ++i)
-            press(window(), Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(currentLine().trimmed(), u"encrypted: true"_s);
+        press(window(), Qt::Key_Z, Qt::ControlModifier | Qt::AltModifier);
+        QTRY_COMPARE(currentLine().trimmed(), u"encrypted: true"_s);
         save();
     }
 
     void deleteOnPurpose()
     {
-        readmeSays("8. **Delete on purpose.** Click `scratch` in the outline, press `Delete` and confirm. "
-                   "Save both files with `Ctrl+Shift+S` and press `Ctrl+F5`. You requested this deletion, so "
-                   "the gate allows it. Because it "
-                   "destroys data, type `scratch` before you click **Apply**.");
+        readmeSays("8. **Delete on purpose.** Click `scratch`, press `Delete` and confirm. Click **Review 1 "
+                   "change**. You requested this deletion, so the gate allows it. Type `scratch` before you "
+                   "click **Apply**.");
         choose(*m_studio, {u"storages"_s, u"scratch"_s});
         press(window(), Qt::Key_Delete);
         QVERIFY(sheetOf(*m_studio));
         test::apply(sheetOf(*m_studio));
         activate(window());
-        save(Qt::ControlModifier | Qt::ShiftModifier);
-        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        click(window(), u"Review 1 change"_s);
         awaitStatus(Status::AwaitingApproval);
         QCOMPARE(review().approvable.keys(), QStringList{u"disks"_s});
         QVERIFY(!button(window(), u"Apply"_s)->isEnabled());
@@ -311,6 +313,14 @@ private Q_SLOTS:
         QCOMPARE(runProgram({u"review"_s}, m_studio->tree()).out, desk::ReviewText::markdown(review()));
         clickTab(window(), u"Steps and logs"_s);
         screenshot(u"steps"_s);
+        const QTreeWidget *runs = window().runsPage()->view()->history()->list();
+        QTRY_COMPARE(runs->topLevelItem(0)->text(0).section(u'\n', 0, 0), u"Delete scratch"_s);
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        choose(*m_studio, {u"storages"_s, u"data"_s});
+        clickTab(window(), u"History"_s);
+        CSIS_SHOWS(*window().editPage(), u"Not finished: Update data: encrypted: true → false"_s);
+        screenshot(u"history"_s);
+        clickTab(window(), u"Form"_s);
     }
 
     void addAnInstanceAndSeeItsCost()
@@ -329,15 +339,15 @@ private Q_SLOTS:
         CSIS_SHOWS(window(), u"Estimated cost: "_s +
                                  cost::CostText::amount(*estimate.find({u"instances"_s, u"reports"_s})));
 
-        clickTab(window(), u"Effect"_s);
+        clickTab(window(), u"Changes"_s);
         save();
         const shell::SavedPlanView *plan = window().editPage()->planOnSave()->view();
         QTRY_VERIFY_WITH_TIMEOUT(!plan->lines().isEmpty(), runTimeout);
         QVERIFY2(plan->headline().startsWith("The gate allows"_L1), qPrintable(plan->lines().join(u'\n')));
-        QVERIFY2(plan->lines().first().startsWith("Instance reports: Create"_L1),
+        QVERIFY2(plan->lines().first().startsWith("Storage reports-home: Create"_L1),
                  qPrintable(plan->lines().first()));
         screenshot(u"effect"_s);
-        clickTab(window(), u"Item"_s);
+        clickTab(window(), u"Form"_s);
 
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         awaitStatus(Status::AwaitingApproval);
@@ -348,18 +358,16 @@ private Q_SLOTS:
     void addAUserAndGrowAVolume()
     {
         press(window(), Qt::Key_1, Qt::ControlModifier);
-        test::apply(
-            startAdding(*m_studio, u"user"_s,
-                        {{u"name"_s, u"trainee"_s},
-                         {u"public_keys"_s, u"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI"_s + QString(43, u'B')},
-                         {u"first_name"_s, u"New"_s},
-                         {u"last_name"_s, u"Trainee"_s}}));
+        test::apply(startAdding(
+            *m_studio, u"user"_s,
+            {{u"name"_s, u"trainee"_s},
+             {u"public_keys"_s, u"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI"_s + QString(43, u'B')}}));
         activate(window());
         QVERIFY(m_studio->settle());
-        choose(*m_studio, {u"storages"_s, u"results"_s});
+        choose(*m_studio, {u"storages"_s, u"data"_s});
         QVERIFY(m_studio->settle());
         window().editPage()->form()->focusField(u"size"_s);
-        setField(*m_studio, u"size"_s, u"40"_s);
+        setField(*m_studio, u"size"_s, u"140"_s);
         press(window(), Qt::Key_Return);
         QVERIFY(m_studio->settle());
         press(window(), Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
@@ -370,7 +378,7 @@ private Q_SLOTS:
         const QString text = desk::ReviewText::markdown(review());
         QVERIFY2(text.contains("trainee"_L1), qPrintable(text));
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        awaitCell(u"results"_s, Column::Type, u"EBS 40 GiB"_s);
+        awaitCell(u"data"_s, Column::Type, u"EBS 140 GiB"_s);
     }
 
     void stopAndStartTheInstance()
@@ -384,7 +392,7 @@ private Q_SLOTS:
         awaitCell(u"reports"_s, Column::Status, u"running"_s);
         selectDeployed(*m_studio, u"reports"_s);
         click(window(), u"Stop…"_s);
-        confirmInRows(*m_studio, u"Shut down"_s);
+        confirmInRows(*m_studio, u"Stop"_s);
         awaitCell(u"reports"_s, Column::Status, u"stopped"_s);
         click(window(), u"Start"_s);
         awaitCell(u"reports"_s, Column::Status, u"running"_s);
@@ -400,8 +408,8 @@ private Q_SLOTS:
         click(window(), u"Import by tag…"_s);
         finishCommand(u"Import"_s);
         press(window(), Qt::Key_1, Qt::ControlModifier);
-        choose(*m_studio, {u"instances"_s, u"notebook"_s});
-        runFromPalette(*m_studio, u"notebook: Verify"_s);
+        choose(*m_studio, {u"instances"_s, u"web"_s});
+        runFromPalette(*m_studio, u"web: Verify"_s);
         finishCommand();
         QTRY_VERIFY(!window()
                          .statePage()
@@ -413,18 +421,20 @@ private Q_SLOTS:
 
     void replaceAnInstanceFromItsQuickFixThenCancel()
     {
-        changeWord(u"echo \""_s, u"welcome"_s, u"hello"_s);
+        editor()->setFocus();
+        QVERIFY(editor()->find(u"ubuntu-24.04"_s));
+        QTest::keyClicks(editor(), u"debian-13"_s);
         save();
         press(window(), Qt::Key_F8);
         acceptQuickFix(*m_studio);
         finishCommand(u"Mark for replacement"_s);
         QTRY_COMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
         QTRY_VERIFY(window().editPage()->effect()->sentences().value(0).startsWith(
-            "Instance notebook will be replaced"_L1));
+            "Instance web will be replaced"_L1));
         window().runsPage()->view()->setChoice({{u"instance-image"_s}});
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         awaitStatus(Status::AwaitingApproval);
-        QCOMPARE(review().namesToConfirm(), QStringList{u"notebook"_s});
+        QCOMPARE(review().namesToConfirm(), QStringList{u"web"_s});
         click(window(), u"Cancel"_s);
         awaitStatus(Status::Cancelled);
     }
@@ -471,6 +481,20 @@ private Q_SLOTS:
         QVERIFY(fresh.settle());
         QCOMPARE(fresh.session().verdict()->count(Severity::Error), 0);
         QVERIFY(fresh.session().bytes(u"csis.yaml"_s).contains("profile: lab"));
+
+        Studio trial(u"lab"_s);
+        trial.playScript({});
+        openActive(trial);
+        runFromPalette(trial, u"Account and region"_s);
+        QTRY_VERIFY(trial.window().findChild<shell::ProjectWizard *>());
+        keepPictures(trial.window().findChild<shell::ProjectWizard *>(), u"wizard-move"_s);
+        click(trial.window(), u"Next"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(trial.window().findChild<shell::EditSheet *>(), 30'000);
+        test::apply(sheetOf(trial));
+        QTRY_COMPARE(trial.window().workspace()->target(), run::Target::Cloud);
+        QVERIFY(trial.session()
+                    .bytes(u"csis.yaml"_s)
+                    .contains("id: lab\nregion: us-east-1\nprofile: lab\naccount_id: "));
     }
 
     void resetTheSandboxAndDryRun()

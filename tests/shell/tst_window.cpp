@@ -99,7 +99,8 @@ private Q_SLOTS:
         QVERIFY(window.editPage()->problems()->asText().contains(u"researchx"_s));
         QVERIFY(!editor->diagnosticsAt(line, column + 2).isEmpty());
         QVERIFY(window.editPage()->preview()->isStale());
-        QVERIFY(!window.actions()->action(u"run.dry"_s)->isEnabled());
+        window.actions()->action(u"run.dry"_s)->trigger();
+        QCOMPARE(window.workspace()->messages()->text(), u"Fix the errors in the project first."_s);
         QVERIFY(window.statusLine()->statusText().contains(u"not saved"_s));
         // F8 finds it from elsewhere.
         editor->goTo(0, 0);
@@ -171,9 +172,9 @@ private Q_SLOTS:
         const Location where = tree->locate(tree->storage(u"archive"_s)->ref());
         window.workspace()->jump(where);
         // The editor's caret marks what the item makes …
-        QTRY_VERIFY(window.editPage()->preview()->code()->markedFirst() >= 0);
-        const QString shown = window.editPage()->preview()->currentPath();
-        QVERIFY(!shown.isEmpty());
+        QTRY_VERIFY(window.editPage()->hcl()->path().endsWith(u"archive.tf"_s));
+        window.actions()->action(u"view.files"_s)->trigger();
+        QTRY_COMPARE(window.editPage()->preview()->currentPath(), window.editPage()->hcl()->path());
         // … and a line of it leads back.
         window.tabs()->openFile(u"cfg/aws.yml"_s);
         const model::ItemRef archive = tree->storage(u"archive"_s)->ref();

@@ -405,6 +405,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 20'000);
         QVERIFY(!runs->isSequenceShown());
         QTRY_VERIFY2(runs->stepText().contains(u"Somebody has to."_s), qPrintable(runs->stepText()));
+        runs->tabs()->setCurrentIndex(1);
         QVERIFY(runs->sequenceButton()->isVisible());
         QTest::mouseClick(runs->sequenceButton(), Qt::LeftButton);
         QVERIFY(runs->isSequenceShown());
@@ -451,6 +452,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         window.resize(1280, 800);
+        window.actions()->action(u"view.item"_s)->trigger();
         const QString file = u"instances/research.yaml"_s;
         window.workspace()->jump({file, {}});
         editorOf(studio)->goTo(lineOf(studio, file, u"- name: analysis"_s), 6);

@@ -98,8 +98,19 @@ inline QStringList clippedTexts(const QWidget &parent)
     return clipped;
 }
 
+/// Clicks the Form tab, unless it is in front.
+inline void showForm(Studio &studio)
+{
+    if (!studio.window().editPage()->isVisible() ||
+        shell::isInView(studio.window().editPage()->form()->parentWidget()))
+        return;
+    clickTab(studio.window(), u"Form"_s);
+    QVERIFY(studio.settle());
+}
+
 inline QLineEdit *field(Studio &studio, const QString &key)
 {
+    showForm(studio);
     for (QLineEdit *line : studio.window().editPage()->form()->findChildren<QLineEdit *>()) {
         if (line->isVisible() && (line->objectName() == key || line->accessibleName() == key))
             return line;
@@ -219,10 +230,15 @@ inline shell::EditSheet *startAdding(Studio &studio, const QString &kind,
 }
 
 /// Confirms the command dialog that is opening, waits for the command to succeed, and closes the dialog.
-inline void finishCommand(Studio &studio, const QString &confirmation = {})
+inline void finishCommand(Studio &studio, const QString &confirmation = {}, const QString &names = {})
 {
     QTRY_VERIFY(studio.window().findChild<shell::CommandDialog *>());
     const QPointer dialog = studio.window().findChild<shell::CommandDialog *>();
+    if (!names.isEmpty()) {
+        QVERIFY(!button(*dialog, confirmation)->isEnabled());
+        QTest::keyClicks(control<QLineEdit>(*dialog, u"confirmation"_s), names);
+        keepPictures(dialog, u"confirm-"_s + confirmation.toLower());
+    }
     if (!confirmation.isEmpty())
         click(*dialog, confirmation);
     QTRY_VERIFY_WITH_TIMEOUT(dialog->exitCode(), 120'000);
@@ -251,6 +267,9 @@ inline void awaitReview(Studio &studio, desk::Review::Status status)
     const run::RunState &state = studio.window().runsPage()->current()->state();
     const auto review = [&] { return studio.window().runsPage()->review()->review(); };
     const auto *bar = studio.window().runsPage()->findChild<run::ApprovalBar *>();
+    // A run starts once its files are validated and saved.
+    QTRY_VERIFY(studio.window().workspace()->project()->afterValidation.isEmpty() &&
+                state.phase != run::RunState::Phase::Idle);
     QVERIFY(QTest::qWaitFor(
         [&] { return (state.asked && bar->isVisible() && !review().loading) || !state.isActive(); },
         900'000));

@@ -32,10 +32,7 @@ struct FolderUser
 
     void open()
     {
-        if (studio.session().isOpen())
-            runFromPalette(studio, u"Terraform folder"_s);
-        else
-            click(studio.window(), u"Terraform folder…"_s);
+        runFromPalette(studio, u"Terraform folder"_s);
         for (QWidget *widget : QApplication::topLevelWidgets())
             window = window ? window : qobject_cast<stateless::FolderWindow *>(widget);
         QVERIFY(window);

@@ -63,7 +63,7 @@ class TestProjectFlows : public QObject
         activate(window());
         QVERIFY(m_studio->settle());
         choose(*m_studio, {u"storage_builders"_s, u"disks"_s});
-        clickTab(window(), u"Item"_s);
+        clickTab(window(), u"Form"_s);
         CSIS_SHOWS(*window().editPage()->form(), u"volume_type"_s);
         window().editPage()->form()->setMoreShown(true);
         const auto boxes = window().editPage()->form()->findChildren<QComboBox *>();

@@ -94,8 +94,9 @@ std::optional<ChangeMarks::Change> ChangeMarks::changeAtCursor() const
             const SourceRange &range = change.location.range;
             const bool isOnLine = change.location.file == file && range.begin.line <= line &&
                                   line <= lastMarkedLine(item, change);
-            if (isOnLine && (!found || (change.location != item.location &&
-                                        range.contains(line, shown->editor()->caretColumn()))))
+            if (isOnLine &&
+                (!found || (change.location != item.location && change.location != found->second.location &&
+                            range.contains(line, shown->editor()->caretColumn()))))
                 found = {item.ref(), change};
         }
     }

@@ -42,7 +42,8 @@ bool isOnDemand(const QString &dock)
 
 } // namespace
 
-EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources)
+EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources,
+                   QWidget *history)
     : m_workspace(workspace), m_items(items), m_navigator(new Navigator(workspace, m_references)),
       m_secrets(new SecretEditing(workspace)), m_prompts(new FilePrompts(workspace))
 {
@@ -55,12 +56,19 @@ EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperatio
     new ContextHelp(workspace, this);
     new ChangeMarks(workspace);
     m_hcl = new HclPanel(workspace);
-    makeDocks();
+    makeDocks(history);
     makeActions();
     connectViews();
     connectOutline();
     connectRefresh(resources);
     m_defaultLayout = saveState();
+}
+
+EditPage::~EditPage()
+{
+    // Deleting one dock brings the next to the front.
+    for (const QDockWidget *one : std::as_const(m_docks))
+        one->disconnect(this);
 }
 
 QDockWidget *EditPage::dock(const QString &id, const QString &title, QWidget *view, Qt::DockWidgetArea area)
@@ -96,7 +104,7 @@ QWidget *EditPage::makeEffectPanel()
     return panel;
 }
 
-void EditPage::makeDocks()
+void EditPage::makeDocks(QWidget *historyView)
 {
     resize(1212, 720); // the dock sizes below need a page of the usual size
     m_outline->setMinimumWidth(170);
@@ -111,13 +119,13 @@ void EditPage::makeDocks()
     QDockWidget *find = dock(u"search"_s, tr("Find"), m_find, Qt::BottomDockWidgetArea);
     QDockWidget *references = dock(u"references"_s, tr("References"), m_references, Qt::BottomDockWidgetArea);
     QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
-    QDockWidget *history = dock(u"history"_s, tr("History"), m_history, Qt::RightDockWidgetArea);
+    QDockWidget *history = dock(u"history"_s, tr("History"), historyView, Qt::RightDockWidgetArea);
     QDockWidget *files = dock(u"files"_s, tr("All files"), m_preview, Qt::RightDockWidgetArea);
     for (QDockWidget *next : {form, changes, history, files, help})
         tabifyDockWidget(hcl, next);
     for (QDockWidget *next : {log, find, references})
         tabifyDockWidget(problems, next);
-    resizeDocks({outline, hcl}, {190, 505}, Qt::Horizontal);
+    resizeDocks({outline, hcl}, {210, 495}, Qt::Horizontal);
     resizeDocks({problems}, {200}, Qt::Vertical);
     for (QDockWidget *asked : std::as_const(m_docks)) {
         if (isOnDemand(asked->objectName()))
@@ -145,7 +153,8 @@ void EditPage::resizeEvent(QResizeEvent *event)
     for (QDockWidget *panel : std::as_const(m_docks)) {
         if (event->oldSize().width() != width() && dockWidgetArea(panel) == Qt::RightDockWidgetArea &&
             !panel->isHidden())
-            resizeDocks({panel}, {(width() - m_outline->width()) / 2 - look::spaceSmall}, Qt::Horizontal);
+            resizeDocks({panel}, {(width() - m_docks.first()->width()) / 2 - look::spaceSmall},
+                        Qt::Horizontal);
     }
 }
 
@@ -309,10 +318,6 @@ void EditPage::connectRefresh(ResourceOperations *resources)
     });
     add(u"hcl"_s, u"preview"_s, [this] { m_hcl->refresh(); });
     add(u"files"_s, u"files"_s, [this] { refreshPreview(); });
-    add(u"history"_s, u"history"_s, [this] {
-        if (isInView(m_history->parentWidget())) // it reads all records
-            m_history->refresh();
-    });
     add(u"form"_s, u"item"_s, [binding] { binding->refreshForm(); });
     add(u"outline"_s, u"outline"_s, [this] {
         if (m_workspace->views())

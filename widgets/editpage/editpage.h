@@ -19,7 +19,6 @@
 #include "widgets/outline/outlineview.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/problems/problemview.h"
-#include "widgets/statepage/itemhistory.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QDockWidget>
@@ -33,7 +32,9 @@ class EditPage : public QMainWindow
 {
     Q_OBJECT
 public:
-    EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources);
+    /// `history` becomes one of the panels.
+    EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources, QWidget *history);
+    ~EditPage() override;
 
     outline::OutlineView *outline() const { return m_outline; }
     forms::ItemForm *form() const { return m_form; }
@@ -56,7 +57,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void makeDocks();
+    void makeDocks(QWidget *historyView);
     QWidget *makeEffectPanel();
     void makeActions();
     void connectViews();
@@ -77,7 +78,6 @@ private:
     forms::ItemForm *m_form = new forms::ItemForm;
     preview::PreviewView *m_preview = new preview::PreviewView;
     HclPanel *m_hcl = nullptr;
-    ItemHistory *m_history = new ItemHistory(m_workspace);
     EffectView *m_effect = new EffectView;
     CostView *m_costs = nullptr;
     PlanOnSave *m_planOnSave = new PlanOnSave(m_workspace);

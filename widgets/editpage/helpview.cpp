@@ -175,8 +175,8 @@ QString HelpView::windowPage() const
     QString html = u"<h3>%1</h3>"_s.arg(tr("Studio").toHtmlEscaped());
     const QStringList sentences{
         tr("Forms, quick fixes and item operations all edit your YAML files, and each edit can be undone."),
-        tr("Problems and Preview update as you type. Effect estimates what a run would do from the meta-state."),
-        tr("A dry run generates and validates files. Plan and apply shows the changes and the gate result, then asks for approval."),
+        tr("Problems and the HCL update as you type. Changes estimates what a run would do from the meta-state."),
+        tr("A dry run generates and validates files. Review shows the changes and the gate result, then asks for approval."),
         tr("Press F1 in the editor, in a form or on a problem for an explanation."),
     };
     for (const QString &sentence : sentences)

@@ -42,7 +42,7 @@ private:
     QList<QComboBox *> m_choices;
     QLabel *m_heading = new QLabel;
     preview::CodeView *m_result = new preview::CodeView;
-    QPushButton *m_use = new QPushButton(tr("Use this text"));
+    QPushButton *m_use = new QPushButton(csis::shell::MergeDialog::tr("Use this text"));
 };
 
 } // namespace csis::shell

@@ -38,8 +38,7 @@ QString headlineOf(const desk::Review &review)
     case NoChanges:
         return SavedPlanView::tr("OpenTofu plans no changes.");
     case Planned:
-        return SavedPlanView::tr(
-            "The gate allows the changes below. Choose Plan and apply to review and approve them.");
+        return SavedPlanView::tr("The gate allows the changes below. Choose Review to approve them.");
     case Blocked:
         return SavedPlanView::tr("This change would be blocked. Choose Plan to see what you can do.");
     default:

@@ -28,7 +28,8 @@ FieldsPanel::FieldsPanel(int depth, QWidget *parent) : QWidget(parent), m_depth(
 
 void FieldsPanel::show(const FormContent &content, bool fresh)
 {
-    const bool same = content.kind == m_content.kind && content.path == m_content.path && content.traits == m_content.traits && m_body && !fresh;
+    // An item keeps its rows, and what is typed in them, when it moves in its list.
+    const bool same = content.kind == m_content.kind && content.path.mid(2) == m_content.path.mid(2) && content.traits == m_content.traits && m_body && !fresh;
     m_content = content;
     if (!same)
         build();

@@ -49,7 +49,7 @@ QString sectionTitle(schema::Section section)
     case General:
         break;
     case Size:
-        return SectionText::tr("Size");
+        return SectionText::tr("Capacity");
     case Storage:
         return SectionText::tr("Storage");
     case Access:

@@ -91,7 +91,7 @@ ItemForm::~ItemForm()
 
 void ItemForm::setContent(const FormContent &content)
 {
-    const bool other = content.kind != d->content.kind || content.title != d->content.title
+    const bool other = content.kind != d->content.kind || (content.title != d->content.title && !d->acting)
         || content.file != d->content.file;
     d->content = content;
     if (!content.kind || !content.item.isMapping()) {

@@ -13,7 +13,7 @@ class TypedConfirmation : public QWidget
 {
     Q_DECLARE_TR_FUNCTIONS(csis::look::TypedConfirmation)
 public:
-    explicit TypedConfirmation(QWidget *parent);
+    explicit TypedConfirmation(QWidget *parent = nullptr);
 
     /// `danger` is a sentence. Without names, the widget is hidden and counts as confirmed.
     void ask(const QString &danger, const QStringList &names);

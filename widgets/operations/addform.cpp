@@ -118,7 +118,6 @@ QList<FormField> AddForm::storageRows() const
     const std::array kinds{tr("Disk, for one instance (EBS)"),
                            tr("Shared folder, for several instances (EFS)"), tr("Bucket (S3)")};
     FormField type = row(u"type"_s);
-    type.field.form.label = tr("Kind");
     const model::StorageBuilder *chosen = nullptr;
     for (const config::BuilderPtr &entry : m_project.builders.value(config::BuilderClass::Storage)) {
         const auto *builder = dynamic_cast<const model::StorageBuilder *>(entry.get());

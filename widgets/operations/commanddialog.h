@@ -47,7 +47,7 @@ Q_SIGNALS:
 private:
     run::StopClicks m_stopClicks;
     CommandForm *m_form;
-    look::TypedConfirmation *m_typed = new look::TypedConfirmation(this);
+    look::TypedConfirmation *m_typed = new look::TypedConfirmation;
     QPlainTextEdit *m_output;
     QProgressBar *m_progress;
     look::MessageBar *m_result;

@@ -245,7 +245,7 @@ void EditSheet::setFields(const QList<FormField> &fields, const Names &names, co
         row.path = field.path;
         row.shape = shape;
         row.problems = new QLabel(this);
-        row.problems->setObjectName(field.path);
+        row.problems->setObjectName(field.path + u"-problems"_s);
         row.problems->setWordWrap(true);
         row.problems->hide();
         connect(input, &SheetInput::changed, this, [this, path = field.path] {

@@ -220,7 +220,7 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
         break;
     case OutlineGroup::Users:
         for (const model::User &user : tree->users)
-            rows.item(user, user.email);
+            rows.item(user, user.email == user.name ? QString() : user.email);
         break;
     case OutlineGroup::Builders:
         for (const auto &list : tree->builders) {

@@ -56,7 +56,7 @@ RunState plannedRun(const QList<lifecycle::Root> &roots, const RunChoice &choice
 {
     events::StepsPlanned plan;
     plan.steps.append({.id = u"write"_s, .title = PlanWords::tr("Write the generated files"),
-                       .why = PlanWords::tr("Writes the files shown in Preview. All later steps use them.")});
+                       .why = PlanWords::tr("Writes the files shown under All files. All later steps use them.")});
     for (const lifecycle::Root &root : roots) {
         if (!choice.lifecycles.contains(root.lifecycle))
             continue;

@@ -20,8 +20,9 @@ QString inColor(const QString &text, look::Role role)
 }
 
 // Red and the present tense are for what will happen.
-QString summaryRow(const desk::SummaryLine &line, bool isOff)
+QString summaryRow(const desk::SummaryLine &line, const desk::Review &review)
 {
+    const bool isOff = isCalledOff(review) && !line.applied;
     using desk::ReviewText;
     QString text = u"<b>%1</b>"_s.arg(ReviewText::item(line.item).toHtmlEscaped());
     if (!line.text.isEmpty())
@@ -31,7 +32,7 @@ QString summaryRow(const desk::SummaryLine &line, bool isOff)
     else if (!line.irreversible.isEmpty())
         text += u". <b>%1</b>"_s.arg(
             inColor(line.irreversible, line.isFinal ? look::Role::Destroy : look::Role::Text));
-    if (line.applied)
+    if (line.applied && !std::ranges::all_of(review.summary, &desk::SummaryLine::applied))
         text += u' ' + inColor(SummaryCard::tr("(applied)"), look::Role::Muted);
     if (!line.advice.isEmpty())
         text += u"<br>"_s + inColor(line.advice, look::Role::Warning);
@@ -77,7 +78,7 @@ SummaryCard::SummaryCard(const desk::Review &review, qsizetype limit)
     QString html = u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"3\">"_s;
     for (qsizetype i = 0; i < review.summary.size(); ++i) {
         if (i < limit || !review.summary[i].irreversible.isEmpty())
-            html += summaryRow(review.summary[i], isCalledOff(review) && !review.summary[i].applied);
+            html += summaryRow(review.summary[i], review);
     }
     if (!review.access.isEmpty())
         html += u"<tr><td style=\"white-space:nowrap\"><b>%1</b></td><td>%2</td><td></td></tr>"_s.arg(

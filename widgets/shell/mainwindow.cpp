@@ -80,10 +80,18 @@ MainWindow::MainWindow(QWidget *parent) : QMainWindow(parent)
         return QFileDialog::getExistingDirectory(this, title, m_workspace->root());
     };
     askTemplate = [this](const QStringList &names) {
+        const QHash<QString, QString> descriptions{{u"minimal"_s, tr("One file, with an instance and a volume")},
+                                                   {u"lab"_s, tr("One file, with two instances and shared storage")},
+                                                   {u"quickstart"_s, tr("Two instances and each kind of storage, for the sandbox")},
+                                                   {u"standard-aws"_s, tr("For a team: several files, with state in S3")},
+                                                   {u"standard-aws-posix"_s, tr("The same, with several groups of users")},
+                                                   {u"complete"_s, tr("Every feature, as a reference")}};
+        QStringList texts;
+        for (const QString &name : names)
+            texts.append(descriptions.contains(name) ? u"%1 (%2)"_s.arg(descriptions[name], name) : name);
         bool chosen = false;
-        const QString name = QInputDialog::getItem(this, tr("Start from a template"), tr("Template:"), names,
-                                                   0, false, &chosen);
-        return chosen ? name : QString();
+        const QString text = QInputDialog::getItem(this, tr("Start from a template"), tr("Template:"), texts, 0, false, &chosen);
+        return chosen ? names.value(texts.indexOf(text)) : QString();
     };
     m_workspace->itemActions = ItemActions{m_workspace, m_items, m_resources, m_editPage->navigator()};
     makeActions();
@@ -115,7 +123,7 @@ void MainWindow::makeActions()
                                 Q_EMIT openAsked(path);
                         }));
     always(actions->add(u"file.template"_s, u"template"_s, tr("Start from a &template…"), {},
-                        [this] { startFromTemplate({}); }));
+                        [this] { startFromTemplate(); }));
     always(actions->add(u"file.sandbox"_s, u"sandbox"_s, tr("Try the sand&box"), {}, {}));
     always(actions->add(u"file.stateless"_s, u"folder"_s, tr("Terraform &folder (stateless)…"), {}, {}));
     always(actions->add(u"file.quit"_s, {}, tr("&Quit"), {QKeySequence(Qt::CTRL | Qt::Key_Q)},
@@ -134,13 +142,6 @@ void MainWindow::makeActions()
     always(actions->add(u"file.clone"_s, {}, tr("Open a shared project…"), {}, {}));
     actions->add(u"team.get"_s, u"follow"_s, tr("&Get changes"), {}, {});
     actions->add(u"team.share"_s, u"share"_s, tr("&Share changes…"), {}, {});
-    actions->add(u"project.settings"_s, u"settings"_s, tr("Account and region"), {}, [this] {
-        const auto project = m_workspace->configuration();
-        if (const model::Builder *runtime = project ? project->defaultBuilder(config::BuilderClass::Runtime) : nullptr) {
-            m_workspace->jump(project->defaultsVersion > 0 ? Location{model::singleFile, {}} : project->locate(runtime->ref()));
-            Q_EMIT m_workspace->fieldNeeded(u"region"_s);
-        }
-    });
     for (const auto &[kind, text] : {std::pair(u"users"_s, tr("Add a user…")), std::pair(u"instances"_s, tr("Add an instance…")), std::pair(u"storages"_s, tr("Add a storage…"))})
         actions->add(u"project.add-"_s + kind, look::kindIcon(kind), text, {}, [this, kind] { m_items->startAdd(kind); });
     CommandCatalog::addActions(m_workspace);
@@ -203,10 +204,7 @@ void MainWindow::makePages()
 void MainWindow::connectPages()
 {
     connect(m_welcome, &Welcome::openAsked, m_workspace->action(u"file.open"_s), &QAction::trigger);
-    connect(m_welcome, &Welcome::templateAsked, this, &MainWindow::startFromTemplate);
     connect(m_welcome, &Welcome::sandboxAsked, m_workspace->action(u"file.sandbox"_s), &QAction::trigger);
-    connect(m_welcome, &Welcome::cloneAsked, m_workspace->action(u"file.clone"_s), &QAction::trigger);
-    connect(m_welcome, &Welcome::statelessAsked, m_workspace->action(u"file.stateless"_s), &QAction::trigger);
     connect(m_welcome, &Welcome::treeChosen, this, &MainWindow::openAsked);
     connect(m_welcome, &Welcome::newAsked, m_workspace->action(u"file.new"_s), &QAction::trigger);
     for (const auto signal :
@@ -270,14 +268,11 @@ void MainWindow::setRecent(const QStringList &paths)
 void MainWindow::setTemplates(const QStringList &names)
 {
     m_templates = names;
-    m_welcome->setTemplates(names);
 }
 
-void MainWindow::startFromTemplate(const QString &name)
+void MainWindow::startFromTemplate()
 {
-    const QString chosen = name.isEmpty() && m_templates.size() > 1 ? askTemplate(m_templates)
-                           : name.isEmpty()                         ? m_templates.value(0)
-                                                                    : name;
+    const QString chosen = m_templates.size() > 1 ? askTemplate(m_templates) : m_templates.value(0);
     if (chosen.isEmpty())
         return;
     const QString path = askFolder(tr("Folder for the new project"));

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "widgets/shell/accountguide.h"
 #include "widgets/shell/sharedstateguide.h"
+#include "widgets/statepage/itemhistory.h"
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/editpage/editpage.h"
@@ -54,6 +56,7 @@ public:
     StatePage *statePage() const { return m_statePage; }
     ResourceOperations *resources() const { return m_resources; }
     PreferencesUi *preferencesUi() const { return m_preferencesUi; }
+    AccountGuide *account() const { return m_account; }
     StatusLine *statusLine() const { return m_statusLine; }
     Palette *palette() const { return m_palette; }
     Actions *actions() const { return m_workspace->actions(); }
@@ -91,18 +94,19 @@ private:
     void makePages();
     void connectPages();
     void showPage(QWidget *page);
-    void startFromTemplate(const QString &name);
+    void startFromTemplate();
     void openPalette();
     void refreshTitle();
 
     Workspace *m_workspace = new Workspace(this);
     ItemOperations *m_items = new ItemOperations(m_workspace);
     ResourceOperations *m_resources = new ResourceOperations(m_workspace);
-    EditPage *m_editPage = new EditPage(m_workspace, m_items, m_resources);
+    EditPage *m_editPage = new EditPage(m_workspace, m_items, m_resources, new ItemHistory(m_workspace));
     MapPage *m_mapPage = new MapPage(m_workspace, m_items, m_resources);
     StatePage *m_statePage = new StatePage(m_workspace, m_resources);
     RunsPage *m_runsPage = new RunsPage(m_workspace, m_resources);
     SharedStateGuide *m_sharedState = new SharedStateGuide(m_workspace, m_items);
+    AccountGuide *m_account = new AccountGuide(m_workspace);
     PreferencesUi *m_preferencesUi = new PreferencesUi(m_workspace);
     StatusLine *m_statusLine = new StatusLine(m_workspace);
     Palette *m_palette = new Palette(this);

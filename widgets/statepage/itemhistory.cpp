@@ -27,6 +27,10 @@ ItemHistory::ItemHistory(Workspace *workspace) : m_workspace(workspace)
 {
     setAccessibleName(tr("History of the selected item"));
     setFrameShape(QFrame::NoFrame);
+    workspace->refresher()->add(u"history"_s, this, [this] {
+        if (isInView(parentWidget())) // it reads all records
+            refresh();
+    });
     setOpenLinks(false);
     document()->setDocumentMargin(look::space);
     connect(this, &QTextBrowser::anchorClicked, this,

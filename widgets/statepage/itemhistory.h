@@ -15,9 +15,8 @@ class ItemHistory : public QTextBrowser
 public:
     explicit ItemHistory(Workspace *workspace);
 
-    void refresh();
-
 private:
+    void refresh();
     QString runsHtml(const model::ItemRef &item) const;
     QString recordsHtml(const model::ItemRef &item) const;
 

@@ -87,6 +87,7 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
 QFormLayout *ProjectWizard::addStep(const QString &title, QLabel *introduction)
 {
     auto *heading = new QLabel(title);
+    heading->setObjectName(u"heading"_s);
     heading->setFont(look::Look::heading(font()));
     introduction->setTextFormat(Qt::PlainText);
     introduction->setWordWrap(true);
@@ -111,6 +112,25 @@ void ProjectWizard::addPathRow(QFormLayout *form, const QString &label, QLineEdi
     form->addRow(label, field);
 }
 
+void ProjectWizard::askOnlyForAccount(const QString &region)
+{
+    m_asksOnlyForAccount = true;
+    setWindowTitle(tr("Account and region"));
+    m_steps->widget(0)->findChild<QLabel *>(u"heading"_s)->setText(windowTitle());
+    m_region->setText(region);
+    m_withoutAccount->hide();
+    m_withAccount->hide();
+    m_back->hide();
+}
+
+void ProjectWizard::propose(const QString &directory, const QString &user, const QString &keyFile)
+{
+    for (const auto &[field, text] : {std::pair(m_directory, directory), {m_user, user}, {m_key, keyFile}}) {
+        if (field->text().isEmpty())
+            field->setText(text);
+    }
+}
+
 void ProjectWizard::setProfiles(const QStringList &profiles)
 {
     const QString typed = m_profile->currentText();
@@ -118,7 +138,8 @@ void ProjectWizard::setProfiles(const QStringList &profiles)
     m_profile->addItems(profiles);
     if (!typed.isEmpty())
         m_profile->setEditText(typed);
-    (m_profile->currentText().isEmpty() ? m_withoutAccount : m_withAccount)->setChecked(true);
+    (m_profile->currentText().isEmpty() && !m_asksOnlyForAccount ? m_withoutAccount : m_withAccount)
+        ->setChecked(true);
     if (m_withoutAccount->isChecked())
         m_withoutAccount->setFocus();
 }
@@ -127,6 +148,11 @@ void ProjectWizard::setDiscovered(const Result<live::StarterValues> &account)
 {
     if (!account) {
         showError(account.error().message);
+        return;
+    }
+    if (m_asksOnlyForAccount) {
+        accept();
+        Q_EMIT accountChosen(*account);
         return;
     }
     m_account = *account;
@@ -190,6 +216,7 @@ void ProjectWizard::setBusy(bool busy)
     m_steps->setEnabled(!busy);
     updateButtons();
     (m_steps->currentIndex() == 0 ? static_cast<QWidget *>(m_profile) : m_directory)->setFocus();
+    m_directory->selectAll();
 }
 
 void ProjectWizard::updateButtons()

@@ -27,6 +27,10 @@ class ProjectWizard : public QDialog
     Q_OBJECT
 public:
     explicit ProjectWizard(QWidget *parent);
+    /// For a project that exists. It then ends after the first step, with accountChosen().
+    void askOnlyForAccount(const QString &region);
+    /// Fills the fields of the second step that are still empty.
+    void propose(const QString &directory, const QString &user, const QString &keyFile);
     void setProfiles(const QStringList &profiles);
     /// The response to discoveryAsked().
     void setDiscovered(const Result<live::StarterValues> &account);
@@ -36,6 +40,7 @@ Q_SIGNALS:
     void discoveryAsked(const QString &profile, const QString &region, const QString &vpc);
     /// `arguments` is an `init-config` command line.
     void creationAsked(const QStringList &arguments);
+    void accountChosen(const csis::live::StarterValues &account);
     void signInAsked();
 
 private:
@@ -62,6 +67,7 @@ private:
     QPushButton *m_back = new QPushButton(csis::shell::ProjectWizard::tr("Back"));
     QPushButton *m_next = new QPushButton;
     live::StarterValues m_account;
+    bool m_asksOnlyForAccount = false;
 };
 
 } // namespace csis::shell

@@ -9,7 +9,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QListWidget>
-#include <QMenu>
 #include <QPushButton>
 
 using namespace Qt::StringLiterals;
@@ -18,8 +17,7 @@ namespace csis::shell {
 
 Welcome::Welcome(QWidget *parent)
     : QWidget(parent), m_recent(new QListWidget), m_recentTitle(new QLabel(tr("Recent projects"))),
-      m_open(new QPushButton(look::icon(u"open"_s, look::Role::Accent), tr("&Open project…"))),
-      m_template(new QPushButton(look::icon(u"template"_s), tr("Start from a &template…")))
+      m_open(new QPushButton(look::icon(u"open"_s, look::Role::Accent), tr("&Open project…")))
 {
     auto *title = new QLabel(tr("AWS instances and storage, described in YAML"));
     QFont large = look::Look::heading(font());
@@ -32,14 +30,7 @@ Welcome::Welcome(QWidget *parent)
     sandbox->setToolTip(tr("Opens a copy of the example project; its runs go to a sandbox on this computer"));
     auto *create = new QPushButton(tr("&New project…"));
     connect(create, &QPushButton::clicked, this, &Welcome::newAsked);
-    auto *terraform = new QPushButton(look::icon(u"folder"_s), tr("Terrafor&m folder…"));
-    connect(terraform, &QPushButton::clicked, this, &Welcome::statelessAsked);
-    auto *terraformHint = new QLabel(tr("Check, plan and adopt in any Terraform folder, without a state file."));
-    terraformHint->setWordWrap(true);
-    terraformHint->setForegroundRole(QPalette::PlaceholderText);
-    auto *clone = new QPushButton(look::icon(u"follow"_s), tr("Open a shared project…"));
-    connect(clone, &QPushButton::clicked, this, &Welcome::cloneAsked);
-    for (QPushButton *button : {m_open, create, m_template, sandbox, clone, terraform})
+    for (QPushButton *button : {m_open, create, sandbox})
         button->setAutoDefault(true);
     m_recentTitle->setFont(look::Look::heading(font()));
     m_recentTitle->setBuddy(m_recent);
@@ -61,15 +52,9 @@ Welcome::Welcome(QWidget *parent)
     connect(&look::Look::instance(), &look::Look::changed, create, [create] { look::emphasize(create, look::Role::Accent); });
     buttons->addWidget(create);
     buttons->addWidget(m_open);
-    buttons->addWidget(m_template);
     buttons->addWidget(sandbox);
     buttons->addStretch(1);
     layout->addLayout(buttons);
-    auto *terraformRow = new QHBoxLayout;
-    terraformRow->addWidget(clone);
-    terraformRow->addWidget(terraform);
-    terraformRow->addWidget(terraformHint, 1);
-    layout->addLayout(terraformRow);
     layout->addSpacing(look::spaceSmall);
     layout->addWidget(m_recentTitle);
     layout->addWidget(m_recent);
@@ -84,28 +69,11 @@ Welcome::Welcome(QWidget *parent)
     outer->addStretch(3);
 
     connect(m_open, &QPushButton::clicked, this, &Welcome::openAsked);
-    connect(m_template, &QPushButton::clicked, this, [this] { Q_EMIT templateAsked({}); });
     connect(sandbox, &QPushButton::clicked, this, &Welcome::sandboxAsked);
     connect(m_recent, &QListWidget::itemActivated, this,
             [this](const QListWidgetItem *item) { Q_EMIT treeChosen(item->data(Qt::UserRole).toString()); });
     setFocusProxy(m_open);
     setRecent({});
-}
-
-void Welcome::setTemplates(const QStringList &names)
-{
-    auto *menu = new QMenu(m_template);
-    menu->setAccessibleName(tr("Templates"));
-    const QHash<QString, QString> descriptions{{u"minimal"_s, tr("One file, with an instance and a volume")},
-                                               {u"quickstart"_s, tr("Two instances and each kind of storage, for the sandbox")},
-                                               {u"standard-aws"_s, tr("For a team: several files, with state in S3")},
-                                               {u"standard-aws-posix"_s, tr("The same, with several groups of users")},
-                                               {u"complete"_s, tr("Every feature, as a reference")}};
-    for (const QString &name : names)
-        menu->addAction(descriptions.contains(name) ? u"%1 (%2)"_s.arg(descriptions[name], name) : name, this, [this, name] { Q_EMIT templateAsked(name); })->setObjectName(u"template."_s + name);
-    if (QMenu *before = m_template->menu())
-        before->deleteLater();
-    m_template->setMenu(names.isEmpty() ? nullptr : menu);
 }
 
 void Welcome::setRecent(const QStringList &paths)

@@ -17,8 +17,6 @@ class Welcome : public QWidget
 public:
     explicit Welcome(QWidget *parent = nullptr);
 
-    /// The example trees that the template button offers, by their names.
-    void setTemplates(const QStringList &names);
     /// Trees opened lately, the newest first.
     void setRecent(const QStringList &paths);
 
@@ -26,17 +24,12 @@ Q_SIGNALS:
     void openAsked();
     void newAsked();
     void treeChosen(const QString &path);
-    /// With one of the templates.
-    void templateAsked(const QString &name);
     void sandboxAsked();
-    void statelessAsked();
-    void cloneAsked();
 
 private:
     QListWidget *m_recent;
     QLabel *m_recentTitle;
     QPushButton *m_open;
-    QPushButton *m_template;
 };
 
 } // namespace csis::shell

@@ -26,7 +26,7 @@ public:
     {
         options.text("dest", m_destination, "The new project's directory", OptionSet::Presence::Required);
         options.text("--from", m_template,
-                     "The template: quickstart (default), minimal (a single file), standard-aws (default with --profile), "
+                     "The template: quickstart (default), minimal or lab (a single file), standard-aws (default with --profile), "
                      "standard-aws-posix or complete");
         options.flag("--force", m_force, "Overwrite existing files");
         options.text("--profile", m_profile,
