@@ -9886,6 +9886,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Plan: %1</source>
         <translation>Plan: %1</translation>
     </message>
+    <message>
+        <source>Delete everything</source>
+        <translation>Alles löschen</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::RunView</name>
@@ -10067,6 +10071,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>What was not applied</source>
         <translation>Was nicht angewendet wurde</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
     </message>
 </context>
 <context>
@@ -19016,8 +19024,8 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>This snapshot exists only in the sandbox. Take its snapshot_id out of the YAML before you share the project or apply it to AWS.</source>
-        <translation>Diesen Snapshot gibt es nur in der Sandbox. Entfernen Sie seine snapshot_id aus dem YAML, bevor Sie das Projekt teilen oder in AWS anwenden.</translation>
+        <source>%1 exists only in the sandbox. Take it out of the YAML before you share the project or apply it to AWS.</source>
+        <translation>%1 gibt es nur in der Sandbox. Entfernen Sie den Snapshot aus dem YAML, bevor Sie das Projekt teilen oder in AWS anwenden.</translation>
     </message>
 </context>
 <context>

@@ -11,6 +11,28 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::studio {
+namespace {
+
+void warnWhileDeclared(shell::Workspace *workspace, const QString &snapshot)
+{
+    const auto update = [workspace, snapshot, wasDeclared = false]() mutable {
+        const auto project = workspace->configuration();
+        if (!project ||
+            wasDeclared == std::ranges::contains(project->storages, snapshot, &model::Storage::snapshotId))
+            return;
+        look::MessageBar *bar = workspace->message(shell::Topic::SandboxSnapshot);
+        if (std::exchange(wasDeclared, !wasDeclared))
+            bar->dismiss();
+        else
+            bar->showMessage(look::MessageBar::Kind::Warning,
+                             CommandLauncher::tr("%1 exists only in the sandbox. Take it out of the YAML "
+                                                 "before you share the project or apply it to AWS.")
+                                 .arg(snapshot));
+    };
+    QObject::connect(workspace, &shell::Workspace::verdictChanged, workspace->project(), update);
+}
+
+} // namespace
 
 CommandLauncher::CommandLauncher(shell::MainWindow *window, SaveGuard *saving,
                                  std::function<Invocation()> project)
@@ -143,10 +165,8 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
 void CommandLauncher::finishRestore(shell::CommandDialog *dialog)
 {
     if (m_workspace->target() == run::Target::Sandbox)
-        m_workspace->message(shell::Topic::Command)
-            ->showMessage(look::MessageBar::Kind::Warning,
-                          tr("This snapshot exists only in the sandbox. Take its snapshot_id out of the YAML "
-                             "before you share the project or apply it to AWS."));
+        warnWhileDeclared(m_workspace, dialog->value(u"name"_s));
+    m_workspace->action(u"tools.validate"_s)->trigger(); // the edit may have been read already
     const QString storage = safeName(dialog->value(u"--as"_s));
     if (storage.isEmpty())
         return;

@@ -41,6 +41,7 @@ struct PastRunReader {
     }
     void take(const events::Forecast &forecast) { run.changes = forecast.items; }
     void take(const events::Remaining &remaining) { run.remaining = remaining; }
+    void take(const events::Ask &ask) { run.isShutdown |= ask.id == events::Ask::shutdown; }
     void take(const events::Plan &plan) { run.plans.insert(plan.root, plan.counts); }
     void take(const events::Gate &gate) { run.gates.insert(gate.root, gate::outcomeName(gate.verdict)); }
     void take(const events::RunFinished &finished)

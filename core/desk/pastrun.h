@@ -44,6 +44,7 @@ struct PastRun {
     QMap<QString, QString> gates;  ///< root -> verdict
     QList<events::PendingItem> changes = {}; ///< what it set out to do
     std::optional<events::Remaining> remaining = {};
+    bool isShutdown = false;
     bool going = false;            ///< its process still lives (said by who looks at the computer)
 };
 

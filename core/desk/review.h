@@ -152,6 +152,7 @@ struct Review
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
     std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
     QStringList finalLosses = {};                    ///< those of `warnings` that announce one
+    QStringList details = {};                        ///< those that the summary has in short
     bool isUntouched = false;                        ///< the run certainly changed nothing
 
     bool asksToDelete() const { return nameQuestion && !asksToRevoke(); }

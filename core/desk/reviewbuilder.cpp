@@ -167,6 +167,8 @@ void ReviewBuilder::take(const events::Ask &ask)
 
 void ReviewBuilder::take(const events::Note &note)
 {
+    if (note.isDetail)
+        m_details.append(note.text);
     if (note.isFinal)
         m_finalLosses.append(note.text);
     else
@@ -417,6 +419,7 @@ Review ReviewBuilder::build() const
                   .warnings = m_finalLosses + m_warnings,
                   .remaining = m_remaining,
                   .finalLosses = m_finalLosses,
+                  .details = m_details,
                   // An unattended apply can revoke access even though it is blocked.
                   .isUntouched =
                       !m_hasApproval && (m_started.options.asks() || !m_started.options.applies())};

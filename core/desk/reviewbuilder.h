@@ -77,6 +77,7 @@ private:
     QStringList m_warnings;
     QStringList m_results;
     QStringList m_finalLosses;
+    QStringList m_details;
     bool m_hasApproval = false;
     QList<RunBlock> m_blocks;
     QList<RunBlock> m_failures;

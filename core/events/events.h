@@ -57,6 +57,7 @@ struct Note
     QString text;
     bool isResult = false; ///< it tells what has happened, not what will
     bool isFinal = false;  ///< it announces a loss of which no copy is kept
+    bool isDetail = false; ///< the summary says the same in short
 };
 
 /// One step of a run. The steps of a root module share a parent, which has no command.
@@ -173,6 +174,7 @@ struct Ask
 {
     /// The ID of the question whether to revoke access although the run cannot go on.
     static constexpr QLatin1StringView revocation{"revoke"};
+    static constexpr QLatin1StringView shutdown{"destroy"};
 
     QString id;
     QString root;

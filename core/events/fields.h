@@ -164,7 +164,8 @@ CSIS_FIELDS(TargetChecked, always("kind", &T::kind), always("description", &T::d
             always("accounts", &T::accounts));
 CSIS_FIELDS(Blocked, always("reason", &T::reason), always("message", &T::message),
             always("remedies", &T::remedies));
-CSIS_FIELDS(Note, always("text", &T::text), ifSet("result", &T::isResult), ifSet("final", &T::isFinal));
+CSIS_FIELDS(Note, always("text", &T::text), ifSet("result", &T::isResult), ifSet("final", &T::isFinal),
+            ifSet("detail", &T::isDetail));
 CSIS_FIELDS(Step, always("id", &T::id), always("title", &T::title), always("kind", &T::kind),
             ifSet("parent", &T::parent), ifSet("lifecycle", &T::lifecycle), ifSet("root", &T::root),
             ifSet("phase", &T::phase), ifSet("command", &T::command), ifSet("why", &T::why),

@@ -45,6 +45,17 @@ class TestRun : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void overlappingStepsCountOnce()
+    {
+        RunState state;
+        const QDateTime start = QDateTime::currentDateTime();
+        for (const int delay : {0, 5})
+            state.steps.append({{.id = QString::number(delay), .title = {}, .lifecycle = u"storage"_s}, StepState::Ok, start.addSecs(delay), 10.5, 0, {}});
+        RunModel model;
+        model.setState(state);
+        QCOMPARE(model.index(0, RunModel::Time).data().toString(), u"0:15"_s);
+    }
+
     void eventsSplitAnywhere()
     {
         const QByteArray bytes = story();

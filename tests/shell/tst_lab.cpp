@@ -6,6 +6,7 @@
 #include "tests/shell/userinput.h"
 #include "tests/support/wholerun.h"
 #include "widgets/look/look.h"
+#include "widgets/run/historyview.h"
 #include "widgets/shell/sharedialog.h"
 #include "widgets/statepage/billedview.h"
 #include "widgets/welcome/projectwizard.h"
@@ -302,6 +303,8 @@ private Q_SLOTS:
         QVERIFY(!button(window(), u"Delete everything"_s)->isEnabled());
         QTest::keyClicks(window().focusWidget(), u"lab"_s);
         CSIS_SHOWS(window(), u"Deleted without a copy The storage 'shared'"_s);
+        QTRY_VERIFY(window().runsPage()->view()->history()->list()->topLevelItem(0)->text(0).startsWith(
+            u"Delete everything"_s));
         keepPictures(&window(), u"lab-shutdown"_s);
         click(window(), u"Delete everything"_s);
         awaitReview(*m_studio, Status::Applied);

@@ -275,7 +275,8 @@ private Q_SLOTS:
         press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
         const run::RunState &state = studio.window().runsPage()->current()->state();
         QTRY_COMPARE(state.phase, run::RunState::Phase::Running);
-        QAbstractButton *stop = button(*studio.window().findChild<QWidget *>(u"toolbar"_s), u"Stop"_s);
+        QAbstractButton *stop =
+            button(*studio.window().findChild<QWidget *>(u"toolbar"_s), u"Stop the run"_s);
         QVERIFY(stop);
         for (int i = 0; i < 2; ++i)
             QTest::mouseClick(stop, Qt::LeftButton);

@@ -10,6 +10,7 @@
 #include "widgets/look/look.h"
 #include "widgets/operations/commanddialog.h"
 #include "widgets/preview/codeview.h"
+#include "widgets/run/historyview.h"
 #include "widgets/shell/mainwindow.h"
 #include "widgets/welcome/projectwizard.h"
 
@@ -299,6 +300,7 @@ private Q_SLOTS:
         QCOMPARE(review().approvable.keys(), QStringList{u"disks"_s});
         QVERIFY(!button(window(), u"Apply"_s)->isEnabled());
         QTest::keyClicks(window().focusWidget(), u"scratch"_s);
+        QVERIFY(!visibleText(*window().runsPage()).contains(u"will be deleted"_s)); // the summary says it
         screenshot(u"destroy"_s);
         click(window(), u"Apply"_s);
         awaitStatus(Status::Applied);
@@ -425,8 +427,14 @@ private Q_SLOTS:
         QVERIFY(editor()->find(u"ubuntu-24.04"_s));
         QTest::keyClicks(editor(), u"debian-13"_s);
         save();
-        press(window(), Qt::Key_F8);
-        acceptQuickFix(*m_studio);
+        press(window(), Qt::Key_Escape);
+        press(window(), Qt::Key_Period, Qt::ControlModifier);
+        QTRY_VERIFY(qobject_cast<QMenu *>(QApplication::activePopupWidget()));
+        auto *fixes = qobject_cast<QMenu *>(QApplication::activePopupWidget());
+        const QList<QAction *> offered = fixes->actions();
+        const auto replace = std::ranges::find(offered, u"Replace instance web…"_s, &QAction::text);
+        QVERIFY(replace != offered.end());
+        QTest::mouseClick(fixes, Qt::LeftButton, {}, fixes->actionGeometry(*replace).center());
         finishCommand(u"Mark for replacement"_s);
         QTRY_COMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
         QTRY_VERIFY(window().editPage()->effect()->sentences().value(0).startsWith(
@@ -465,6 +473,7 @@ private Q_SLOTS:
             for (const char *name : {"AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE", "AWS_ENDPOINT_URL"})
                 qunsetenv(name);
         });
+        qputenv("USER", "proposed");
         Studio fresh;
         fresh.controller().setCommandLine(environment("CSIS_PROGRAM"));
         fresh.controller().show();
@@ -481,6 +490,7 @@ private Q_SLOTS:
         QVERIFY(fresh.settle());
         QCOMPARE(fresh.session().verdict()->count(Severity::Error), 0);
         QVERIFY(fresh.session().bytes(u"csis.yaml"_s).contains("profile: lab"));
+        QVERIFY(fresh.window().workspace()->configuration()->user(u"proposed"_s));
 
         Studio trial(u"lab"_s);
         trial.playScript({});

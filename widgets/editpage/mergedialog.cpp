@@ -59,6 +59,7 @@ QWidget *MergeDialog::makeConflicts(const QList<config::TextConflict> &conflicts
     list->setSelectionMode(QAbstractItemView::NoSelection);
     list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     list->header()->setSectionResizeMode(QHeaderView::Stretch);
+    list->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
     for (const config::TextConflict &conflict : conflicts) {
         const QString place = conflict.path.isEmpty() ? m_file : conflict.path.join(u" › "_s);
         auto *row = new QTreeWidgetItem(list, {place, shown(conflict.mine), shown(conflict.theirs)});

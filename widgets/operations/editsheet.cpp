@@ -145,6 +145,10 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     layout->addLayout(buttons);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_apply, &QPushButton::clicked, this, &EditSheet::apply);
+    connect(&look::Look::instance(), &look::Look::changed, this, [this] {
+        if (m_made && isSettled())
+            take(m_made);
+    });
     connect(&m_soon, &QTimer::timeout, this, &EditSheet::start);
 }
 

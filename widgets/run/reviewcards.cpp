@@ -208,7 +208,7 @@ void ReviewCards::rebuild()
             !item.applied && std::ranges::any_of(item.resources, [](const desk::ResourceChange &one) {
                 return one.progress.has_value();
             });
-        return !showsDetails() && !isUnderWay && !item.isExposed;
+        return !showsDetails() && !isUnderWay && (!item.isExposed || isCalledOff(m_review));
     });
     for (const desk::ItemChanges &item : items.mid(0, m_limit))
         layout->addWidget(itemCard(item));
@@ -273,7 +273,9 @@ void ReviewCards::addNotes(QLayout *layout) const
     };
     const QStringList losses = m_review.asksToDelete() ? m_review.finalLosses : QStringList();
     QStringList others = m_review.warnings;
-    others.removeIf([&](const QString &one) { return losses.contains(one); });
+    others.removeIf([&](const QString &one) {
+        return losses.contains(one) || (!showsDetails() && m_review.details.contains(one));
+    });
     add(tr("Deleted without a copy"), look::Role::Destroy, losses);
     add(!m_review.asksToDelete() ? tr("Notes")
         : losses.isEmpty()       ? tr("What is deleted")

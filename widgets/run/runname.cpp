@@ -30,6 +30,8 @@ QString runName(const desk::PastRun &run)
         return RunName::tr("Account preparation");
     if (run.kind == events::RunKind::Bake)
         return RunName::tr("Bake images");
+    if (run.isShutdown)
+        return RunName::tr("Delete everything");
     if (run.options.isDryRun())
         return RunName::tr("Dry run");
     QStringList parts;

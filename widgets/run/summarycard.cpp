@@ -34,11 +34,15 @@ QString summaryRow(const desk::SummaryLine &line, const desk::Review &review)
             inColor(line.irreversible, line.isFinal ? look::Role::Destroy : look::Role::Text));
     if (line.applied && !std::ranges::all_of(review.summary, &desk::SummaryLine::applied))
         text += u' ' + inColor(SummaryCard::tr("(applied)"), look::Role::Muted);
-    if (!line.advice.isEmpty())
+    const auto planned = std::ranges::find(review.items, line.item, &desk::ItemChanges::item);
+    if (!line.advice.isEmpty() &&
+        (planned == review.items.end() || !planned->blocked)) // its block has the advice
         text += u"<br>"_s + inColor(line.advice, look::Role::Warning);
-    return u"<tr><td style=\"white-space:nowrap;padding-right:8px\"><b>%1</b></td><td>%2</td>"
+    return u"<tr><td style=\"white-space:nowrap;padding-right:8px\"><b>%1</b></td><td width=\"100%\">%2</td>"
            u"<td align=\"right\" style=\"white-space:nowrap\">%3</td></tr>"_s.arg(
-               inColor(desk::ChangeSummary::actionText(line),
+               inColor(line.isApplicable && line.action == desk::ReviewAction::Destroy
+                           ? SummaryCard::tr("Delete")
+                           : desk::ChangeSummary::actionText(line),
                        line.applied || isOff ? look::Role::Muted : actionRole(line.action)),
                text, line.cost.isEmpty() ? QString() : costInWords(line.cost).toHtmlEscaped());
 }

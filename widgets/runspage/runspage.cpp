@@ -419,6 +419,8 @@ void RunsPage::reportResult()
             m_workspace->live()->setActivity(
                 {block.item}, {tr("apply failed"), LiveStatus::Activity::Phase::Failed, block.title});
     }
+    const QString result = tr("Run result: %1.").arg(desk::ReviewText::headline(review));
+    m_workspace->message(Topic::Run)->dismiss();
     if (m_follower->choice().isShutdown && m_follower->state().exitCode == 0)
         m_workspace->message(Topic::Run)
             ->showMessage(Ok, tr("The deletion has finished. State lists what is still billed."),
@@ -430,8 +432,10 @@ void RunsPage::reportResult()
                 Error,
                 tr("The run ended before it reached the AWS account. If your session has expired, sign in."),
                 {m_workspace->action(u"command.sign-in"_s), m_workspace->action(u"run.review"_s)});
-    else
-        notify(failed ? Error : Info, tr("Run result: %1.").arg(desk::ReviewText::headline(review.status)));
+    else if (failed || review.leavesChanges())
+        notify(failed ? Error : Warning, result);
+    else if (!m_review->isVisible())
+        m_workspace->showStatus(result);
 }
 
 void RunsPage::applyRemedy(const desk::Remedy &remedy)

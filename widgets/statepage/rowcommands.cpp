@@ -207,7 +207,7 @@ Result<CommandRequest> RowCommands::restore() const
     const DeployedRow row = m_rows.value(0);
     if (!project || m_rows.size() != 1 || !row.snapshots || row.snapshots->isEmpty())
         return unavailable(tr("Select one EBS volume that has a snapshot."));
-    CommandField snapshot{tr("Snapshot"), {}};
+    CommandField snapshot{tr("Snapshot"), u"name"_s};
     for (const operations::SnapshotStatus &one : *row.snapshots)
         snapshot.choices.append({one.id, u"%1 (%2)"_s.arg(DeployedModel::timeText(one.taken), one.id)});
     const CommandField name{.label = tr("New storage"),

@@ -18,6 +18,7 @@ enum class Topic {
     DeletedFile,
     Sharing,
     Command,
+    SandboxSnapshot,
     Guide,
 };
 

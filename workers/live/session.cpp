@@ -58,7 +58,12 @@ Session::Session(QObject *parent) : QObject(parent), m_treeDisk(new TreeDisk)
         m_firstComes = false;
         Q_EMIT openFailed(message);
     });
-    connect(m_treeDisk, &TreeDisk::folderMissing, this, &Session::folderMissing);
+    connect(m_treeDisk, &TreeDisk::folderMissing, this, [this] {
+        if (!m_open)
+            return;
+        Q_EMIT folderMissing();
+        judge(); // no read will end the wait for a verdict
+    });
     connect(m_treeDisk, &TreeDisk::relocated, this, [this](const QString &root, const QString &problem) {
         if (problem.isEmpty()) {
             m_root = root;

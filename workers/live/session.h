@@ -115,7 +115,7 @@ Q_SIGNALS:
     void opened(const QString &root);
     void openFailed(const QString &message);
     void closed();
-    /// A save found that the project's folder is gone.
+    /// The project's folder is gone.
     void folderMissing();
     void relocated(const QString &problem);
     void filesChanged();

@@ -170,6 +170,8 @@ void TreeDisk::read(bool first)
         if (first) {
             m_root.clear();
             Q_EMIT openFailed(tree.error().message);
+        } else if (!QFileInfo::exists(m_root)) {
+            Q_EMIT folderMissing();
         }
         return;
     }

@@ -154,7 +154,9 @@ StageResult RemovalReview::confirmShutdown()
         lifecycle::RemovalDecision decision =
             lifecycle::decideRemoval(*m_run.emitted, meta, m_run.options(), item);
         decision.reason.clear();
-        m_run.note(removalNote(m_run, decision), lifecycle::isFinalLoss(*m_run.emitted, meta, decision));
+        events::Note note = removalNote(m_run, decision);
+        note.isFinal = lifecycle::isFinalLoss(*m_run.emitted, meta, decision);
+        m_run.sendNote(note);
     }
     for (const QString &name : meta.launchParams.keys()) {
         if (meta::Resources(meta).find(aws::instancesKind, name).retained)
@@ -169,7 +171,8 @@ StageResult RemovalReview::confirmShutdown()
     }
     const QString &id = m_run.emitted->settings.id;
     if (!m_run.request.asksForNames ||
-        m_run.askForName(u"destroy"_s, tr("Type the project's name, %1, to shut it down:").arg(id), id))
+        m_run.askForName(events::Ask::shutdown, tr("Type the project's name, %1, to shut it down:").arg(id),
+                         id))
         return StageResult::Done;
     return m_run.report(tr("That is not the project's name. Nothing was deleted."));
 }

@@ -165,25 +165,26 @@ bool isTerminated(const RunContext &context, const lifecycle::RemovalDecision &r
 
 } // namespace
 
-QString removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal)
+events::Note removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal)
 {
     const QString &name = removal.item.name;
     if (removal.item.kind == aws::instancesKind && isTerminated(context, removal))
-        return tr("The instance '%1' (%2) is already terminated, so no snapshot is taken.")
-            .arg(name, removal.id);
+        return {tr("The instance '%1' (%2) is already terminated, so no snapshot is taken.")
+                    .arg(name, removal.id)};
     if (removal.item.kind != "storages"_L1 ||
         !process::aside([&] { return isVolumeLost(context.tree, name); }).value_or(false))
-        return lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal);
+        return {.text = lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal),
+                .isDetail = true};
     const Result<QList<StorageSnapshot>> snapshots =
         process::aside([&] { return listSnapshots(context.tree, name); });
     const QString gone = tr("The volume of storage '%1' (%2) is already gone, so no snapshot is taken.")
                              .arg(name, removal.id) +
                          u' ';
     if (!snapshots)
-        return gone + snapshots.error().message;
-    return gone + (snapshots->isEmpty()
-                       ? tr("It has no snapshot.")
-                       : tr("Its newest snapshot is %1.").arg(snapshots->first().snapshot.id));
+        return {gone + snapshots.error().message};
+    return {gone + (snapshots->isEmpty()
+                        ? tr("It has no snapshot.")
+                        : tr("Its newest snapshot is %1.").arg(snapshots->first().snapshot.id))};
 }
 
 StageResult checkIntent(RunContext &context)
@@ -205,7 +206,7 @@ StageResult checkIntent(RunContext &context)
         return result;
     for (const lifecycle::RemovalDecision &removal : review.removals) {
         if (context.covers(removal.item) && lifecycle::isDeployed(context.tree.meta, removal.item))
-            context.note(removalNote(context, removal));
+            context.sendNote(removalNote(context, removal));
     }
     return StageResult::Done;
 }

@@ -35,6 +35,6 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
 QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes);
 
 /// What becomes of a removed item. It asks AWS whether a volume still exists.
-QString removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal);
+events::Note removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal);
 
 } // namespace csis::runs

@@ -90,16 +90,11 @@ bool RunSession::askForName(const QString &question, const QString &prompt, cons
     return matches;
 }
 
-void RunSession::note(const QString &text, bool isFinal) const
+void RunSession::sendNote(events::Note note) const
 {
-    console.say(conceal(text));
-    events.send(events::Note{conceal(text), false, isFinal});
-}
-
-void RunSession::noteResult(const QString &text) const
-{
-    console.say(conceal(text));
-    events.send(events::Note{conceal(text), true});
+    note.text = conceal(note.text);
+    console.say(note.text);
+    events.send(note);
 }
 
 Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, const QString &root)

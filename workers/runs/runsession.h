@@ -65,9 +65,10 @@ struct RunSession : Channels
     /// Shows `prompt`, and returns whether the user types `name`.
     bool askForName(const QString &question, const QString &prompt, const QString &name) const;
     /// Prints a line that the review also shows, without decrypted values.
-    void note(const QString &text, bool isFinal = false) const;
+    void note(const QString &text) const { sendNote({text}); }
+    void sendNote(events::Note note) const;
     /// The same for something that has happened, which is no reason to ask for another approval.
-    void noteResult(const QString &text) const;
+    void noteResult(const QString &text) const { sendNote({text, true}); }
     QString conceal(const QString &text) const { return opened ? opened->conceal(text) : text; }
 };
 
