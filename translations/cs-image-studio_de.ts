@@ -6578,7 +6578,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>The desired state. Archived and destroyed storages cannot be attached.</source>
-        <translation>Der gewünschte Zustand. Archivierte und gelöschte Speicher lassen sich nicht anbinden.</translation>
+        <translation>Der gewünschte Zustand. Archivierte und gelöschte Speicher lassen sich nicht anhängen.</translation>
     </message>
     <message>
         <source>When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.</source>
@@ -8835,7 +8835,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>%1 will be created.</source>
-        <translation>%1 wird angelegt.</translation>
+        <translation>%1 wird erstellt.</translation>
     </message>
     <message>
         <source>%1 will be replaced. Its root volume is deleted after a snapshot; its storages are kept.</source>
@@ -9396,6 +9396,34 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Cloud</source>
         <translation>Cloud</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>läuft</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>fertig</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>blockiert</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>übersprungen</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
     </message>
 </context>
 <context>
@@ -13955,7 +13983,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Apply to create it</source>
-        <translation>Zum Anlegen anwenden</translation>
+        <translation>Zum Erstellen anwenden</translation>
     </message>
     <message>
         <source>Apply: %1</source>
@@ -14217,6 +14245,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
             <numerusform>Ersetzt in %1: %n Stelle.</numerusform>
             <numerusform>Ersetzt in %1: %n Stellen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Close %1</source>
+        <translation>%1 schließen</translation>
     </message>
 </context>
 <context>
@@ -14707,7 +14739,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>Attach a storage…</source>
-        <translation>Speicher anbinden …</translation>
+        <translation>Speicher anhängen …</translation>
     </message>
     <message>
         <source>Replace the instance…</source>
@@ -15213,7 +15245,7 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
     <message>
         <source>being created</source>
-        <translation>wird angelegt</translation>
+        <translation>wird erstellt</translation>
     </message>
     <message>
         <source>archived</source>
@@ -16039,15 +16071,15 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
         <source>There is no other storage to attach to %1.</source>
-        <translation>Es gibt keinen weiteren Speicher, der sich an %1 anbinden lässt.</translation>
+        <translation>Es gibt keinen weiteren Speicher, der sich an %1 anhängen lässt.</translation>
     </message>
     <message>
         <source>Cannot attach %1 to %2: it is already attached, or one of them is no longer declared.</source>
-        <translation>%1 lässt sich nicht an %2 anbinden: Die Anbindung besteht bereits, oder einer der Einträge ist nicht mehr deklariert.</translation>
+        <translation>%1 lässt sich nicht an %2 anhängen: Die Anbindung besteht bereits, oder einer der Einträge ist nicht mehr deklariert.</translation>
     </message>
     <message>
         <source>Attach a storage to %1</source>
-        <translation>Speicher an %1 anbinden</translation>
+        <translation>Speicher an %1 anhängen</translation>
     </message>
     <message>
         <source>The instance mounts the storage when it first boots.</source>
@@ -16063,11 +16095,11 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
         <source>attach %1 to %2</source>
-        <translation>%1 an %2 anbinden</translation>
+        <translation>%1 an %2 anhängen</translation>
     </message>
     <message>
         <source>Attach</source>
-        <translation>Anbinden</translation>
+        <translation>Anhängen</translation>
     </message>
     <message>
         <source>Keep instance %1</source>

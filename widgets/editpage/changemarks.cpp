@@ -33,7 +33,7 @@ ChangeMarks::ChangeMarks(Workspace *workspace)
     const auto refreshSoon = [workspace] { workspace->refresher()->mark(u"changes"_s); };
     connect(workspace->tabs(), &EditorTabs::currentFileChanged, this, refreshSoon);
     connect(&look::Look::instance(), &look::Look::changed, this, refreshSoon);
-    connect(workspace->tabs(), &EditorTabs::caretMoved, this,
+    connect(workspace->selection(), &Selection::changed, this,
             [this] { m_revert->setEnabled(changeAtCursor().has_value()); });
 }
 
@@ -100,6 +100,10 @@ std::optional<ChangeMarks::Change> ChangeMarks::changeAtCursor() const
                 found = {item.ref(), change};
         }
     }
+    // On any other line of an item, a single change is meant all the same.
+    const review::Pending *selected = m_workspace->verdict()->pending.find(m_workspace->selection()->item());
+    if (!found && selected && selected->settings.size() == 1 && selected->settings.first().owner.isEmpty())
+        found = {selected->ref(), selected->settings.first()};
     return found;
 }
 

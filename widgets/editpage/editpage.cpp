@@ -10,11 +10,13 @@
 #include "widgets/editpage/editoractions.h"
 #include "widgets/editpage/formbinding.h"
 #include "widgets/editpage/quickfixes.h"
+#include "widgets/forms/fieldeditor.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/editortabs.h"
 
 #include <QAction>
+#include <QHBoxLayout>
 #include <QKeyCombination>
 #include <QKeySequence>
 #include <QMap>
@@ -26,6 +28,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <QToolButton>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -38,6 +41,21 @@ bool isOnDemand(const QString &dock)
 {
     return dock == "search"_L1 || dock == "references"_L1 || dock == "help"_L1 || dock == "problems"_L1 ||
            dock == "log"_L1;
+}
+
+// Qt's own close button takes no focus, and is hardly visible in the dark theme.
+QWidget *closableTitleBar(QDockWidget *dock)
+{
+    auto *bar = new QWidget(dock);
+    auto *title = new QLabel(dock->accessibleName());
+    title->setFont(look::Look::heading(dock->font()));
+    QToolButton *close = forms::toolButton(u"close"_s, EditPage::tr("Close %1").arg(title->text()), bar);
+    QObject::connect(close, &QToolButton::clicked, dock, &QWidget::close);
+    auto *row = new QHBoxLayout(bar);
+    row->setContentsMargins(look::spaceSmall, 0, 0, 0);
+    row->addWidget(title, 1);
+    row->addWidget(close);
+    return bar;
 }
 
 } // namespace
@@ -79,14 +97,16 @@ QDockWidget *EditPage::dock(const QString &id, const QString &title, QWidget *vi
     made->setAccessibleName(title);
     addDockWidget(area, made);
     m_docks.append(made);
-    // Only the docks that open on demand need a title bar, for closing them.
-    if (!isOnDemand(id)) {
-        made->setTitleBarWidget(new QWidget(made));
-        connect(made, &QDockWidget::topLevelChanged, made, [made](bool floating) {
-            delete made->titleBarWidget();
-            made->setTitleBarWidget(floating ? nullptr : new QWidget(made));
-        });
-    }
+    // A tab is title enough for the docks that stay open. A floating one gets the system's title bar.
+    const auto setTitleBar = [made, isClosable = isOnDemand(id)](bool isFloating) {
+        if (QWidget *old = made->titleBarWidget())
+            old->deleteLater();
+        made->setTitleBarWidget(isFloating   ? nullptr
+                                : isClosable ? closableTitleBar(made)
+                                             : new QWidget(made));
+    };
+    setTitleBar(false);
+    connect(made, &QDockWidget::topLevelChanged, made, setTitleBar);
     return made;
 }
 
@@ -108,6 +128,7 @@ void EditPage::makeDocks(QWidget *historyView)
 {
     resize(1212, 720); // the dock sizes below need a page of the usual size
     m_outline->setMinimumWidth(170);
+    setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
     setTabPosition(Qt::RightDockWidgetArea, QTabWidget::North);
     // This is the order of their shortcuts.
     QDockWidget *outline = dock(u"outline"_s, tr("Outline"), m_outline, Qt::LeftDockWidgetArea);
@@ -146,14 +167,16 @@ void EditPage::makeDocks(QWidget *historyView)
     });
 }
 
-// The YAML and the panel beside it share a change of width.
+// The YAML and the panel beside it get the same width.
 void EditPage::resizeEvent(QResizeEvent *event)
 {
     QMainWindow::resizeEvent(event);
+    if (event->oldSize().width() == width())
+        return;
+    const int outline = std::max(m_outline->minimumWidth(), width() * 17 / 100);
     for (QDockWidget *panel : std::as_const(m_docks)) {
-        if (event->oldSize().width() != width() && dockWidgetArea(panel) == Qt::RightDockWidgetArea &&
-            !panel->isHidden())
-            resizeDocks({panel}, {(width() - m_docks.first()->width()) / 2 - look::spaceSmall},
+        if (dockWidgetArea(panel) == Qt::RightDockWidgetArea && !panel->isHidden())
+            resizeDocks({m_docks.first(), panel}, {outline, ((width() - outline) / 2) - look::spaceSmall},
                         Qt::Horizontal);
     }
 }

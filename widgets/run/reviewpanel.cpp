@@ -67,6 +67,7 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     QFont large = look::Look::heading(font());
     large.setPointSizeF(large.pointSizeF() * 1.6);
     m_headline->setFont(large);
+    m_headline->setWordWrap(true);
     m_headline->setObjectName(u"review-headline"_s);
     m_cost->setObjectName(u"review-cost"_s);
     m_cost->setTextFormat(Qt::PlainText);

@@ -96,15 +96,14 @@ struct Applier {
 
 QString stepStateWord(StepState state)
 {
-    const auto tr = [](const char *text) { return QCoreApplication::translate("csis::run", text); };
     switch (state) {
-    case StepState::Waiting: return tr(QT_TRANSLATE_NOOP("csis::run", "waiting"));
-    case StepState::Running: return tr(QT_TRANSLATE_NOOP("csis::run", "running"));
-    case StepState::Ok: return tr(QT_TRANSLATE_NOOP("csis::run", "done"));
-    case StepState::Failed: return tr(QT_TRANSLATE_NOOP("csis::run", "failed"));
-    case StepState::Refused: return tr(QT_TRANSLATE_NOOP("csis::run", "blocked"));
-    case StepState::Skipped: return tr(QT_TRANSLATE_NOOP("csis::run", "skipped"));
-    case StepState::Stopped: return tr(QT_TRANSLATE_NOOP("csis::run", "stopped"));
+    case StepState::Waiting: return QCoreApplication::translate("csis::run", "waiting");
+    case StepState::Running: return QCoreApplication::translate("csis::run", "running");
+    case StepState::Ok: return QCoreApplication::translate("csis::run", "done");
+    case StepState::Failed: return QCoreApplication::translate("csis::run", "failed");
+    case StepState::Refused: return QCoreApplication::translate("csis::run", "blocked");
+    case StepState::Skipped: return QCoreApplication::translate("csis::run", "skipped");
+    case StepState::Stopped: return QCoreApplication::translate("csis::run", "stopped");
     }
     return {};
 }

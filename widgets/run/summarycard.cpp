@@ -38,7 +38,7 @@ QString summaryRow(const desk::SummaryLine &line, const desk::Review &review)
     if (!line.advice.isEmpty() &&
         (planned == review.items.end() || !planned->blocked)) // its block has the advice
         text += u"<br>"_s + inColor(line.advice, look::Role::Warning);
-    return u"<tr><td style=\"white-space:nowrap;padding-right:8px\"><b>%1</b></td><td width=\"100%\">%2</td>"
+    return u"<tr><td width=\"70\" style=\"white-space:nowrap;padding-right:8px\"><b>%1</b></td><td>%2</td>"
            u"<td align=\"right\" style=\"white-space:nowrap\">%3</td></tr>"_s.arg(
                inColor(line.isApplicable && line.action == desk::ReviewAction::Destroy
                            ? SummaryCard::tr("Delete")

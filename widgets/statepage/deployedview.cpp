@@ -114,7 +114,9 @@ void DeployedView::makeTable()
     header->setResizeContentsPrecision(0);
     header->setMinimumSectionSize(48);
     header->setSectionResizeMode(QHeaderView::ResizeToContents);
-    header->setSectionResizeMode(DeployedModel::NextStep, QHeaderView::Stretch);
+    header->setSectionResizeMode(DeployedModel::NextStep, QHeaderView::Interactive);
+    header->resizeSection(DeployedModel::NextStep, 200); // a narrow window scrolls
+    header->setStretchLastSection(true);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &DeployedView::refreshActions);
     connect(m_table, &QTableView::activated, this, [this] { m_workspace->showItem(currentItem()); });
@@ -311,6 +313,10 @@ void DeployedView::refreshRows()
         return;
     m_model->setRows(deployedRows(*m_workspace->verdict(), m_workspace->live()->status()),
                      m_workspace->views());
+    m_table->setColumnHidden(DeployedModel::Disk,
+                             std::ranges::all_of(m_model->rows(), [this](const DeployedRow &row) {
+                                 return m_model->text(row, DeployedModel::Disk).isEmpty();
+                             }));
     static_cast<QBoxLayout *>(layout())->setStretchFactor(m_billed, m_model->rows().isEmpty() ? 6 : 1);
     m_stack->setCurrentWidget(m_model->rows().isEmpty() ? m_stack->widget(m_runActive ? 1 : 0) : m_table);
     refreshActions();

@@ -44,10 +44,10 @@ void Selection::select(const model::ItemRef &item)
     m_item = item;
     m_key.clear();
     m_isChosen = true;
-    Q_EMIT changed();
     m_workspace->whenValidated([this, item] {
         if (const auto project = m_workspace->configuration(); project && m_isChosen && m_item == item)
             keepDuring([&] { m_workspace->tabs()->jump(entryOf(*project, item), false); });
+        Q_EMIT changed();
     });
 }
 
