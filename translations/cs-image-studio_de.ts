@@ -3495,10 +3495,6 @@
         <source>Delete everything?</source>
         <translation>Alles löschen?</translation>
     </message>
-    <message>
-        <source>Nothing was touched.</source>
-        <translation>Es wurde nichts verändert.</translation>
-    </message>
 </context>
 <context>
     <name>csis::desk::StatelessOptions</name>
@@ -9825,6 +9821,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Filter the changes</source>
         <translation>Änderungen filtern</translation>
+    </message>
+    <message>
+        <source>Nothing was touched.</source>
+        <translation>Es wurde nichts verändert.</translation>
     </message>
 </context>
 <context>
@@ -16704,6 +16704,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
             <numerusform>%n Änderung p&amp;rüfen</numerusform>
             <numerusform>%n Änderungen p&amp;rüfen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>This starts the instance now.</source>
+        <translation>Dies startet die Instanz sofort.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
     </message>
 </context>
 <context>

@@ -173,9 +173,7 @@ QString ReviewText::explanation(const Review &review)
                    : tr("Only some of the changes were applied.");
     case Blocked:
     case Cancelled:
-        if (partly)
-            return tr("Only some of the changes were applied.");
-        return review.isUntouched ? tr("Nothing was touched.") : QString();
+        return partly ? tr("Only some of the changes were applied.") : QString();
     case Stopped:
     case Failed:
         return review.items.isEmpty() ? QString() : tr("Plan again to see which changes remain.");

@@ -136,9 +136,11 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     m_cost->setText((ReviewText::costSummary(withoutSources, costInWords) + u' ' + m_costNote).trimmed());
     m_cost->setToolTip(Qt::convertFromPlainText(review.priceSources.join(u'\n'), Qt::WhiteSpaceNormal));
     m_cost->setVisible(review.cost && !isCalledOff(review));
-    m_summary->setText((ReviewText::explanation(review) + u' ' +
-                        (review.summary.isEmpty() ? review.notes.join(u' ') : QString()))
-                           .trimmed());
+    QString explanation = ReviewText::explanation(review);
+    if (explanation.isEmpty() && isCalledOff(review) && review.isUntouched)
+        explanation = tr("Nothing was touched.");
+    m_summary->setText(
+        (explanation + u' ' + (review.summary.isEmpty() ? review.notes.join(u' ') : QString())).trimmed());
     m_summary->setVisible(!m_summary->text().isEmpty());
     m_cards->setReview(review, remediesEnabled);
     showFilter();

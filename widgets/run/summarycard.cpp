@@ -51,7 +51,8 @@ QString summaryRow(const desk::SummaryLine &line, const desk::Review &review)
 
 bool isCalledOff(const desk::Review &review)
 {
-    return review.status == desk::Review::Status::Blocked || review.status == desk::Review::Status::Cancelled;
+    return review.status == desk::Review::Status::Blocked ||
+           review.status == desk::Review::Status::Cancelled || review.asksToRevoke();
 }
 
 QString costInWords(const cost::Difference &change)

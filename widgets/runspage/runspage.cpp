@@ -451,14 +451,18 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
     case Bootstrap:
         m_workspace->action(u"tools.bootstrap"_s)->trigger();
         break;
-    case Command:
+    case Command: {
+        const bool starts = remedy.arguments.value(0) == "start"_L1;
         Q_EMIT m_workspace->commandAsked(
             {.title = remedy.title,
-             .explanation = tr("This edits the project's files. Nothing changes in AWS until you apply."),
+             .explanation =
+                 starts ? tr("This starts the instance now.")
+                        : tr("This edits the project's files. Nothing changes in AWS until you apply."),
              .arguments = remedy.arguments,
-             .confirmation = tr("Edit the project"),
+             .confirmation = starts ? tr("Start") : tr("Edit the project"),
              .applyPrompt = tr("The project is ready for a new plan.")});
         break;
+    }
     case ReplaceInstance:
         m_resources->start(Operation::Replace, remedy.item);
         break;
