@@ -49,11 +49,16 @@ void RunController::connectClient()
     connect(&m_client, &RunClient::output, follower, &run::RunFollower::feed);
     connect(&m_client, &RunClient::errorOutput, follower, &run::RunFollower::feedError);
     connect(&m_client, &RunClient::stopping, follower, &run::RunFollower::stopStage);
-    connect(&m_client, &RunClient::finished, this, &RunController::ended);
+    connect(&m_client, &RunClient::finished, follower, &run::RunFollower::childEnded);
+    // The result is known only when the follower has read the last of the output.
+    connect(follower, &run::RunFollower::finished, this, [this] {
+        if (m_afterRun)
+            QTimer::singleShot(0, this, std::exchange(m_afterRun, nullptr));
+    });
     connect(&m_client, &RunClient::failedToStart, this, [this](const QString &message) {
         m_window->workspace()->showMessage(look::MessageBar::Kind::Error,
                                            tr("The run could not start: %1").arg(message));
-        ended(-1, false);
+        m_page->current()->childEnded(-1, false);
     });
 }
 
@@ -85,16 +90,9 @@ void RunController::stop()
     if (m_client.isRunning())
         m_client.stop();
     else if (std::exchange(m_starting, std::nullopt))
-        ended(-1, true);
+        m_page->current()->childEnded(-1, true);
     else if (!m_attached.isEmpty())
         m_desk->interruptRun(m_window->workspace()->root(), m_attached);
-}
-
-void RunController::ended(int exitCode, bool byUser)
-{
-    m_page->current()->childEnded(exitCode, byUser);
-    if (m_afterRun)
-        QTimer::singleShot(0, this, std::exchange(m_afterRun, nullptr));
 }
 
 void RunController::afterRun(bool stops, const std::function<void()> &then)

@@ -34,7 +34,6 @@ private:
     void connectHistory();
     void start(const run::RunChoice &choice);
     void stop();
-    void ended(int exitCode, bool byUser);
     void runsListed(const QString &root, const QList<desk::PastRun> &runs);
     void showPastRun(const QString &id);
     void unfollow(QString &id);
