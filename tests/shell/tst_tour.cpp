@@ -434,7 +434,8 @@ private Q_SLOTS:
         const QList<QAction *> offered = fixes->actions();
         const auto replace = std::ranges::find(offered, u"Replace instance web…"_s, &QAction::text);
         QVERIFY(replace != offered.end());
-        QTest::mouseClick(fixes, Qt::LeftButton, {}, fixes->actionGeometry(*replace).center());
+        fixes->setActiveAction(*replace);
+        QTest::keyClick(fixes, Qt::Key_Return);
         finishCommand(u"Mark for replacement"_s);
         QTRY_COMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
         QTRY_VERIFY(window().editPage()->effect()->sentences().value(0).startsWith(
@@ -502,9 +503,10 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(trial.window().findChild<shell::EditSheet *>(), 30'000);
         test::apply(sheetOf(trial));
         QTRY_COMPARE(trial.window().workspace()->target(), run::Target::Cloud);
-        QVERIFY(trial.session()
-                    .bytes(u"csis.yaml"_s)
-                    .contains("id: lab\nregion: us-east-1\nprofile: lab\naccount_id: "));
+        const QByteArray text = trial.session().bytes(u"csis.yaml"_s);
+        QVERIFY2(
+            text.simplified().contains("id: lab region: us-east-1 profile: lab account_id: '123456789012'"),
+            text);
     }
 
     void resetTheSandboxAndDryRun()
