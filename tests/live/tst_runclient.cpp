@@ -59,6 +59,16 @@ private Q_SLOTS:
         QCOMPARE(all(out), "ask\ngot yes\n");
     }
 
+    void aStopRightAfterTheStartCounts()
+    {
+        RunClient client;
+        QSignalSpy finished(&client, &RunClient::finished);
+        start(client, u"read line"_s);
+        client.stop();
+        QTRY_COMPARE(finished.size(), 1);
+        QCOMPARE(finished.first().at(1).toBool(), true);
+    }
+
     void aStopIsPoliteFirst()
     {
         RunClient client;

@@ -22,6 +22,9 @@ RunClient::~RunClient()
         return;
     // Killing an apply can lose state. A run that does not exit soon after an interrupt is left to finish on its own.
     m_process->disconnect(this);
+    if (!m_process->waitForStarted())
+        return;
+    m_group = m_process->processId();
     if (m_stage == 0)
         signalGroup(SIGINT);
     m_process->closeWriteChannel();
@@ -84,8 +87,12 @@ void RunClient::signalGroup(int signal) const
 
 void RunClient::stop()
 {
-    if (!m_process || m_group == 0)
+    if (!m_process)
         return;
+    if (m_group == 0) { // there is nothing to signal yet
+        connect(m_process, &QProcess::started, this, &RunClient::stop, Qt::UniqueConnection);
+        return;
+    }
     static const struct {
         int signal;
         QString name;
