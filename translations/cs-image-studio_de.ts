@@ -16725,12 +16725,12 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Das Gate erlaubt die folgenden Änderungen. Wählen Sie „Prüfen“, um sie zu genehmigen.</translation>
     </message>
     <message>
-        <source>This change would be blocked. Choose Plan to see what you can do.</source>
-        <translation>Diese Änderung würde blockiert. Wählen Sie „Planen“, um zu sehen, was Sie tun können.</translation>
+        <source>This change would be blocked. Choose Review to see what you can do.</source>
+        <translation>Diese Änderung würde blockiert. Wählen Sie „Prüfen“, um zu sehen, was Sie tun können.</translation>
     </message>
     <message>
-        <source>The plan failed. Choose Plan to see its log.</source>
-        <translation>Der Plan ist fehlgeschlagen. Wählen Sie „Planen“, um sein Protokoll zu sehen.</translation>
+        <source>The plan failed. Choose Review to see its log.</source>
+        <translation>Der Plan ist fehlgeschlagen. Wählen Sie „Prüfen“, um sein Protokoll zu sehen.</translation>
     </message>
     <message>
         <source>Planning the saved files…</source>

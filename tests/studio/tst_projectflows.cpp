@@ -64,7 +64,7 @@ class TestProjectFlows : public QObject
         QVERIFY(m_studio->settle());
         choose(*m_studio, {u"storage_builders"_s, u"disks"_s});
         clickTab(window(), u"Form"_s);
-        CSIS_SHOWS(*window().editPage()->form(), u"volume_type"_s);
+        CSIS_SHOWS(*window().editPage()->form(), u"Volume type"_s);
         window().editPage()->form()->setMoreShown(true);
         const auto boxes = window().editPage()->form()->findChildren<QComboBox *>();
         const auto box = std::ranges::find(boxes, u"state_configuration"_s, &QWidget::objectName);
@@ -129,7 +129,7 @@ private Q_SLOTS:
     {
         QVERIFY(m_studio->open());
         activate(window());
-        clickTab(window(), u"Preview"_s);
+        clickTab(window(), u"All files"_s);
         const preview::PreviewView *view = window().editPage()->preview();
         const auto differing = [view] {
             QStringList paths;
@@ -240,8 +240,8 @@ private Q_SLOTS:
         keepPictures(&window(), u"prepare-account-applying"_s);
         QTRY_COMPARE_WITH_TIMEOUT(review().status, Status::Applied, runTimeout);
         QCOMPARE(m_aws->query(exists), u"True"_s);
-        QTRY_VERIFY(window().runsPage()->view()->history()->list()->topLevelItem(0)->text(1).endsWith(
-            u"bootstrap"_s));
+        QTRY_VERIFY(window().runsPage()->view()->history()->list()->topLevelItem(0)->text(0).startsWith(
+            u"Account preparation"_s));
     }
 };
 

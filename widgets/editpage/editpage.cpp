@@ -161,9 +161,9 @@ void EditPage::makeDocks(QWidget *historyView)
         if (!isVisible)
             return;
         refreshPreview();
-        m_preview->showFile(m_preview->base() == preview::Base::Sandbox
-                                ? m_workspace->targetDirectory() + m_hcl->path()
-                                : m_hcl->path());
+        // Only one of these is listed, depending on whether the sandbox's copies have been read yet.
+        m_preview->showFile(m_hcl->path());
+        m_preview->showFile(m_workspace->targetDirectory() + m_hcl->path());
     });
 }
 

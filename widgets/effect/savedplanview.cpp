@@ -40,9 +40,9 @@ QString headlineOf(const desk::Review &review)
     case Planned:
         return SavedPlanView::tr("The gate allows the changes below. Choose Review to approve them.");
     case Blocked:
-        return SavedPlanView::tr("This change would be blocked. Choose Plan to see what you can do.");
+        return SavedPlanView::tr("This change would be blocked. Choose Review to see what you can do.");
     default:
-        return SavedPlanView::tr("The plan failed. Choose Plan to see its log.");
+        return SavedPlanView::tr("The plan failed. Choose Review to see its log.");
     }
 }
 

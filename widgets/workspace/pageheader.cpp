@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/workspace/pageheader.h"
 
-#include "widgets/look/elidedlabel.h"
 #include "widgets/look/fittingtoolbar.h"
 #include "widgets/look/look.h"
 
@@ -27,13 +26,13 @@ protected:
 
 } // namespace
 
-PageHeader::PageHeader(const QString &title, const QList<QAction *> &actions)
-    : m_subtitle(new look::ElidedLabel(Qt::ElideRight))
+PageHeader::PageHeader(const QString &title, const QList<QAction *> &actions) : m_subtitle(new QLabel)
 {
     auto *heading = new QLabel(title);
     QFont large = look::Look::heading(font());
     large.setPointSizeF(large.pointSizeF() * 1.3);
     heading->setFont(large);
+    m_subtitle->setWordWrap(true);
     m_subtitle->setTextFormat(Qt::PlainText);
     m_subtitle->setForegroundRole(QPalette::PlaceholderText);
     auto *layout = new QHBoxLayout(this);
