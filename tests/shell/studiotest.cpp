@@ -9,6 +9,7 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
+#include <QSaveFile>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -67,9 +68,9 @@ QByteArray Studio::read(const QString &file) const
 
 void Studio::write(const QString &file, const QByteArray &bytes) const
 {
-    QFile stored(path(file));
-    if (stored.open(QIODevice::WriteOnly))
-        stored.write(bytes);
+    QSaveFile stored(path(file)); // Studio watches the file, and must not see it half written
+    if (stored.open(QIODevice::WriteOnly) && stored.write(bytes) == bytes.size())
+        stored.commit();
 }
 
 QString Studio::firstFile(const QString &folder) const

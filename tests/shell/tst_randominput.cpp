@@ -100,8 +100,8 @@ class TestRandomInput : public QObject
     {
         QVERIFY(m_studio->settle());
         const QByteArray name = "outside" + QByteArray::number(++m_number) + 'x';
-        QVERIFY(writeBytes(
-            path(), fileBytes(path()).replace("instances:\n", "instances:\n  - name: " + name + '\n')));
+        m_studio->write(QDir(m_studio->tree()).relativeFilePath(path()),
+                        fileBytes(path()).replace("instances:\n", "instances:\n  - name: " + name + '\n'));
         m_written[workspace().root()].append(name);
         QTRY_VERIFY(workspace().diskBytes(m_file).contains(name));
         if (!workspace().bytes(m_file).contains(name)) {
