@@ -46,9 +46,9 @@ REFUSALS = {
     "snapshot": Refusal("ec2:CreateSnapshot", 400, "SnapshotLimitExceeded", "Too many snapshots.", EC2_ERRORS),
     # The caller may not use the account's default KMS key. CreateVolume succeeds, and the volume disappears.
     "dropped volume": Refusal(
-        "ec2:DescribeVolumes", 400, "InvalidVolume.NotFound", "No such volume.", "terraform-provider-aws, issue 12507", "kms:CreateGrant"
+        "ec2:DescribeVolumes", 400, "InvalidVolume.NotFound", "No such volume.", "reported to terraform-provider-aws", "kms:CreateGrant"
     ),
     "no agent": Refusal("ssm:SendCommand", 400, "InvalidInstanceId", "Not in a valid state.", "Systems Manager API Reference, SendCommand"),
     "outage": Refusal("ssm:GetCommandInvocation", 503, "ServiceUnavailable", "", "Systems Manager API Reference, common errors", times=9),
-    "early poll": Refusal("ssm:GetCommandInvocation", 400, "InvalidPluginName", "", "grapl-security/grapl, pull request 902", times=1),
+    "early poll": Refusal("ssm:GetCommandInvocation", 400, "InvalidPluginName", "", "observed by grapl-security/grapl", times=1),
 }
