@@ -257,6 +257,8 @@ class Kit(MemberProject):
         self.agent.append("notconnected")
         self.assertEqual(self.script("connect", "analysis", "-T", "echo $HOME"), "bob@i-analysis: echo $HOME\n")
         self.assertEqual(self.agent, [])
+        self.write(self.home / ".ssh/config", "Host *\n  User other\n  ConnectTimeout 77\n")
+        self.assertRegex(self.script("connect", "analysis", "-G"), "(?s)user bob.*connecttimeout 77")
         (self.home / "i-analysis.key").unlink()
         self.assertIn("HOST IDENTIFICATION HAS CHANGED", self.ssh(code=255))
 

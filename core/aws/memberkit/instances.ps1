@@ -43,14 +43,18 @@ function Start-Machine($Machine) {
     if ($Machine.State -eq 'running') { return }
     Write-Note "Starting $($Machine.Alias)."
     if ($Machine.State -eq 'stopping') { Invoke-Ec2 $Machine 'wait', 'instance-stopped' }
-    if ($Machine.State -ne 'pending') { Invoke-Ec2 $Machine 'start-instances' }
+    try {
+        if ($Machine.State -ne 'pending') { Invoke-Ec2 $Machine 'start-instances' }
+    } catch {
+        throw "$($Machine.Alias) did not start. If AWS has no capacity, try again later, or ask your administrator for another type or zone."
+    }
     Invoke-Ec2 $Machine 'wait', 'instance-running'
 }
 
 function Stop-Machine($Machine, $IsApproved) {
     if ($Machine.State -eq 'stopped') { return }
     if (-not $IsApproved) {
-        [Console]::Error.Write("Stop $($Machine.Alias)? This ends everyone's sessions and jobs on it. [y/N] ")
+        [Console]::Error.Write("Stop $($Machine.Alias)? This ends everyone's sessions and jobs on it, and erases its instance store, such as /opt/dlami/nvme. [y/N] ")
         if ([Console]::ReadLine() -notin 'y', 'yes') { throw 'Nothing was stopped.' }
     }
     if ($Machine.State -eq 'pending') { Invoke-Ec2 $Machine 'wait', 'instance-running' }
@@ -114,7 +118,11 @@ try {
             $machine = Find-Machine $target
             Start-Machine $machine
             Wait-Agent $machine
-            ssh -F (Join-Path $PSScriptRoot 'ssh_config_windows') $machine.Alias @rest
+            # -F replaces your own configuration. The kit's comes first, because the first value of a setting counts.
+            $both = [IO.Path]::GetTempFileName()
+            $kit = [IO.File]::ReadAllText((Join-Path $PSScriptRoot 'ssh_config_windows'))
+            [IO.File]::WriteAllText($both, $kit + "Match all`nInclude ~/.ssh/config`n")
+            try { ssh -F $both $machine.Alias @rest } finally { Remove-Item -LiteralPath $both }
             $code = $LASTEXITCODE
         }
     }

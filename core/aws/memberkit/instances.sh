@@ -54,14 +54,15 @@ start_instance() {
     [ "$state" != running ] || return 0
     echo "Starting $host." >&2
     [ "$state" != stopping ] || call_aws ec2 wait instance-stopped --instance-ids "$id"
-    [ "$state" = pending ] || call_aws ec2 start-instances --instance-ids "$id" >/dev/null
+    [ "$state" = pending ] || call_aws ec2 start-instances --instance-ids "$id" >/dev/null ||
+        fail "$host did not start. If AWS has no capacity, try again later, or ask your administrator for another type or zone."
     call_aws ec2 wait instance-running --instance-ids "$id"
 }
 
 stop_instance() {
     [ "$state" != stopped ] || return 0
     if [ "$1" != --yes ]; then
-        printf "Stop %s? This ends everyone's sessions and jobs on it. [y/N] " "$host" >&2
+        printf "Stop %s? This ends everyone's sessions and jobs on it, and erases its instance store, such as /opt/dlami/nvme. [y/N] " "$host" >&2
         read -r answer || answer=''
         case $answer in y | Y | yes) ;; *) fail "Nothing was stopped." ;; esac
     fi
@@ -110,6 +111,10 @@ connect)
     find_instance "$1"
     start_instance
     wait_for_agent
-    exec ssh -F "$(dirname -- "$0")/ssh_config" "$@"
+    # -F replaces your own configuration. The kit's comes first, because the first value of a setting counts.
+    both=$(mktemp)
+    trap 'rm -f "$both"' EXIT
+    { cat "$(dirname -- "$0")/ssh_config" && printf 'Match all\nInclude ~/.ssh/config\n'; } >"$both"
+    ssh -F "$both" "$@"
     ;;
 esac
