@@ -26,8 +26,11 @@ namespace {
 
 void setEnvironment(const QProcessEnvironment &environment)
 {
-    for (const QString &name : QProcessEnvironment::systemEnvironment().keys())
-        qunsetenv(qPrintable(name));
+    for (const QString &name : QProcessEnvironment::systemEnvironment().keys()) {
+        if (!environment.contains(name) &&
+            !name.startsWith(u"QTEST_")) // Qt Test's watchdog reads its limit at any time
+            qunsetenv(qPrintable(name));
+    }
     for (const QString &name : environment.keys())
         qputenv(qPrintable(name), environment.value(name).toLocal8Bit());
 }
