@@ -162,6 +162,7 @@ class Sandbox:
             read_seed(self._seed_path)
             moto_api_backend.reset()
             self._moto.lifecycle_policies.reset()
+            self._moto.budgets.reset()
             self._seed_files.clear()
             self._answered.clear()
             if self._journal:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
+from budgets import Budgets
 from lifecycle_policies import LifecyclePolicies
 
 Json = dict[str, Any]
@@ -124,6 +125,7 @@ class MissingApis:
     def __init__(self, moto: Any) -> None:
         self._moto = moto
         self.lifecycle_policies = LifecyclePolicies()
+        self.budgets = Budgets()
         self._clients: dict[tuple[str, str], Any] = {}
         self._used_regions = {"us-east-1"}  # its tag index includes the global services
 
@@ -136,6 +138,8 @@ class MissingApis:
             self._used_regions.add(region)
         if api == "CloudApiService":
             application = json_response(self._cloud_control(region, action, json.load(environ["wsgi.input"])))
+        elif api == "AWSBudgetServiceGateway":
+            application = json_response(self.budgets.answer(action, json.load(environ["wsgi.input"])))
         elif api.startswith("ResourceGroupsTaggingAPI") and action == "GetResources":
             application = json_response(self._tag_index(region, json.load(environ["wsgi.input"])))
         elif f"/{region}/dlm/" in environ.get("HTTP_AUTHORIZATION", ""):
