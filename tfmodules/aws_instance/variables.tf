@@ -167,3 +167,9 @@ variable "schedule" {
     error_message = "schedule: the actions are start and stop."
   }
 }
+
+variable "metadata_hop_limit" {
+  description = "Hops to the metadata service; containers need 2. Null: the AMI's default at launch, and no change afterward."
+  type        = number
+  default     = null
+}

@@ -77,12 +77,13 @@ resource "aws_dlm_lifecycle_policy" "this" {
     schedule {
       # Snapshots that were taken under another name would never expire.
       name        = "csis"
-      tags_to_add = merge(local.project_tag, { Name = "csis-${var.name}-backup", csis_storage = var.name })
+      tags_to_add = merge(var.backup_tags, local.project_tag, { Name = "csis-${var.name}-backup", csis_storage = var.name })
 
       create_rule {
-        interval      = var.backup.every_hours
-        interval_unit = "HOURS"
-        times         = ["03:00"]
+        cron_expression = var.backup_cron
+        interval        = var.backup_cron == null ? var.backup.every_hours : null
+        interval_unit   = var.backup_cron == null ? "HOURS" : null
+        times           = var.backup_cron == null ? ["03:00"] : []
       }
 
       retain_rule {

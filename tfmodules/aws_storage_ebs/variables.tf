@@ -108,3 +108,16 @@ variable "backup" {
   })
   default = null
 }
+
+variable "backup_cron" {
+  description = "A cron expression in place of backup.every_hours, which cannot exceed 24."
+  type        = string
+  default     = null
+}
+
+variable "backup_tags" {
+  description = "More tags for the scheduled snapshots."
+  type        = map(string)
+  default     = {}
+  nullable    = false
+}

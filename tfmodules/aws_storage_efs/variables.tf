@@ -178,3 +178,16 @@ variable "admit_own_group" {
   default     = false
   nullable    = false
 }
+
+variable "throughput_mode" {
+  description = "bursting or elastic. Null: bursting, or elastic with transition_to_archive."
+  type        = string
+  default     = null
+}
+
+variable "more_default_subnet_zones" {
+  description = "More zones whose default subnet gets a mount target."
+  type        = list(string)
+  default     = []
+  nullable    = false
+}
