@@ -39,6 +39,8 @@ std::optional<dom::element> unknownBelow(const std::optional<dom::element> &unkn
 // True when the rule holds for one of the values that the path names.
 bool meets(const LossRule &rule, std::string_view path, const Triple &values, bool unknownCounts)
 {
+    if (rule.test == Test::Shrinks && !unknownCounts && json::isTrue(values.unknown))
+        return false; // a replacement gets AWS's default, not 0
     if (path.empty())
         return holds(rule, {values.before, values.after, unknownCounts && json::isTrue(values.unknown), unknownCounts ? values.unknown : std::nullopt});
     const std::size_t dot = path.find('.');
