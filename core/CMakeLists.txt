@@ -16,9 +16,9 @@ csis_room(core providers USES csis_core_terraform OpenSSL::Crypto protozero nloh
 csis_room(core gate USES csis_core_config simdjson::simdjson ZLIB::ZLIB)
 csis_room(core aws USES csis_core_terraform csis_core_identity csis_core_gate)
 file(GLOB reconciler_modules CONFIGURE_DEPENDS aws/reconciler/*.py)
-set(pack_script ${PROJECT_SOURCE_DIR}/packaging/cmake/pack_reconciler.py)
-add_custom_command(OUTPUT reconcilerprograms.cpp DEPENDS ${pack_script} ${reconciler_modules} VERBATIM
-  COMMAND Python3::Interpreter ${pack_script} ${CMAKE_CURRENT_SOURCE_DIR}/aws/reconciler reconcilerprograms.cpp)
+set(join_script ${PROJECT_SOURCE_DIR}/packaging/cmake/join_reconciler.py)
+add_custom_command(OUTPUT reconcilerprograms.cpp DEPENDS ${join_script} ${reconciler_modules} VERBATIM
+  COMMAND Python3::Interpreter ${join_script} ${CMAKE_CURRENT_SOURCE_DIR}/aws/reconciler reconcilerprograms.cpp)
 target_sources(csis_core_aws PRIVATE reconcilerprograms.cpp)
 set_source_files_properties(reconcilerprograms.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 csis_room(core packer USES csis_core_aws)

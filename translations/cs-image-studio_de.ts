@@ -1719,6 +1719,18 @@
         <source>Blocked. See above for how to go on.</source>
         <translation>Blockiert. Wie es weitergeht, steht oben.</translation>
     </message>
+    <message>
+        <source>It asks before it stops the instance, and `plan` then shows the rest.</source>
+        <translation>Der Befehl fragt, bevor er die Instanz stoppt, und `plan` zeigt dann den Rest.</translation>
+    </message>
+    <message>
+        <source>--wait takes a time such as 30m or 2h, not &apos;%1&apos;.</source>
+        <translation>--wait erwartet eine Dauer wie 30m oder 2h, nicht „%1“.</translation>
+    </message>
+    <message>
+        <source>Role %1, declared for: %2</source>
+        <translation>Rolle %1, deklariert für: %2</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2149,6 +2161,30 @@
     <message>
         <source>New volumes are encrypted with the key %1. If it is customer managed, you need permission to use it, or AWS drops each volume after accepting it.</source>
         <translation>Neue Volumes werden mit dem Schlüssel %1 verschlüsselt. Ist er kundenverwaltet, müssen Sie ihn verwenden dürfen, sonst verwirft AWS jedes Volume nach der Annahme.</translation>
+    </message>
+    <message>
+        <source>the route to Systems Manager, because another account owns subnet %1</source>
+        <translation>die Route zu Systems Manager, weil das Subnetz %1 einem anderen Konto gehört</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; could not install its packages, because it has no public address and subnet %2 has no NAT gateway. Set `internet: true`, choose another subnet, or use Amazon Linux.</source>
+        <translation>Die Instanz „%1“ könnte ihre Pakete nicht installieren, weil sie keine öffentliche Adresse und das Subnetz %2 kein NAT-Gateway hat. Setzen Sie `internet: true`, wählen Sie ein anderes Subnetz oder verwenden Sie Amazon Linux.</translation>
+    </message>
+    <message>
+        <source>The budget was not checked: %1</source>
+        <translation>Das Budget wurde nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>AWS does not have this `monthly_budget` and `budget_email` yet. Run `cs-image-system bootstrap`.</source>
+        <translation>AWS hat diese Werte von `monthly_budget` und `budget_email` noch nicht. Führen Sie `cs-image-system bootstrap` aus.</translation>
+    </message>
+    <message>
+        <source>`access` does not change the role %1, which `bootstrap` did not create. Give its owner the output of `iam-policy --roles`.</source>
+        <translation>`access` ändert die Rolle %1 nicht, weil `bootstrap` sie nicht erstellt hat. Geben Sie ihrem Eigentümer die Ausgabe von `iam-policy --roles`.</translation>
+    </message>
+    <message>
+        <source>The role %1 does not match %2. Run `cs-image-system bootstrap`.</source>
+        <translation>Die Rolle %1 entspricht nicht %2. Führen Sie `cs-image-system bootstrap` aus.</translation>
     </message>
 </context>
 <context>
@@ -2639,6 +2675,14 @@
         <source>Public IPv4 address</source>
         <translation>Öffentliche IPv4-Adresse</translation>
     </message>
+    <message>
+        <source>This account has spent %1 of %2 this month.</source>
+        <translation>Dieses Konto hat in diesem Monat %1 von %2 ausgegeben.</translation>
+    </message>
+    <message>
+        <source>What this account has spent this month is unknown.</source>
+        <translation>Die Ausgaben dieses Kontos in diesem Monat sind unbekannt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk</name>
@@ -2912,6 +2956,18 @@
     <message>
         <source>what already exists in AWS is adopted</source>
         <translation>was in AWS schon existiert, wird übernommen</translation>
+    </message>
+    <message>
+        <source>%1 has root access to %2 through Docker.</source>
+        <translation>%1 hat über Docker Root-Zugriff auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 loses Docker on %2, and their sessions end.</source>
+        <translation>%1 verliert Docker auf %2, und die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>the program that new instances fetch</source>
+        <translation>das Programm, das neue Instanzen abrufen</translation>
     </message>
 </context>
 <context>
@@ -4416,6 +4472,18 @@
         <source>install idle stop, without which it keeps running</source>
         <translation>den Stopp bei Leerlauf einrichten, ohne den sie weiterläuft</translation>
     </message>
+    <message>
+        <source>set up Docker, which gives every user root access</source>
+        <translation>Docker einrichten, was jedem Benutzer Root-Zugriff gibt</translation>
+    </message>
+    <message>
+        <source>take Docker from its users, and end the sessions of those without sudo</source>
+        <translation>den Benutzern Docker entziehen und die Sitzungen derer ohne sudo beenden</translation>
+    </message>
+    <message>
+        <source>leave their containers running; check `docker ps`</source>
+        <translation>ihre Container weiterlaufen lassen; prüfen Sie `docker ps`</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::IntentReviewer</name>
@@ -4550,6 +4618,10 @@
     <message>
         <source>Instance &apos;%1&apos; could not mount a new volume for &apos;%2&apos;. First apply with live updates while it is running, or restore the snapshot with --as.</source>
         <translation>Die Instanz „%1“ könnte kein neues Volume für „%2“ einhängen. Wenden Sie zuerst mit Live-Aktualisierungen an, während sie läuft, oder stellen Sie den Snapshot mit --as wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%2&apos; would leave the zone without instance &apos;%1&apos;. Run `move %1 --zone %3`.</source>
+        <translation>Der Speicher „%2“ würde die Zone ohne die Instanz „%1“ verlassen. Führen Sie `move %1 --zone %3` aus.</translation>
     </message>
 </context>
 <context>
@@ -4934,10 +5006,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
 <context>
     <name>csis::live::RefusalText</name>
     <message>
-        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes, or apply another `machine_type`. Its storages are kept.</source>
-        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut oder wenden Sie einen anderen `machine_type` an. Ihre Speicher bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>Stop another instance, apply a smaller `machine_type`, or request a higher vCPU quota in Service Quotas. Then try again.</source>
         <translation>Stoppen Sie eine andere Instanz, wenden Sie einen kleineren `machine_type` an oder beantragen Sie in Service Quotas ein höheres vCPU-Kontingent. Versuchen Sie es dann erneut.</translation>
     </message>
@@ -4952,6 +5020,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>AWS drops a new volume if you may not use its KMS key. Ask the key&apos;s owner for kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt*. Then try again.</source>
         <translation>AWS verwirft ein neues Volume, wenn Sie seinen KMS-Schlüssel nicht verwenden dürfen. Bitten Sie den Eigentümer des Schlüssels um kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext und kms:ReEncrypt*. Versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes (`start NAME --wait 30m` keeps trying), apply another `machine_type`, or run `move NAME --zone ZONE`. A small type is enough to reach the files. Its storages are kept.</source>
+        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut (`start NAME --wait 30m` versucht es weiter), wenden Sie einen anderen `machine_type` an oder führen Sie `move NAME --zone ZONE` aus. Ein kleiner Typ genügt, um an die Dateien zu kommen. Die Speicher bleiben erhalten.</translation>
     </message>
 </context>
 <context>
@@ -5216,6 +5288,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Security updates: some take effect only after a reboot</source>
         <translation>Sicherheitsupdates: Einige wirken erst nach einem Neustart</translation>
+    </message>
+    <message>
+        <source>a notebook is in use</source>
+        <translation>ein Notebook wird verwendet</translation>
+    </message>
+    <message>
+        <source>a user&apos;s program writes files</source>
+        <translation>das Programm eines Benutzers schreibt Dateien</translation>
     </message>
 </context>
 <context>
@@ -6609,10 +6689,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Speicher „%1“: keep_days muss zwischen 1 und 36500 liegen, ist aber %2</translation>
     </message>
     <message>
-        <source>storage &apos;%1&apos;: every_hours must be 1, 2, 3, 4, 6, 8, 12 or 24, but is %2</source>
-        <translation>Speicher „%1“: every_hours muss 1, 2, 3, 4, 6, 8, 12 oder 24 sein, ist aber %2</translation>
-    </message>
-    <message>
         <source>backup</source>
         <translation>Sicherung</translation>
     </message>
@@ -6627,10 +6703,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>How long EBS keeps a snapshot, and S3 an old version. EFS keeps backups for 35 days.</source>
         <translation>Wie lange EBS einen Snapshot und S3 eine alte Version aufbewahrt. EFS bewahrt Sicherungen 35 Tage auf.</translation>
-    </message>
-    <message>
-        <source>EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12 or 24.</source>
-        <translation>Nur EBS. Stunden zwischen zwei Snapshots: 1, 2, 3, 4, 6, 8, 12 oder 24.</translation>
     </message>
     <message>
         <source>a disk&apos;s size is its `size:` or its builder&apos;s</source>
@@ -6873,10 +6945,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Subnetz der Instanzen. Standard ist das Subnetz der Zone in der Standard-VPC.</translation>
     </message>
     <message>
-        <source>The VPC of `subnet_id`, unless it is the default VPC.</source>
-        <translation>Die VPC von `subnet_id`, sofern es nicht die Standard-VPC ist.</translation>
-    </message>
-    <message>
         <source>a storage builder&apos;s module inputs go under `variables`</source>
         <translation>die Moduleingaben eines Speicher-Builders stehen unter `variables`</translation>
     </message>
@@ -7033,20 +7101,12 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>eine ganze Zahl von GiB, etwa %1</translation>
     </message>
     <message>
-        <source>true, false, daily, hourly or a mapping such as {every_hours: 6}</source>
-        <translation>true, false, daily, hourly oder eine Zuordnung wie {every_hours: 6}</translation>
-    </message>
-    <message>
         <source>It can have a unit: `20GB` is 20 GiB, and `1.5TB` is 1536 GiB.</source>
         <translation>Eine Einheit ist erlaubt: `20GB` sind 20 GiB, und `1.5TB` sind 1536 GiB.</translation>
     </message>
     <message>
         <source>`[data]` means `[{name: data}]`.</source>
         <translation>`[data]` bedeutet `[{name: data}]`.</translation>
-    </message>
-    <message>
-        <source>Instead of a mapping, write `true` or `daily`, `false`, or `hourly` (EBS only).</source>
-        <translation>Statt einer Zuordnung können Sie `true` oder `daily`, `false` oder `hourly` (nur EBS) schreiben.</translation>
     </message>
     <message>
         <source>`7pm` and `7:30 am` are accepted too.</source>
@@ -7525,10 +7585,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Absolute Pfade, die Einhängepunkte sein müssen.</translation>
     </message>
     <message>
-        <source>Only validated against the subnet and the storages. The subnet decides the zone.</source>
-        <translation>Wird nur mit dem Subnetz und den Speichern abgeglichen. Das Subnetz bestimmt die Zone.</translation>
-    </message>
-    <message>
         <source>What happens to an ephemeral instance that fails its check. Defaults to the runtime&apos;s setting, or keep.</source>
         <translation>Was mit einer kurzlebigen Instanz geschieht, deren Prüfung fehlschlägt. Standard ist die Einstellung der Laufzeit, sonst keep.</translation>
     </message>
@@ -7547,6 +7603,150 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Kind</source>
         <translation>Art</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a bucket or a directory in one; write s3://BUCKET or s3://BUCKET/PREFIX, without wildcards</source>
+        <translation>„%1“ ist weder ein Bucket noch ein Verzeichnis darin; schreiben Sie s3://BUCKET oder s3://BUCKET/PREFIX ohne Platzhalter</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not the ARN of an IAM policy, such as arn:aws:iam::123456789012:policy/lab</source>
+        <translation>„%1“ ist nicht der ARN einer IAM-Richtlinie wie arn:aws:iam::123456789012:policy/lab</translation>
+    </message>
+    <message>
+        <source>access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>Buckets or directories to read, as s3://BUCKET/PREFIX.</source>
+        <translation>Buckets oder Verzeichnisse zum Lesen, als s3://BUCKET/PREFIX.</translation>
+    </message>
+    <message>
+        <source>Read from</source>
+        <translation>Lesen aus</translation>
+    </message>
+    <message>
+        <source>Buckets or directories in which to read, write and delete.</source>
+        <translation>Buckets oder Verzeichnisse zum Lesen, Schreiben und Löschen.</translation>
+    </message>
+    <message>
+        <source>Write to</source>
+        <translation>Schreiben nach</translation>
+    </message>
+    <message>
+        <source>ARNs of IAM policies to attach to the role.</source>
+        <translation>ARNs der IAM-Richtlinien, die an die Rolle angehängt werden.</translation>
+    </message>
+    <message>
+        <source>IAM policies</source>
+        <translation>IAM-Richtlinien</translation>
+    </message>
+    <message>
+        <source>Existing buckets and services that every user of the instances can use. `bootstrap` grants it.</source>
+        <translation>Vorhandene Buckets und Dienste, die jeder Benutzer der Instanzen verwenden kann. `bootstrap` gewährt den Zugriff.</translation>
+    </message>
+    <message>
+        <source>Access to existing data</source>
+        <translation>Zugriff auf vorhandene Daten</translation>
+    </message>
+    <message>
+        <source>Tags for everything that the project creates, sent with the request that creates it.</source>
+        <translation>Tags für alles, was das Projekt erstellt. Sie werden schon beim Erstellen mitgesendet.</translation>
+    </message>
+    <message>
+        <source>Tags on everything</source>
+        <translation>Tags für alles</translation>
+    </message>
+    <message>
+        <source>Ignored tags</source>
+        <translation>Ignorierte Tags</translation>
+    </message>
+    <message>
+        <source>ARN of the policy that limits every role that `bootstrap` creates.</source>
+        <translation>ARN der Richtlinie, die jede von `bootstrap` erstellte Rolle begrenzt.</translation>
+    </message>
+    <message>
+        <source>Permissions boundary</source>
+        <translation>Berechtigungsgrenze</translation>
+    </message>
+    <message>
+        <source>With `subnet_id: default`, lets instances and volumes have their own `availability_zone`.</source>
+        <translation>Erlaubt Instanzen und Volumes mit `subnet_id: default` eine eigene `availability_zone`.</translation>
+    </message>
+    <message>
+        <source>A zone for each instance</source>
+        <translation>Eine Zone je Instanz</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: every_hours must be 1, 2, 3, 4, 6, 8, 12, 24 or 168, but is %2</source>
+        <translation>Speicher „%1“: every_hours muss 1, 2, 3, 4, 6, 8, 12, 24 oder 168 sein, ist aber %2</translation>
+    </message>
+    <message>
+        <source>EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12, 24, or 168 for every Sunday.</source>
+        <translation>Nur EBS. Stunden zwischen Snapshots: 1, 2, 3, 4, 6, 8, 12, 24 oder 168 für jeden Sonntag.</translation>
+    </message>
+    <message>
+        <source>Tags of baked images and of their build instances.</source>
+        <translation>Tags der gebauten Images und ihrer Build-Instanzen.</translation>
+    </message>
+    <message>
+        <source>Installs Docker, and lets every user of the instance use it. That is as good as root access.</source>
+        <translation>Installiert Docker und lässt es jeden Benutzer der Instanz verwenden. Das kommt Root-Zugriff gleich.</translation>
+    </message>
+    <message>
+        <source>Docker (root access)</source>
+        <translation>Docker (Root-Zugriff)</translation>
+    </message>
+    <message>
+        <source>In csis.yaml or with `instance_zones`, it chooses the default subnet. Otherwise it is only validated. To change it, use `move`.</source>
+        <translation>In csis.yaml oder mit `instance_zones` wählt sie das Standardsubnetz. Sonst wird sie nur validiert. Verwenden Sie `move`, um sie zu ändern.</translation>
+    </message>
+    <message>
+        <source>Login shell, such as zsh or /bin/zsh. List it under the `packages` of the instances.</source>
+        <translation>Login-Shell wie zsh oder /bin/zsh. Nennen Sie sie unter `packages` der Instanzen.</translation>
+    </message>
+    <message>
+        <source>Monthly budget</source>
+        <translation>Monatsbudget</translation>
+    </message>
+    <message>
+        <source>Who gets mail when the whole account has spent 50, 80, 100 and 150% of `monthly_budget`. `bootstrap` sets that up.</source>
+        <translation>Wer eine E-Mail erhält, wenn das ganze Konto 50, 80, 100 und 150% von `monthly_budget` ausgegeben hat. `bootstrap` richtet das ein.</translation>
+    </message>
+    <message>
+        <source>Mail about the budget to</source>
+        <translation>E-Mail zum Budget an</translation>
+    </message>
+    <message>
+        <source>true, false, daily, hourly, weekly or a mapping such as {every_hours: 6}</source>
+        <translation>true, false, daily, hourly, weekly oder ein Mapping wie {every_hours: 6}</translation>
+    </message>
+    <message>
+        <source>Instead of a mapping, write `true` or `daily`, `false`, or `hourly` or `weekly` (EBS only).</source>
+        <translation>Schreiben Sie statt eines Mappings `true` oder `daily`, `false` oder `hourly` oder `weekly` (nur EBS).</translation>
+    </message>
+    <message>
+        <source>The VPC of `subnet_id`. By default it is looked up.</source>
+        <translation>Die VPC von `subnet_id`. Standardmäßig wird sie ermittelt.</translation>
+    </message>
+    <message>
+        <source>The name of an existing instance profile, in place of the one from `bootstrap`.</source>
+        <translation>Der Name eines vorhandenen Instanzprofils anstelle des Profils von `bootstrap`.</translation>
+    </message>
+    <message>
+        <source>Existing security groups to attach to every instance, besides the project&apos;s own.</source>
+        <translation>Vorhandene Sicherheitsgruppen, die jede Instanz neben der des Projekts erhält.</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>Budget</translation>
+    </message>
+    <message>
+        <source>EFS only. Bursting slows down under steady load, and elastic is billed by the data moved. By default it is bursting, or elastic with `archive_days`.</source>
+        <translation>Nur EFS. Bursting wird unter Dauerlast langsamer, und Elastic wird nach übertragenen Daten abgerechnet. Der Standard ist Bursting, mit `archive_days` Elastic.</translation>
+    </message>
+    <message>
+        <source>Throughput mode</source>
+        <translation>Durchsatzmodus</translation>
     </message>
 </context>
 <context>
@@ -7710,6 +7910,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>The status command printed no result.</source>
         <translation>Der Statusbefehl hat kein Ergebnis ausgegeben.</translation>
     </message>
+    <message>
+        <source>This apply removes the tag %1, which the project does not declare, from %2. To keep it, add it to `ignore_tags`.</source>
+        <translation>Das Anwenden entfernt das Tag %1, das das Projekt nicht deklariert, von %2. Fügen Sie es zu `ignore_tags` hinzu, um es zu behalten.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::EffectResolver</name>
@@ -7816,6 +8020,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Unmount and detach %1 (%2) on %3, ending the processes that use it</source>
         <translation>%1 (%2) auf %3 aushängen und trennen; die Prozesse, die es verwenden, werden beendet</translation>
+    </message>
+    <message>
+        <source>Detach %1 (%2) from the stopped instance %3, to move it to %4. The root volume does not move, and that zone may have no capacity either.</source>
+        <translation>%1 (%2) von der gestoppten Instanz %3 trennen, um es nach %4 zu verschieben. Das Root-Volume zieht nicht mit um, und auch dieser Zone kann Kapazität fehlen.</translation>
     </message>
 </context>
 <context>
@@ -8973,6 +9181,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>%1 will be rolled back, after a snapshot of its current data.</source>
         <translation>%1 wird nach einem Snapshot der aktuellen Daten zurückgesetzt.</translation>
     </message>
+    <message>
+        <source>%1 will move to another zone with its data.</source>
+        <translation>%1 wird mit seinen Daten in eine andere Zone verschoben.</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::ItemComparison</name>
@@ -8987,6 +9199,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Without `%1`, AWS keeps the value that it has. Write the value that you want.</source>
         <translation>Ohne `%1` behält AWS den bisherigen Wert. Tragen Sie den gewünschten Wert ein.</translation>
+    </message>
+    <message>
+        <source>To leave it where it is, write `availability_zone: %1` in its entry. `move` takes an instance and its volumes to another zone.</source>
+        <translation>Schreiben Sie `availability_zone: %1` in den Eintrag, um die Zone zu behalten. `move` verschiebt eine Instanz und ihre Volumes in eine andere Zone.</translation>
     </message>
 </context>
 <context>
@@ -12254,6 +12470,106 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>waits for the storages</source>
         <translation>wartet auf die Speicher</translation>
     </message>
+    <message>
+        <source>The permissions boundary must allow Systems Manager too.</source>
+        <translation>Auch die Berechtigungsgrenze muss Systems Manager erlauben.</translation>
+    </message>
+    <message>
+        <source>Waiting until AWS has capacity for instance %1.</source>
+        <translation>Warten, bis AWS Kapazität für die Instanz %1 hat.</translation>
+    </message>
+    <message>
+        <source>The next apply re-creates instance &apos;%1&apos; and its volumes in %2. Do not start it before that. To take this back, run `move` with the zone that it is in.</source>
+        <translation>Das nächste Anwenden erstellt die Instanz „%1“ und ihre Volumes in %2 neu. Starten Sie sie vorher nicht. Um das zurückzunehmen, führen Sie `move` mit ihrer jetzigen Zone aus.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is in %2 already.</source>
+        <translation>Die Instanz „%1“ ist bereits in %2.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is declared in %2, and nothing has to move.</source>
+        <translation>Die Instanz „%1“ ist in %2 deklariert, und nichts muss verschoben werden.</translation>
+    </message>
+    <message>
+        <source>Only an instance in a default subnet can move. With separate files, its runtime also needs `networking.instance_zones: true`.</source>
+        <translation>Nur eine Instanz in einem Standardsubnetz lässt sich verschieben. Mit getrennten Dateien braucht ihre Runtime auch `networking.instance_zones: true`.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a zone of %2. Write one such as %2b.</source>
+        <translation>„%1“ ist keine Zone von %2. Schreiben Sie zum Beispiel %2b.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is protected, and a move replaces it. First apply it with `protect: false`.</source>
+        <translation>„%1“ ist geschützt und würde beim Verschieben ersetzt. Wenden Sie zuerst `protect: false` an.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; has changes that are not applied or recorded. Apply first.</source>
+        <translation>Der Speicher „%1“ hat Änderungen, die nicht angewendet oder aufgezeichnet sind. Wenden Sie sie zuerst an.</translation>
+    </message>
+    <message>
+        <source>AWS does not offer %1 in %2. Choose from: %3.</source>
+        <translation>AWS bietet %1 in %2 nicht an. Wählen Sie aus: %3.</translation>
+    </message>
+    <message>
+        <source>Stop instance &apos;%1&apos; and take snapshots of its volumes? This ends its sessions and erases instance store disks. Its root volume will not move, and %2 may have no capacity either.</source>
+        <translation>Instanz „%1“ stoppen und Snapshots ihrer Volumes erstellen? Das beendet ihre Sitzungen und löscht den Instance-Speicher. Ihr Root-Volume zieht nicht mit um, und auch in %2 kann Kapazität fehlen.</translation>
+    </message>
+    <message>
+        <source>Started snapshot %1 of storage &apos;%2&apos;.</source>
+        <translation>Snapshot %1 des Speichers „%2“ gestartet.</translation>
+    </message>
+    <message>
+        <source>The project has no AWS instance named &apos;%1&apos;.</source>
+        <translation>Das Projekt hat keine AWS-Instanz namens „%1“.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; has run since the snapshot of &apos;%2&apos;, so the move would leave data behind. Run `move %1 --zone %3` again.</source>
+        <translation>Die Instanz „%1“ lief seit dem Snapshot von „%2“, daher blieben beim Verschieben Daten zurück. Führen Sie `move %1 --zone %3` erneut aus.</translation>
+    </message>
+    <message>
+        <source>bootstrap has finished, but this is left:</source>
+        <translation>bootstrap ist fertig, aber Folgendes ist offen:</translation>
+    </message>
+    <message>
+        <source>bootstrap has nothing to change, but this is left:</source>
+        <translation>bootstrap hat nichts zu ändern, aber Folgendes ist offen:</translation>
+    </message>
+    <message>
+        <source>The budget %1 was left alone, because it does not have this project&apos;s tag.</source>
+        <translation>Das Budget %1 blieb unverändert, weil es das Tag dieses Projekts nicht hat.</translation>
+    </message>
+    <message>
+        <source>The budget %1 was left out, so do not rely on its mail: %2</source>
+        <translation>Das Budget %1 wurde ausgelassen; verlassen Sie sich nicht auf seine E-Mails: %2</translation>
+    </message>
+    <message>
+        <source>The role %1 keeps the boundary %2, which this project did not set.</source>
+        <translation>Die Rolle %1 behält die Berechtigungsgrenze %2, die dieses Projekt nicht gesetzt hat.</translation>
+    </message>
+    <message>
+        <source>The role %1 loses the boundary %2, which this project no longer declares.</source>
+        <translation>Die Rolle %1 verliert die Berechtigungsgrenze %2, die dieses Projekt nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>AWS rejected the change of the budget, so do not rely on its mail. Everything else was applied.</source>
+        <translation>AWS hat die Änderung des Budgets abgelehnt; verlassen Sie sich nicht auf seine E-Mails. Alles andere wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>EXPOSURE: every user of the instances would get %1. Check that this does not let them read the state, and then pass --allow-change %2=policy.</source>
+        <translation>EXPOSURE: Jeder Benutzer der Instanzen erhielte %1. Prüfen Sie, dass sich damit der State nicht lesen lässt, und übergeben Sie dann --allow-change %2=policy.</translation>
+    </message>
+    <message>
+        <source>The sandbox has no bill.</source>
+        <translation>Die Sandbox hat keine Rechnung.</translation>
+    </message>
+    <message>
+        <source>Set `monthly_budget` and `budget_email` under `config`, and run `bootstrap`.</source>
+        <translation>Setzen Sie `monthly_budget` und `budget_email` unter `config` und führen Sie `bootstrap` aus.</translation>
+    </message>
+    <message>
+        <source>The budget does not exist yet. Run `bootstrap`.</source>
+        <translation>Das Budget existiert noch nicht. Führen Sie `bootstrap` aus.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::MetaStateUpdate</name>
@@ -14761,6 +15077,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>The gate will allow destroying %1: %2.</source>
         <translation>Das Gate wird das Löschen von %1 erlauben: %2.</translation>
     </message>
+    <message>
+        <source>Move to another zone…</source>
+        <translation>In eine andere Zone verschieben…</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::HclPanel</name>
@@ -16276,6 +16596,22 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Mount on</source>
         <translation>Einbinden auf</translation>
+    </message>
+    <message>
+        <source>Move instance %1</source>
+        <translation>Instanz %1 verschieben</translation>
+    </message>
+    <message>
+        <source>Stops the instance now, and takes snapshots of its volumes. The next apply re-creates both in the new zone. Its root volume does not move, and that zone may have no capacity either.</source>
+        <translation>Stoppt die Instanz jetzt und erstellt Snapshots ihrer Volumes. Das nächste Anwenden erstellt beide in der neuen Zone neu. Ihr Root-Volume zieht nicht mit um, und auch dieser Zone kann Kapazität fehlen.</translation>
+    </message>
+    <message>
+        <source>Stop and prepare the move</source>
+        <translation>Stoppen und Verschieben vorbereiten</translation>
+    </message>
+    <message>
+        <source>Availability zone</source>
+        <translation>Availability Zone</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,8 @@
 #include "app/studio/statelesscontroller.h"
 #include "app/studio/statuscontroller.h"
 #include "app/studio/wizardcontroller.h"
+#include "widgets/editpage/editpage.h"
+#include "widgets/effect/costview.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/workspace/editortabs.h"
@@ -47,6 +49,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     const InvocationFactory invoke = std::bind_front(&Controller::invocation, this);
     new SavedPlanController(m_window.editPage()->planOnSave(), invoke);
     m_prices = new PriceController(m_window.workspace(), invoke);
+    connect(m_prices, &PriceController::spendingChanged, m_window.editPage()->costs(), &shell::CostView::setSpending);
     connect(m_prices, &PriceController::changed, this, [this](const cost::PriceBook &prices) {
         usePrices(prices);
         // A project that is being opened has begun its first validation with the previous prices.

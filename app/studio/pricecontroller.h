@@ -23,10 +23,15 @@ public:
 
 Q_SIGNALS:
     void changed(const csis::cost::PriceBook &prices);
+    /// Empty for the sandbox.
+    void spendingChanged(const QString &text);
 
 private:
+    void showSpending();
+
     shell::Workspace *m_workspace;
     BackgroundCommand m_command;
+    QByteArray m_output;
     cost::PriceBook m_prices;
 };
 

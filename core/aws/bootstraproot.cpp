@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceroot.h"
 #include "core/aws/projecttag.h"
+#include "core/aws/roledocuments.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/config/singlefileloader.h"
@@ -12,6 +13,7 @@
 
 #include <QCoreApplication>
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 
 using namespace Qt::StringLiterals;
@@ -46,6 +48,38 @@ void addStateBuckets(BootstrapInputs &needs, const config::Configuration &config
     needs.unchecked.removeDuplicates();
 }
 
+// Amazon Linux has its packages in S3. What an image of the user's own has or reaches is not known.
+bool needsRepositories(const InstanceView &view)
+{
+    if (!view.firstBoot || view.firstBoot->osType == "amazon"_L1 ||
+        !view.firstBoot->image.ssmParameter.startsWith("/aws/service/"_L1))
+        return false;
+    return view.firstBoot->osType == "debian"_L1 || view.docker || view.securityUpdates ||
+           !view.packages.isEmpty() ||
+           std::ranges::any_of(view.mounts, [](const MountView &mount) { return mount.type != "ebs"_L1; });
+}
+
+hcl::Value roleSettings(const BootstrapInputs &inputs, const QString &role)
+{
+    const Boundary boundary = inputs.boundaries.value(role);
+    const model::Access access = inputs.access.value(role);
+    QList<hcl::MapEntry> settings{{u"policy_arns"_s, hcl::Value::texts(access.policies)}};
+    model::Tags marks;
+    if (inputs.budget)
+        marks.insert(budgetMark, inputs.name);
+    for (const QString &arn : access.policies)
+        marks.insert(policyMark(arn), u"bootstrap"_s);
+    if (!boundary.arn.isEmpty())
+        settings.append({u"boundary"_s, boundary.arn});
+    if (!boundary.arn.isEmpty() && boundary.isOurs)
+        marks.insert(boundaryMark(boundary.arn), u"bootstrap"_s);
+    if (const QJsonObject policy = accessPolicy(access, inputs.partition); !policy.isEmpty())
+        settings.append(
+            {u"policy"_s, QString::fromUtf8(QJsonDocument(policy).toJson(QJsonDocument::Compact))});
+    settings.append({u"tags"_s, tagsValue(marks)});
+    return hcl::Value::map(std::move(settings), hcl::Layout::Lines);
+}
+
 void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &configuration,
                          const model::AwsRuntime &runtime)
 {
@@ -54,6 +88,12 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
     for (const model::Group &group : configuration.groups) {
         if (const auto identity = identity::identityOf(configuration, group.name))
             needs.instanceProfiles.insert(identity->iamRole, {});
+        if (const QString own = identity::iamRoleOf(group); group.access) {
+            model::Access &all = needs.access[own.isEmpty() ? shared : own];
+            all = {all.read + group.access->read, all.write + group.access->write,
+                   all.policies + group.access->policies};
+            all.policies.removeDuplicates();
+        }
     }
     const meta::MetaState none;
     const Scope scope{.configuration = configuration, .meta = none};
@@ -67,7 +107,7 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
                 view.identity && !view.identity->iamRole.isEmpty() ? view.identity->iamRole : shared;
             needs.instances.append(
                 {QStringList{view.name, view.tags.value(u"Name"_s, view.name)} + instance->movedFrom,
-                 view.machineType, profile, view.internet});
+                 view.machineType, profile, view.internet, false, view.zone, needsRepositories(view)});
             QStringList &locations = needs.instanceProfiles[profile];
             for (const MountView &mount : view.mounts) {
                 needs.usesEfs = needs.usesEfs || mount.type == "efs"_L1;
@@ -110,6 +150,12 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     BootstrapInputs needs;
     needs.name = u"csis-"_s + superSafeName(configuration.settings.lastingId()).replace(u'_', u'-');
     needs.runtime = runtime.name;
+    needs.boundary = runtime.permissionsBoundary;
+    needs.tags = runtime.defaultTags;
+    if (const model::ConfigMap &keys = configuration.settings.config;
+        !keys.budgetEmails.isEmpty() &&
+        configuration.defaultBuilder(config::BuilderClass::Runtime) == &runtime)
+        needs.budget = {keys.monthlyBudget.value_or(0), keys.budgetEmails};
     needs.subnet = view.subnet;
     needs.project = configuration.settings.id;
     // The file systems of a single-file project have groups of their own.
@@ -148,18 +194,21 @@ void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const T
                 missing.serviceRoles.insert(key, key.section(u'-', -1));
             else if (name == "clients"_L1)
                 missing.clientGroup = true;
+            else if (resource.type == budgetType)
+                missing.dropsBudget = !missing.budget;
         }
     }
 }
 
-std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found)
+std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found,
+                                         const QString &forgotten)
 {
     const QString module = u"module.bootstrap"_s;
     QList<StateResource> resources = state.resources;
     resources.removeIf([](const StateResource &one) { return !one.isManaged; });
     const QString provider =
         resources.isEmpty() ? uR"(provider["hashicorp/aws"])"_s : resources.first().provider;
-    bool isChanged = false;
+    bool isChanged = resources.removeIf([&](const StateResource &one) { return one.type == forgotten; }) > 0;
     for (const BootstrapResource &one : found) {
         auto resource = std::ranges::find_if(resources, [&](const StateResource &known) {
             return known.type == one.type && known.name == one.name;
@@ -212,8 +261,14 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
     if (!runtime.credentials.profileName.isEmpty())
         provider.attribute("profile", runtime.credentials.profileName);
     provider.attribute("allowed_account_ids", hcl::Value::texts({inputs.account}));
-    provider.block("default_tags")
-        .attribute("tags", tagsValue({{projectTag, inputs.project}, {bootstrapTag, runtime.name}}));
+    model::Tags tags = runtime.defaultTags;
+    tags.insert({{projectTag, inputs.project}, {bootstrapTag, runtime.name}});
+    provider.block("default_tags").attribute("tags", tagsValue(tags));
+    if (!runtime.ignoreTags.isEmpty()) {
+        hcl::Body &ignored = provider.block("ignore_tags");
+        for (const terraform::Setting &setting : ignoredTagSettings(runtime))
+            ignored.attribute(setting.name, setting.value);
+    }
     QList<hcl::MapEntry> profiles;
     QList<hcl::MapEntry> readable;
     for (const auto &[name, locations] : inputs.instanceProfiles.asKeyValueRange()) {
@@ -234,6 +289,13 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
     call.attribute("readable_buckets", hcl::Value::map(std::move(readable), hcl::Layout::Lines));
     if (!inputs.serviceRoles.isEmpty()) // older copies of the module lack the variable
         call.attribute("service_roles", tagsValue(inputs.serviceRoles));
+    QList<hcl::MapEntry> roles;
+    for (const QString &role : inputs.instanceProfiles.keys() + inputs.serviceRoles.keys())
+        roles.append({role, roleSettings(inputs, role)});
+    call.attribute("role_settings", hcl::Value::map(std::move(roles), hcl::Layout::Lines));
+    if (inputs.budget)
+        call.attribute("budget", hcl::Value::map({{u"dollars"_s, inputs.budget->dollars},
+                                                  {u"emails"_s, hcl::Value::texts(inputs.budget->emails)}}));
     return hcl::write(file).text;
 }
 
@@ -247,6 +309,9 @@ QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &config
     root.appended = {u"-no-color"_s};
     root.sanctions = {
         {u"module.bootstrap.aws_iam_role_policy.buckets"_s, u"no instance uses these buckets any more"_s, {}},
+        {u"module.bootstrap.aws_iam_role_policy.access"_s, u"`access` no longer has it"_s, {}},
+        {u"module.bootstrap.aws_iam_role_policy_attachment.access"_s, u"`access` no longer has it"_s, {}},
+        {u"module.bootstrap.aws_budgets_budget.monthly"_s, u"`budget_email` is not set"_s, {}},
         {u"module.bootstrap.aws_iam_role_policy_attachment.instance"_s,
          u"a policy that cannot read all of Parameter Store replaces it"_s,
          {}}};

@@ -12,6 +12,9 @@ namespace csis::aws {
 /// Marks what bootstrap created, with the name of its runtime.
 inline constexpr QLatin1StringView bootstrapTag{"csis_bootstrap"};
 
+inline constexpr QLatin1StringView budgetType{"aws_budgets_budget"};
+inline constexpr QLatin1StringView budgetMark{"csis_budget"}; ///< a tag of the roles
+
 /// What the account must allow for one instance.
 struct InstanceNeeds
 {
@@ -20,6 +23,22 @@ struct InstanceNeeds
     QString profile;
     bool internet = false;
     bool isReplaced = false;
+    QString zone = {};              ///< unless it is that of the subnet
+    bool needsRepositories = false; ///< its first boot installs packages from the internet
+};
+
+/// A monthly budget for the whole account.
+struct Budget
+{
+    int dollars = 0;
+    QStringList emails;
+};
+
+/// The permissions boundary of a role.
+struct Boundary
+{
+    QString arn;
+    bool isOurs = true;
 };
 
 /// The inputs of tfmodules/aws_bootstrap for one runtime.
@@ -35,6 +54,13 @@ struct BootstrapInputs
         instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use
     QMap<QString, QStringList> readableBuckets; ///< by instance profile: the `public_read` buckets
     QMap<QString, QString> serviceRoles;        ///< purposes by role name
+    QMap<QString, model::Access> access;        ///< by instance profile
+    QString partition;
+    QString boundary;                   ///< the declared one
+    QMap<QString, Boundary> boundaries; ///< what each role is to have
+    model::Tags tags;
+    std::optional<Budget> budget; ///< it is called `name`
+    bool dropsBudget = false;
     QList<InstanceNeeds> instances;
     QStringList projectTags;     ///< the values that mark the project's resources
     bool lacksAccountId = false; ///< a bucket of a single-file project has only a placeholder for its name
@@ -48,8 +74,8 @@ struct BootstrapInputs
 
     bool isEmpty() const
     {
-        return stateBuckets.isEmpty() && instanceProfiles.isEmpty() && serviceRoles.isEmpty() &&
-               !clientGroup && interfaceEndpoints.isEmpty() && s3RouteTables.isEmpty();
+        return stateBuckets.isEmpty() && instanceProfiles.isEmpty() && serviceRoles.isEmpty() && !budget &&
+               !dropsBudget && !clientGroup && interfaceEndpoints.isEmpty() && s3RouteTables.isEmpty();
     }
 };
 
@@ -74,8 +100,10 @@ struct BootstrapResource
     QString dependsOn = {}; ///< an address in the module, which is deleted after this resource
 };
 
-/// `state` with the resources that it lacks, or has under another ID. Nothing if there are none.
-std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found);
+/// `state` with the resources that it lacks, or has under another ID, and without those of the type
+/// `forgotten`. Nothing if that changes nothing.
+std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found,
+                                         const QString &forgotten = {});
 
 QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
                          const QString &moduleSource);

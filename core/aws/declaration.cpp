@@ -72,6 +72,8 @@ QList<ScriptPart> upkeepEntries(const InstanceView &instance)
     QList<ScriptPart> entries;
     for (const QString &name : instance.packages)
         entries.append({packageEntry(name), {instance.key(u"packages"_s)}});
+    if (instance.docker)
+        entries.append({dockerEntry, {instance.key(u"docker"_s)}});
     if (instance.securityUpdates)
         entries.append({updatesEntry, {instance.key(u"updates"_s)}});
     if (instance.idleMinutes > 0)
@@ -83,6 +85,7 @@ void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &insta
 {
     instance.packages.clear();
     instance.securityUpdates = entries.contains(updatesEntry);
+    instance.docker = entries.contains(dockerEntry);
     instance.idleMinutes = 0;
     for (const QString &entry : entries) {
         if (entry.startsWith(idleEntry))
@@ -113,20 +116,32 @@ QList<ScriptPart> settingEntries(const InstanceView &instance)
     for (const Prerequisite &program :
          prerequisites(instance.firstBoot->osType, types, instance.firstBoot->agentRegion))
         entries.append({u"package %1 %2"_s.arg(program.command, program.source).simplified(), why});
+    if (const QString &os = instance.firstBoot->osType; instance.docker) {
+        why.append(instance.key(u"docker"_s));
+        entries.append({usesApt(os) ? u"package dockerd docker.io"_s : u"package dockerd docker"_s, why});
+        if (os == "debian"_L1) // from version 13 on
+            entries.append({u"package docker docker-cli"_s, why});
+    }
     if (instance.securityUpdates && usesApt(instance.firstBoot->osType))
         entries.append(
             {u"package unattended-upgrade unattended-upgrades"_s, why << instance.key(u"updates"_s)});
     return entries + upkeepEntries(instance);
 }
 
+QString mountIdsTemplate(const InstanceView &instance, const MountView &mount)
+{
+    QString ids;
+    for (const MountVariable &variable : variablesOfMount(instance, mount))
+        ids += u"${%1[%2].%3} "_s.arg(mount.type, QString::fromUtf8(hcl::quoted(mount.storage)),
+                                      variable.attribute);
+    return ids;
+}
+
 QList<ScriptPart> mountTemplates(const InstanceView &instance)
 {
     QList<ScriptPart> entries;
     for (const MountView &mount : instance.mounts) {
-        QString ids;
-        for (const MountVariable &variable : variablesOfMount(instance, mount))
-            ids += u"${%1[%2].%3} "_s.arg(mount.type, QString::fromUtf8(hcl::quoted(mount.storage)),
-                                          variable.attribute);
+        const QString ids = mountIdsTemplate(instance, mount);
         const model::ItemRef storage{storagesKind, mount.storage};
         if (!ids.isEmpty())
             entries.append(
@@ -153,12 +168,13 @@ hcl::Value storageIds(const InstanceView &instance, const QString &type)
     return sortedMap(std::move(storages));
 }
 
-hcl::Value launchVariables(const InstanceView &instance)
+hcl::Value launchVariables(const InstanceView &instance, const ReconcilerProgram *program)
 {
     return sortedMap(
         {{u"ebs"_s, storageIds(instance, u"ebs"_s)},
          {u"efs"_s, storageIds(instance, u"efs"_s)},
          {u"group_gid"_s, instance.identity ? gidValue(*instance.identity) : hcl::Value(QString())},
+         {u"program"_s, program ? hcl::Value(hcl::Expression(program->encoded())) : hcl::Value(QString())},
          {u"sft_enrollment_token"_s, enrollmentToken(instance)}});
 }
 

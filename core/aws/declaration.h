@@ -6,6 +6,7 @@
 // launch script, Parameter Store and a live update carry the same lines, and differ in where the IDs come
 // from.
 
+#include "core/aws/reconciler.h"
 #include "core/aws/storagetype.h"
 
 namespace csis::aws {
@@ -14,19 +15,22 @@ namespace csis::aws {
 QList<ScriptPart> settingEntries(const InstanceView &instance);
 
 inline constexpr QLatin1StringView updatesEntry{"updates security"};
+inline constexpr QLatin1StringView dockerEntry{"docker 1"};
 inline constexpr QLatin1StringView idleEntry{"idle "}; ///< followed by the minutes
 QString packageEntry(const QString &name);
-/// Those that come from `packages`, `updates` and `idle_stop`. A report lists the ones in effect.
+/// Those that come from `packages`, `docker`, `updates` and `idle_stop`. A report lists the ones in effect.
 QList<ScriptPart> upkeepEntries(const InstanceView &instance);
-/// The inverse: sets `packages`, `securityUpdates` and `idleMinutes`.
+/// The inverse: sets `packages`, `docker`, `securityUpdates` and `idleMinutes`.
 void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &instance);
 
+/// The IDs of a mount in that template, each followed by a space. A bucket has none.
+QString mountIdsTemplate(const InstanceView &instance, const MountView &mount);
 /// The `mount` entries, as lines of the launch script's template.
 QList<ScriptPart> mountTemplates(const InstanceView &instance);
 /// The outputs of a storage's module, as the instances' root module reads them.
 hcl::Expression storageOutput(const MountView &mount);
 /// The template's variables.
-hcl::Value launchVariables(const InstanceView &instance);
+hcl::Value launchVariables(const InstanceView &instance, const ReconcilerProgram *program);
 /// The IDs of the storages of one type, by storage name.
 hcl::Value storageIds(const InstanceView &instance, const QString &type);
 

@@ -34,6 +34,7 @@ public:
         allow("ReadStockImages", "ssm:GetParameter",
               arns(u"ssm:%1:*:parameter"_s.arg(m_scope.region), m_scope.imageParameters));
         allow("ReadPrices", "pricing:GetProducts", {u"*"_s});
+        allow("ReadBudget", "budgets:ViewBudget", budgetArns());
         allowInRegion("ReadQuotas", "servicequotas:GetServiceQuota");
     }
 
@@ -136,6 +137,9 @@ public:
               "s3:PutBucketTagging s3:PutBucketVersioning "
               "s3:PutLifecycleConfiguration s3:PutObject s3:TagResource s3:UntagResource",
               withObjects(m_scope.buckets));
+        if (m_scope.hasTags)
+            allow("TagObjects", "s3:DeleteObjectTagging s3:PutObjectTagging",
+                  arns(u"s3:::"_s, m_scope.buckets, u"/*"_s));
     }
 
     void addBakes()
@@ -164,6 +168,14 @@ public:
               "iam:ListInstanceProfilesForRole iam:ListRolePolicies iam:PassRole iam:PutRolePolicy "
               "iam:RemoveRoleFromInstanceProfile iam:TagInstanceProfile iam:TagRole",
               rolesAndProfiles());
+        if (m_scope.hasTags || m_scope.hasRoleSettings || !m_scope.budget.isEmpty())
+            allow("BootstrapChanges",
+                  "iam:DeleteRolePermissionsBoundary iam:PutRolePermissionsBoundary iam:UntagInstanceProfile "
+                  "iam:UntagRole s3:UntagResource",
+                  rolesAndProfiles() + arns(u"s3:::"_s, stateBuckets()));
+        allow("BootstrapBudget",
+              "budgets:ListTagsForResource budgets:ModifyBudget budgets:TagResource budgets:UntagResource",
+              budgetArns());
         if (!m_scope.usesSsm)
             return;
         allowInRegion("BootstrapEndpoints",
@@ -203,6 +215,13 @@ private:
     {
         return arns(u"iam::%1:%2"_s.arg(m_scope.account, kind), m_scope.roles);
     }
+    QStringList budgetArns() const
+    {
+        return m_scope.budget.isEmpty()
+                   ? QStringList()
+                   : arns(u"budgets::%1:budget/"_s.arg(m_scope.account), {m_scope.budget});
+    }
+
     QStringList serviceRoleArns() const
     {
         return arns(u"iam::%1:role/"_s.arg(m_scope.account), m_scope.serviceRoles);
@@ -262,6 +281,9 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     scope.roles = needs.instanceProfiles.keys();
     for (const QLatin1StringView purpose : {backupsPurpose, schedulesPurpose})
         scope.serviceRoles.append(serviceRoleName(configuration.settings, runtime, purpose));
+    scope.hasTags = !needs.tags.isEmpty();
+    scope.hasRoleSettings = !needs.boundary.isEmpty() || !needs.access.isEmpty();
+    scope.budget = needs.budget ? needs.name : QString();
     scope.bakes = configuration.settings.config.bakeImages;
     scope.bakeRole = runtime.iamInstanceProfile;
     scope.usesSsm = !runtime.sessionMechanism.isEmpty();

@@ -26,6 +26,9 @@ struct PolicyScope
     QStringList serviceRoles = {};
     bool bakes = false;
     QString bakeRole = {}; ///< of build instances, if it is not one of `roles`
+    bool hasTags = false;
+    bool hasRoleSettings = false; ///< a boundary, or `access`
+    QString budget = {};
 };
 
 PolicyScope policyScopeOf(const config::Configuration &configuration, const model::AwsRuntime &runtime,

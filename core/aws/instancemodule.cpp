@@ -38,6 +38,12 @@ terraform::EmittedFile moduleFile(const InstanceCall &call)
         lookup.attribute("provider", provider, self);
         lookup.attribute("name", stock->ssmParameter);
     }
+    if (!instance.zone.isEmpty()) {
+        hcl::Body &subnet = file.block("data", {u"aws_subnet"_s, u"zone_"_s + instance.label}, sources.of({root.runtime.key(u"networking"_s), instance.key(u"availability_zone"_s)}));
+        subnet.attribute("provider", provider, self);
+        subnet.attribute("default_for_az", true);
+        subnet.attribute("availability_zone", instance.zone);
+    }
     return terraform::emittedFile(root.place.path(u"-instance-%1.tf"_s.arg(instance.label)), hcl::write(file), sources);
 }
 
@@ -46,17 +52,18 @@ terraform::EmittedFile moduleFile(const InstanceCall &call)
 InstanceFiles instanceFiles(const InstanceRootView &root, const InstanceView &instance)
 {
     const LaunchScript script = LaunchScript::of(root, instance);
-    const bool isLarge = script.needsCompression();
+    const bool isTooLarge = instance.isKept() && script.needsCompression() && !(root.canCompress && script.fits());
     InstanceFiles files;
     files.userData = script.file;
-    files.module = moduleFile({root, instance, !secrets::markersIn(QByteArrayView(files.userData.bytes)).isEmpty(), isLarge && !instance.isKept()});
+    files.module = moduleFile({root, instance, !secrets::markersIn(QByteArrayView(files.userData.bytes)).isEmpty(), script.needsCompression() && !isTooLarge, script.program});
+    files.program = script.program;
     files.userDataSha256 = sha256Hex(script.plaintext);
     if (root.refersToSecrets) {
         files.secrets = secrets::replaceWithReferences(files.userData.bytes, "secrets");
         files.secrets.insert(secrets::replaceWithReferences(files.module.bytes, "local.sensitive"));
     }
     // A running instance never reads its script again, but the module would reject the size and block the whole root module.
-    if (isLarge && instance.isKept()) {
+    if (isTooLarge) {
         terraform::TextBuilder text;
         text.line(u"#!/bin/sh\necho 'csis-launch: FAILED: the launch script exceeds 16 KB' >&2\nexit 1"_s, {instance.key(u"userdata"_s)});
         files.userData = text.file(files.userData.path);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/aws/instanceviews.h"
+#include "core/aws/reconciler.h"
 
 namespace csis::aws {
 
@@ -11,6 +12,7 @@ struct InstanceFiles {
     terraform::EmittedFile module;
     terraform::EmittedFile userData;
     QString userDataSha256;
+    const ReconcilerProgram *program = nullptr; ///< that the launch script includes
     QMap<QString, QString> secrets; ///< the markers that both files refer to, by key
 };
 InstanceFiles instanceFiles(const InstanceRootView &root, const InstanceView &instance);

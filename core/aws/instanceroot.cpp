@@ -5,12 +5,14 @@
 #include "core/aws/addresses.h"
 #include "core/aws/imagevariables.h"
 #include "core/aws/instanceparts.h"
+#include "core/aws/publishedprogram.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/securitygroup.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/names.h"
+#include "core/base/settingchange.h"
 #include "core/secrets/references.h"
 
 #include <QCoreApplication>
@@ -214,9 +216,13 @@ void addInPlaceChanges(terraform::GatedRoot &gated, terraform::RootResult &resul
         add(terraform::EffectKind::AssignAddresses, u"internet"_s);
     else if (record.tags.contains(internetTag))
         add(terraform::EffectKind::ReleaseAddresses, u"internet"_s);
-    // Without further groups, the only one that it can gain is that of the file system.
+    if (instance.docker)
+        result.allowed.append({instance.module(), u"metadata-hops"_s, u"the containers of instance %1 use its role"_s.arg(instance.name)});
+    // If it has the declared groups already, the only one that it can gain is that of the file system.
+    const QStringList applied = entriesOfListValue(record.settings.value(u"networking.addl_security_groups"_s));
+    const bool keepsGroups = std::ranges::all_of(root.runtime.additionalGroups, [&](const QString &id) { return applied.contains(id); });
     for (const MountView &mount : instance.mounts) {
-        if (mount.joinsSecurityGroup && root.runtime.additionalGroups.isEmpty()
+        if (mount.joinsSecurityGroup && keepsGroups
             && !std::ranges::contains(scope.meta.launchParams.value(instance.name).mounts, mount.storage, &meta::LaunchMount::storage))
             result.allowed.append({instance.module(), u"security-groups"_s, u"instance %1 mounts %2"_s.arg(instance.name, mount.storage)});
     }
@@ -422,6 +428,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         gated.sanctions.append(Sanction{u"aws_security_group.csis_instances"_s, u"no instance is left on this root"_s, {}});
     }
     addImageVariables(scope, root);
+    addProgramFiles(root);
     for (terraform::Variable &variable : variablesOf(root.instances))
         result.head.declareVariable(std::move(variable));
     referenceStates(scope, storages, root);

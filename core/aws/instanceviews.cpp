@@ -119,6 +119,8 @@ InstanceRootView viewOf(const Scope &scope, const model::TofuInstanceBuilder &bu
     view.alias = superSafeName(builder.name);
     view.configTag = configTag(settings);
     view.scheduleRole = serviceRoleName(settings, runtime, schedulesPurpose);
+    view.projectLabel = superSafeName(settings.lastingId());
+    view.canCompress = scope.configuration.modulesCompress;
     view.hasMemberTags = settings.config.memberTags;
     view.refersToSecrets = settings.secretsByReference;
     return view;
@@ -232,10 +234,15 @@ InstanceView InstanceViews::of(const model::Instance &instance)
         texts += u' ' + image.accountText;
         view.opened = opened->of(texts);
     }
-    view.tags = tagsOf(m_scope.configuration, instance);
+    view.tags = m_runtime.defaultTags;
+    view.tags.insert(tagsOf(m_scope.configuration, instance));
     view.finalSnapshot = takesFinalSnapshot(m_scope.configuration, instance);
     setRecord(view, m_scope);
     view.recreated = !m_scope.recreated.isEmpty() && m_scope.recreated.contains(view.module());
+    view.fetchesProgram = view.isKept() ? record->fetchesProgram : view.canFetchProgram();
+    view.zone = ownZoneOf(instance, m_runtime);
+    if (const model::Group *group = m_scope.configuration.group(view.group); group && group->access)
+        view.access = *group->access;
     if (view.isKept())
         view.stoppedType = m_scope.stoppedTypes.value(view.name);
     if (!view.isKept() && heldPin(m_scope.configuration, m_scope.meta, instance, m_runtime.name) != m_scope.meta.pins.instances.value(view.name)) {
@@ -304,6 +311,7 @@ meta::LaunchParameters launchParameters(const InstanceRootView &root, const Inst
     params.ephemeral = instance.ephemeral;
     params.userdata = instance.userdata;
     params.userDataSha256 = templateHash;
+    params.fetchesProgram = instance.fetchesProgram;
     params.run = run;
     params.launched = instance.launched;
     params.launchedRun = instance.launchedRun;
@@ -335,10 +343,29 @@ terraform::SourceList liveSources(const InstanceView &instance)
 }
 
 // The profile is part of the parameter's name, in which IAM's `+=,@` are not allowed.
-bool InstanceView::fetchesAccounts() const
+bool InstanceView::canFetchProgram() const
 {
     static const QRegularExpression usable(uR"(\A([\w.-]+\z|ENC\[))"_s);
-    return isLive && firstBoot && usable.match(profile).hasMatch();
+    return isLive && (firstBoot || idleMinutes > 0 || securityUpdates) && usable.match(profile).hasMatch();
+}
+
+bool InstanceView::fetchesAccounts() const
+{
+    return firstBoot && canFetchProgram();
+}
+
+terraform::SourceList programSources(const InstanceView &instance)
+{
+    terraform::SourceList sources = liveSources(instance) + groupSources(instance);
+    if (instance.firstBoot)
+        sources += instance.firstBoot->sources;
+    if (instance.fetchesAccounts())
+        return sources;
+    for (const MountView &mount : instance.mounts)
+        sources += mountSources(instance, mount);
+    for (const QString &key : {u"storages"_s, u"packages"_s, u"updates"_s, u"idle_stop"_s})
+        sources.append(instance.key(key));
+    return sources;
 }
 
 bool usesPublicAccessPoint(const InstanceView &instance, const MountView &mount)

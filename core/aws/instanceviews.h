@@ -20,6 +20,8 @@ struct InstanceRootView {
     QString alias;
     QString configTag; ///< empty when the tag is off
     QString scheduleRole;
+    QString projectLabel; ///< a rename keeps it
+    bool canCompress = true; ///< the module is known to take a compressed launch script
     bool hasMemberTags = false;
     bool refersToSecrets = false; ///< `encryption.by_reference`
 
@@ -69,6 +71,9 @@ struct InstanceView : model::InstanceOptions {
     std::optional<FirstBoot> firstBoot; ///< set on a stock image
     QString profile;       ///< its instance profile
     model::ItemRef runtime;
+    QString zone;          ///< unless it is the runtime's
+    model::Access access;  ///< of its group
+    bool fetchesProgram = false; ///< at its first boot, which may be past
     bool isLive = false;   ///< an apply updates it through SSM
     // The record of the machine that stands, and what this run does to it.
     bool launched = false;
@@ -85,6 +90,7 @@ struct InstanceView : model::InstanceOptions {
     bool isKept() const { return launched && !replaced && !recreated; }
     /// Whether it reads its declaration from Parameter Store at boot.
     bool fetchesAccounts() const;
+    bool canFetchProgram() const;
     /// A run that contacts AWS records the AMI first. Until then the root module looks it up itself.
     const StockImage *unresolvedStock() const { return firstBoot && ami.isEmpty() && (!launched || replaced) ? &firstBoot->image : nullptr; }
     model::ItemRef ref() const { return {QStringLiteral("instances"), name}; }
@@ -154,6 +160,8 @@ terraform::SourceList groupSources(const InstanceView &instance);
 terraform::SourceList firstBootSources(const InstanceView &instance);
 /// The keys that decide whether an instance gets live updates.
 terraform::SourceList liveSources(const InstanceView &instance);
+/// The keys that decide which program its launch script includes.
+terraform::SourceList programSources(const InstanceView &instance);
 /// Whether an EFS storage is mounted through its read-only access point.
 bool usesPublicAccessPoint(const InstanceView &instance, const MountView &mount);
 /// Why a mount's lines read as they do.

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/launchscript.h"
 
+#include "core/aws/basiclaunch.h"
 #include "core/aws/declaration.h"
+#include "core/aws/publishedprogram.h"
 #include "core/aws/reconciler.h"
 #include "core/secrets/reveal.h"
 
@@ -19,48 +21,69 @@ using terraform::SourceList;
 class LaunchScriptWriter
 {
 public:
-    explicit LaunchScriptWriter(const InstanceView &instance)
-        : m_instance(instance), m_self{instance.key(u"name"_s), instance.key(u"type"_s)}
+    LaunchScriptWriter(const InstanceRootView &root, const InstanceView &instance)
+        : m_root(root), m_instance(instance), m_self{instance.key(u"name"_s), instance.key(u"type"_s)}
     {
     }
 
-    LaunchScript write(const QString &path, bool hasAllAccounts)
+    LaunchScript basic()
     {
-        const bool fetches = m_instance.fetchesAccounts();
-        const QString end = delimiter();
         writeHead();
-        const SourceList why = liveSources(m_instance) + groupSources(m_instance) +
-                               (m_instance.firstBoot ? m_instance.firstBoot->sources : SourceList());
-        add(u"# The reconciler, compressed. It sets up what follows, and runs again at every boot."_s,
-            m_self);
-        const bool needsAll =
-            !m_instance.packages.isEmpty() || std::ranges::any_of(m_instance.mounts, &MountView::isPlainNfs);
-        m_text.line(reconcilerInstaller(needsAll  ? completeProgram
-                                        : fetches ? fetchingProgram
-                                                  : offlineProgram),
-                    needsAll ? why + SourceList{m_instance.key(u"packages"_s), m_instance.key(u"storages"_s)}
-                             : why);
-        add(u"exec %1 launch%2 <<'%3'"_s.arg(reconcilerPath, fetches ? u" fetch"_s : QString(), end), why);
+        for (const ScriptPart &part : basicLaunchCommands(m_instance))
+            m_text.line(part.text, part.sources);
+        add(u"export HOME=/root"_s, m_self);
+        writeFirstBoot();
+        add(u"mkdir -p /var/lib/csis\ndate -u +%FT%TZ >/var/lib/csis/launch-applied"_s, m_self);
+        return finish(nullptr);
+    }
+
+    LaunchScript with(const ReconcilerProgram &program, bool hasAllAccounts = true)
+    {
+        const bool loads = &program == &ReconcilerProgram::loader();
+        const QString path = reconcilerPath + (loads ? u"-loader"_s : QString());
+        const QString end = delimiter();
+        const SourceList why = programSources(m_instance);
+        writeHead();
+        add(u"# The reconciler sets up what follows, and runs again at every boot."_s, m_self);
+        m_text.line(reconcilerInstaller(path), why);
+        add(u"exec %1 launch%2 <<'%3'"_s.arg(path, m_instance.fetchesAccounts() ? u" fetch"_s : QString(),
+                                             end),
+            why);
         add(oneLine(u"# declaration of "_s + m_instance.hostname), m_self);
+        if (loads)
+            add(u"program "_s + publishedProgramName(m_root, m_instance),
+                why + publishedProgramSources(m_root, m_instance));
         writeAccounts(hasAllAccounts);
         for (const ScriptPart &entry : settingEntries(m_instance))
             add(entry.text, entry.sources);
         for (const ScriptPart &entry : mountTemplates(m_instance))
             m_text.line(entry.text, entry.sources);
         add(u"# first boot"_s, m_self);
+        writeFirstBoot();
+        add(end, m_self);
+        return finish(&program);
+    }
+
+private:
+    void writeFirstBoot()
+    {
         writeAlias();
         writeEnrollment();
         if (!m_instance.userdata.isEmpty())
             add(u"# instance userdata (declared on the instance)\n"_s + m_instance.userdata,
                 {m_instance.key(u"userdata"_s)});
-        add(end, m_self);
+    }
+
+    LaunchScript finish(const ReconcilerProgram *program) const
+    {
+        const QString path = m_root.place.folder + u"/user-data-%1.sh.tftpl"_s.arg(m_instance.label);
         const auto open = [this](const QString &marker) -> Result<QString> {
             return m_instance.opened.value(marker, marker);
         };
-        return {m_text.file(path), secrets::reveal(path, m_text.bytes(), open).value_or(m_text.bytes())};
+        return {m_text.file(path), secrets::reveal(path, m_text.bytes(), open).value_or(m_text.bytes()),
+                program};
     }
 
-private:
     void add(const QString &text, const SourceList &why) { m_text.line(hcl::templateText(text), why); }
 
     QString delimiter() const
@@ -132,6 +155,7 @@ systemctl restart sftd || true
                     groupSources(m_instance));
     }
 
+    const InstanceRootView &m_root;
     const InstanceView &m_instance;
     SourceList m_self;
     terraform::TextBuilder m_text;
@@ -141,22 +165,37 @@ systemctl restart sftd || true
 
 LaunchScript LaunchScript::of(const InstanceRootView &root, const InstanceView &instance)
 {
-    const QString path = root.place.folder + u"/user-data-%1.sh.tftpl"_s.arg(instance.label);
-    const LaunchScript script = LaunchScriptWriter(instance).write(path, true);
-    return script.needsCompression() && instance.fetchesAccounts()
-               ? LaunchScriptWriter(instance).write(path, false)
-               : script;
+    const auto fits = [&](const LaunchScript &script) {
+        return root.canCompress ? script.fits() : !script.needsCompression();
+    };
+    const auto mounts = [&](const QString &type) {
+        return std::ranges::contains(instance.mounts, type, &MountView::type);
+    };
+    const bool loads = instance.canFetchProgram();
+    const ReconcilerProgram &program =
+        loads ? ReconcilerProgram::loader()
+              : ReconcilerProgram::with(instance.firstBoot || !instance.packages.isEmpty(), mounts(u"ebs"_s),
+                                        mounts(u"efs"_s));
+    LaunchScript script = LaunchScriptWriter(root, instance).with(program);
+    if (script.needsCompression() && instance.fetchesAccounts())
+        script = LaunchScriptWriter(root, instance).with(program, false);
+    if (loads || fits(script))
+        return script;
+    const LaunchScript basic = LaunchScriptWriter(root, instance).basic();
+    return fits(basic) || !script.fits() ? basic : script;
 }
 
 qsizetype LaunchScript::size() const
 {
-    return plaintext.size() - plaintext.count("$${") - plaintext.count("%%{");
+    return plaintext.size() - plaintext.count("$${") - plaintext.count("%%{") +
+           (program ? program->encodedSize() : 0);
 }
 
 qsizetype LaunchScript::compressedSize() const
 {
     constexpr qsizetype margin = 200; // for the IDs, and for OpenTofu's own compressor
-    return qCompress(plaintext).size() + margin;
+    // Text in the same block keeps base64 from shrinking back to its own size.
+    return qCompress(plaintext).size() + margin + (program ? program->compressedSize * 103 / 100 : 0);
 }
 
 } // namespace csis::aws

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/aws/instanceviews.h"
+#include "core/aws/reconciler.h"
 
 namespace csis::aws {
 
@@ -14,9 +15,10 @@ struct LaunchScript
 {
     /// A template of OpenTofu in which only our own variables are filled in.
     terraform::EmittedFile file;
-    QByteArray plaintext; ///< of the template, with the encrypted values opened
+    QByteArray plaintext;                       ///< of the template, with the encrypted values opened
+    const ReconcilerProgram *program = nullptr; ///< null for the basic script
 
-    /// If the accounts do not fit and the instance can fetch them, only the administrator's is included.
+    /// The best one that fits, or else the smallest.
     static LaunchScript of(const InstanceRootView &root, const InstanceView &instance);
 
     /// A reference such as ${ebs["x"].volume_id} is at least as long as its ID. An enrollment token is not
@@ -25,6 +27,7 @@ struct LaunchScript
     bool needsCompression() const { return size() > maxUserDataSize; }
     /// An estimate that errs on the large side.
     qsizetype compressedSize() const;
+    bool fits() const { return !needsCompression() || compressedSize() <= maxUserDataSize; }
 };
 
 } // namespace csis::aws

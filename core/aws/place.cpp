@@ -23,6 +23,31 @@ bool Scope::mayApply(const model::ApplyFlag &flag, const model::Builder &builder
     return flag.allows(builder.name, {runtime});
 }
 
+bool hasInstanceZones(const model::AwsRuntime &runtime)
+{
+    return runtime.networking && runtime.networking->instanceZones && viewOf(runtime).subnet == "default"_L1;
+}
+
+QString ownZoneOf(const model::Instance &instance, const model::AwsRuntime &runtime)
+{
+    return hasInstanceZones(runtime) && instance.availabilityZone != viewOf(runtime).zone ? instance.availabilityZone : QString();
+}
+
+QList<terraform::Setting> ignoredTagSettings(const model::AwsRuntime &runtime, const SourceList &sources)
+{
+    QList<terraform::Setting> settings;
+    for (const bool isPrefix : {false, true}) {
+        QStringList keys;
+        for (const QString &key : runtime.ignoreTags) {
+            if (key.endsWith(u'*') == isPrefix)
+                keys.append(key.chopped(isPrefix ? 1 : 0));
+        }
+        if (!keys.isEmpty())
+            settings.append({.name = isPrefix ? "key_prefixes" : "keys", .value = hcl::Value::texts(keys), .others = sources});
+    }
+    return settings;
+}
+
 bool ignoresTag(const model::AwsRuntime &runtime, const QString &key)
 {
     return std::ranges::any_of(runtime.ignoreTags, [&](const QString &one) { return one.endsWith(u'*') ? key.startsWith(one.chopped(1)) : key == one; });
@@ -48,6 +73,8 @@ RuntimeView viewOf(const model::AwsRuntime &runtime)
     view.profile = runtime.credentials.profileName;
     view.machineType = runtime.defaultMachineType;
     view.session = runtime.sessionMechanism;
+    view.defaultTags = runtime.defaultTags;
+    view.permissionsBoundary = runtime.permissionsBoundary;
     view.onFailure = runtime.onFailure;
     if (!runtime.sessionMechanism.isEmpty())
         view.sessionProfile = runtime.sessionInstanceProfile;
@@ -129,16 +156,11 @@ terraform::Workspace headOf(const config::Configuration &configuration, const Pl
         provider.settings.append({"max_retries", 10, {}});
         provider.settingSources.append(provider.sources);
     }
-    for (const bool isPrefix : {false, true}) {
-        QStringList keys;
-        for (const QString &key : runtime.ignoreTags) {
-            if (key.endsWith(u'*') == isPrefix)
-                keys.append(key.chopped(isPrefix ? 1 : 0));
-        }
-        if (!keys.isEmpty())
-            provider.ignoreTags.append({.name = isPrefix ? "key_prefixes" : "keys", .value = hcl::Value::texts(keys),
-                                        .others = {chosen, {runtime.ref(), u"is_default"_s}, {runtime.ref(), u"ignore_tags"_s}}});
-    }
+    const SourceList ofRuntime{chosen, {runtime.ref(), u"is_default"_s}};
+    if (!runtime.defaultTags.isEmpty())
+        provider.blocks["default_tags"] = {{.name = "tags", .value = tagsValue(runtime.defaultTags), .others = ofRuntime + SourceList{{runtime.ref(), u"default_tags"_s}}}};
+    if (!runtime.ignoreTags.isEmpty())
+        provider.blocks["ignore_tags"] = ignoredTagSettings(runtime, ofRuntime + SourceList{{runtime.ref(), u"ignore_tags"_s}});
     head.configureProvider(std::move(provider));
     head.bind(terraform::bindWorkspace(configuration, builder, &runtime));
     return head;

@@ -65,6 +65,8 @@ struct RuntimeView {
     QStringList additionalGroups;
     QStringList sshGroups;
     QString onFailure;
+    model::Tags defaultTags;
+    QString permissionsBoundary;
 
     terraform::Source key(const QString &name) const { return {ref, name}; }
     friend bool operator==(const RuntimeView &, const RuntimeView &) = default;
@@ -74,6 +76,13 @@ RuntimeView viewOf(const model::AwsRuntime &runtime);
 /// The runtime of a builder; null when it is not one of AWS.
 const model::AwsRuntime *runtimeOf(const config::Configuration &configuration, const model::Builder &builder);
 
+/// Whether instances and volumes can be in the default subnets of other zones.
+bool hasInstanceZones(const model::AwsRuntime &runtime);
+/// Empty if the instance is in the runtime's subnet.
+QString ownZoneOf(const model::Instance &instance, const model::AwsRuntime &runtime);
+
+/// The attributes of the provider's block `ignore_tags`.
+QList<terraform::Setting> ignoredTagSettings(const model::AwsRuntime &runtime, const terraform::SourceList &sources = {});
 /// Whether `ignore_tags` covers a tag.
 bool ignoresTag(const model::AwsRuntime &runtime, const QString &key);
 

@@ -12,28 +12,28 @@ namespace {
 // cloud-init needs one of these. RHEL 8 has only the second.
 constexpr auto guestPython = "$(command -v /usr/bin/python3 || echo /usr/libexec/platform-python)"_L1;
 
-QString withUnpacked(QLatin1StringView function, QLatin1StringView program)
-{
-    return uR"sh("%1" -Ic 'import base64,lzma,sys;%2(lzma.decompress(base64.b85decode("%3".replace(".","{"))))')sh"_s
-        .arg(guestPython, function, program);
-}
-
 } // namespace
 
-QString reconcilerInstaller(QLatin1StringView program)
+QByteArray ReconcilerProgram::encoded() const
 {
-    return u"install -D -m 700 /dev/null %1\n{ echo \"#!%2 -I\"; %3; } >%1"_s.arg(
-        reconcilerPath, guestPython, withUnpacked("sys.stdout.buffer.write"_L1, program));
+    return uR"hcl(base64gzip(file("${path.module}/%1")))hcl"_s.arg(file).toUtf8();
+}
+
+QString reconcilerInstaller(const QString &path)
+{
+    return u"install -D -m 700 /dev/null %1\n{ echo \"#!%2 -I\"; base64 -d <<<'${program}' | gunzip; } >%1"_s
+        .arg(path, guestPython);
 }
 
 QString reconcilerCommand(QJsonObject request, const QDateTime &deadline)
 {
     constexpr qsizetype sizePrefix = 4; // of qCompress()
     request.insert("deadline"_L1, deadline.toSecsSinceEpoch());
+    request.insert("program"_L1, QLatin1StringView(ReconcilerProgram::complete().source));
     const QByteArray packed =
         qCompress(QJsonDocument(request).toJson(QJsonDocument::Compact)).sliced(sizePrefix);
-    return u"echo %1 | %2"_s.arg(QString::fromLatin1(packed.toBase64()),
-                                 withUnpacked("exec"_L1, requestProgram));
+    return uR"sh(echo %1 | "%2" -Ic 'import base64,json,os,sys,zlib;REQUEST=json.loads(os.fsdecode(zlib.decompress(base64.b64decode(sys.stdin.read()))));exec(REQUEST["program"])')sh"_s
+        .arg(QString::fromLatin1(packed.toBase64()), guestPython);
 }
 
 } // namespace csis::aws

@@ -2,23 +2,39 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <array>
 #include <QDateTime>
 #include <QJsonObject>
 #include <QString>
 
 namespace csis::aws {
 
-/// The programs of core/aws/reconciler, as the build has packed them.
-extern const QLatin1StringView completeProgram;
-extern const QLatin1StringView fetchingProgram; ///< smaller: without declared packages and plain NFS
-extern const QLatin1StringView offlineProgram;  ///< smaller still: it cannot read Parameter Store
-extern const QLatin1StringView requestProgram;
-extern const QLatin1StringView upkeepProgram; ///< idle stop and security updates
+/// A program that the build has joined from core/aws/reconciler.
+struct ReconcilerProgram
+{
+    QLatin1StringView file;
+    qsizetype compressedSize = 0; ///< errs on the large side
+    QByteArrayView source;
+
+    static const std::array<ReconcilerProgram, 10> all;
+    /// It is too large for a launch script, so an instance fetches it or gets it with a request.
+    static const ReconcilerProgram &complete() { return all[0]; }
+    static const ReconcilerProgram &loader() { return all[1]; }
+    /// For an instance that cannot fetch it.
+    static const ReconcilerProgram &with(bool accounts, bool ebs, bool efs)
+    {
+        return all.at(2 + (accounts ? 4 : 0) + (ebs ? 2 : 0) + (efs ? 1 : 0));
+    }
+
+    qsizetype encodedSize() const { return (compressedSize + 2) / 3 * 4; }
+    /// The HCL expression that compresses its generated file.
+    QByteArray encoded() const;
+};
 
 inline constexpr QLatin1StringView reconcilerPath{"/usr/local/sbin/csis-reconcile"};
 
-/// Shell lines that install one of the first three. They need no escaping in a template.
-QString reconcilerInstaller(QLatin1StringView program);
+/// Lines of a template that install its variable `program` at that path.
+QString reconcilerInstaller(const QString &path);
 
 /// One command for `sh` that carries out a request of reconciler/request.py, unless it starts after
 /// `deadline`.

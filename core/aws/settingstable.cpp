@@ -123,7 +123,7 @@ SourceList profileKeys(const InstanceCall &c)
 
 SourceList instanceTagKeys(const InstanceCall &c)
 {
-    SourceList keys = configTagSources();
+    SourceList keys = configTagSources() << c.root.runtime.key(u"default_tags"_s);
     if (c.root.hasMemberTags && c.item.firstBoot) {
         keys += groupSources(c.item) << terraform::Source{terraform::settingsRef(), u"member_tags"_s};
         for (const Login &login : c.item.firstBoot->accounts.logins)
@@ -137,12 +137,12 @@ SourceList instanceTagKeys(const InstanceCall &c)
 Value userDataArgument(const InstanceCall &c)
 {
     const Expression path("\"${path.module}/user-data-" + c.item.label.toUtf8() + ".sh.tftpl\"");
-    Value variables = launchVariables(c.item);
+    Value variables = launchVariables(c.item, c.program);
     if (c.hasSecrets && c.root.refersToSecrets)
         variables = Value::call("merge", {Expression("{ secrets = local.sensitive }"), variables});
     const Value script = Value::call("templatefile", {path, variables});
-    // Version 6 of the provider prints user data in plans.
-    return c.hasSecrets ? Value::call("sensitive", {script}) : script;
+    // Version 6 of the provider prints user data in plans, where packed text is of no use either.
+    return c.hasSecrets || c.program || c.isCompressed ? Value::call("sensitive", {script}) : script;
 }
 
 SourceList mountKeys(const InstanceCall &c)
@@ -159,6 +159,11 @@ SourceList mountKeys(const InstanceCall &c)
             keys += c.item.firstBoot->sources;
     }
     return keys << c.item.key(u"storages"_s);
+}
+
+SourceList userDataKeys(const InstanceCall &c)
+{
+    return programSources(c.item) << c.item.key(u"name"_s) << mountKeys(c);
 }
 
 SourceList declarationKeys(const InstanceCall &c)
@@ -383,6 +388,39 @@ Tracked<InstanceCall> scheduleSetting(const QString &key, QString (*text)(const 
             .plan = plan << u"tags.csis_schedule"_s};
 }
 
+Tracked<InstanceCall> accessSetting(const QString &key, QStringList model::Access::*list)
+{
+    return {.key = u"access."_s + key,
+            .declared = [=](auto &c) { return listValue(inOrder(c.item.access.*list)); },
+            .consequence = Consequence::Access};
+}
+
+Value subnetArgument(const InstanceCall &c)
+{
+    if (!c.item.zone.isEmpty())
+        return Expression("data.aws_subnet.zone_" + c.item.label.toUtf8() + ".id");
+    return c.root.runtime.subnet == "default"_L1 ? Expression("data.aws_subnet.csis_instances.id")
+                                                 : ifSet(c.root.runtime.subnet);
+}
+
+QString declaredThroughputMode(const StorageCall &c)
+{
+    if (!c.item.fileSystemId.isEmpty())
+        return {};
+    return !c.item.throughputMode.isEmpty()               ? c.item.throughputMode
+           : c.item.lifecycle.contains(u"archive_days"_s) ? u"elastic"_s
+                                                          : u"bursting"_s;
+}
+
+SourceList clientZoneKeys(const StorageCall &c)
+{
+    SourceList keys = mountTargetKeys(c);
+    for (const QString &instance : c.item.attachments)
+        keys += SourceList{{{u"instances"_s, instance}, u"storages"_s},
+                           {{u"instances"_s, instance}, u"availability_zone"_s}};
+    return keys;
+}
+
 QString lifecycleValue(const StorageCall &c, const QString &key)
 {
     const QString value = c.item.lifecycle.value(key);
@@ -398,8 +436,7 @@ Tracked<StorageCall> transitionSetting(const QString &storageClass)
             },
         .read =
             [=](auto &state) { return state.transitionDays(QString(u"transition_to_"_s + storageClass)); },
-        .plan = {u"aws_efs_file_system.this[0].lifecycle_policy"_s,
-                 u"aws_efs_file_system.this[0].throughput_mode"_s}};
+        .plan = {u"aws_efs_file_system.this[0].lifecycle_policy"_s}};
 }
 
 auto bucketRuleValue(QStringView id, QStringView block, QStringView name)
@@ -502,18 +539,21 @@ const QList<Setting<InstanceCall>> &instanceSettings()
          {{.read = [](auto &s) { return flagValue(s.at(u"aws_instance.this.tags."_s + internetTag).isString()); },
            .plan = {u"tags."_s + internetTag}}}},
         {u"idle_stop"_s, "shutdown_behavior", [](auto &c) { return onlyIf(c.item.idleMinutes > 0, u"stop"_s); }},
+        {u"docker"_s, "metadata_hop_limit", [](auto &c) { return onlyIf(c.item.docker, 2); }},
+        {u"permissions_boundary"_s, {}, {}, [](auto &c) { return runtimeKey(c, u"permissions_boundary"_s); },
+         {{.declared = [](auto &c) { return valueOrUnset(c.root.runtime.permissionsBoundary); }, .consequence = Access}}},
+        {u"access"_s, {}, {}, [](auto &c) { return SourceList{{{u"groups"_s, c.item.group}, u"access"_s}}; },
+         {accessSetting(u"read"_s, &model::Access::read), accessSetting(u"write"_s, &model::Access::write), accessSetting(u"policies"_s, &model::Access::policies)}},
         {u"networking"_s, "vpc_security_group_ids", securityGroupsArgument, securityGroupKeys,
          {{.key = u"networking.addl_security_groups"_s, .declared = [](auto &c) { return listValue(inOrder(c.root.runtime.additionalGroups)); },
            .plan = {u"aws_instance.this.vpc_security_group_ids"_s}, .consequence = Access},
           {.key = u"networking.ssh_ingress_security_group_ids"_s,
            .declared = [](auto &c) { return listValue(inOrder(c.root.runtime.sshGroups)); }, .consequence = Access},
           {.key = u"networking.network"_s, .declared = [](auto &c) { return valueOrUnset(c.root.runtime.vpc); }}}},
-        {u"networking"_s, "subnet_id",
-         [](auto &c) { return c.root.runtime.subnet == "default"_L1 ? Expression("data.aws_subnet.csis_instances.id")
-                                                                    : ifSet(c.root.runtime.subnet); }, networkKeys,
+        {u"networking"_s, "subnet_id", subnetArgument, [](auto &c) { return networkKeys(c) << c.item.key(u"availability_zone"_s); },
          {{.key = u"subnet_id"_s, .declared = [](auto &c) { return c.root.runtime.subnet; },
            .attribute = u"aws_instance.this.subnet_id"_s, .consequence = Replacement},
-          {.key = u"availability_zone"_s, .declared = [](auto &c) { return c.root.runtime.subnet == "default"_L1 ? c.root.runtime.zone : QString(); },
+          {.key = u"availability_zone"_s, .declared = [](auto &c) { return c.root.runtime.subnet == "default"_L1 && c.item.zone.isEmpty() ? c.root.runtime.zone : c.item.zone; },
            .attribute = u"aws_instance.this.availability_zone"_s, .consequence = Replacement}}},
         {u"session_instance_profile"_s, "iam_instance_profile", [](auto &c) { return ifSet(c.item.profile); }, profileKeys,
          {{.attribute = u"aws_instance.this.iam_instance_profile"_s, .plan = {accounts}, .consequence = Access,
@@ -522,9 +562,9 @@ const QList<Setting<InstanceCall>> &instanceSettings()
         {u"member_tags"_s, {}, {}, [](auto &) { return SourceList{{terraform::settingsRef(), u"member_tags"_s}}; },
          {{.declared = [](auto &c) { return flagValue(c.root.hasMemberTags); }, .plan = {u"tags."_s + memberTagPrefix}, .consequence = Access}}},
         {u"userdata"_s, "user_data", [](auto &c) { return onlyIf(!c.isCompressed, userDataArgument(c)); },
-         [](auto &c) { return groupSources(c.item) << c.item.key(u"name"_s) << mountKeys(c); }},
+         userDataKeys},
         {u"userdata"_s, "user_data_base64",
-         [](auto &c) { return c.isCompressed ? Value::call("base64gzip", {userDataArgument(c)}) : Value(); }},
+         [](auto &c) { return c.isCompressed ? Value::call("base64gzip", {userDataArgument(c)}) : Value(); }, userDataKeys},
         {u"storages"_s, "ebs_volumes", [](auto &c) { return ifSet(storageIds(c.item, u"ebs"_s)); }, mountKeys},
         {u"live_updates"_s, "accounts", [](auto &c) { return publishedDeclaration(c.item); }, declarationKeys},
         {u"live_updates"_s, {}, {}, [](auto &c) { return liveSources(c.item); },
@@ -578,7 +618,7 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
     static const QStringList mountTargets{u"aws_efs_mount_target.this"_s, u"aws_security_group.mount_target"_s};
     static const QStringList bucketRules{u"aws_s3_bucket_lifecycle_configuration.this[0]"_s};
     static const Row tags{u"tags"_s, "tags", [](auto &c) { return ifSet(tagsValue(declaredTags(c.root, c.item))); },
-        [](auto &c) { return fromBuilder(u"variables.tags"_s)(c) << configTagSources() << c.item.key(u"tags"_s); }};
+        [](auto &c) { return fromBuilder(u"variables.tags"_s)(c) << configTagSources() << c.root.runtime.key(u"default_tags"_s) << c.item.key(u"tags"_s); }};
     static const auto zone = [](auto &c) { return ifSet(c.item.zone.isEmpty() ? c.root.runtime.zone : c.item.zone); };
     static const auto zoneKeys = [](auto &c) { return networkKeys(c) << c.item.key(u"availability_zone"_s); };
 
@@ -609,9 +649,16 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
          [](auto &c) { return serviceRoleKeys(c) << c.item.key(u"backup"_s); },
          {backup(u"aws_dlm_lifecycle_policy.this[0]"_s),
           {.key = u"backup.every_hours"_s, .declared = [](auto &c) { return c.item.backup ? QString::number(c.item.backup->everyHours) : unsetValue; },
-           .attribute = backupRules + u".create_rule[0].interval"_s},
+           .attribute = backupRules + u".create_rule[0].interval"_s,
+           .read = [](auto &s) { return s.at(backupRules + u".create_rule[0].cron_expression"_s).toString().isEmpty()
+                                     ? settingValue(s.at(backupRules + u".create_rule[0].interval"_s)) : QString::number(model::Backup::weekly); },
+           .plan = {backupRules + u".create_rule"_s}},
           {.key = u"backup.keep_days"_s, .declared = keepDays, .attribute = backupRules + u".retain_rule[0].interval"_s,
            .consequence = LostProtection, .when = shortens}}},
+        {u"backup.every_hours"_s, "backup_cron", [](auto &c) { return onlyIf(c.item.backup && c.item.backup->everyHours == model::Backup::weekly, u"cron(0 3 ? * SUN *)"_s); },
+         [](auto &c) { return SourceList{c.item.key(u"backup"_s)}; }},
+        {u"tags"_s, "backup_tags", [](auto &c) { return onlyIf(c.item.backup.has_value(), ifSet(tagsValue(c.root.runtime.defaultTags))); },
+         [](auto &c) { return SourceList{c.item.key(u"backup"_s)} + runtimeKey(c, u"default_tags"_s); }},
         tags,
         {u"groups"_s, {}, {}, {}, {{.declared = groups, .consequence = Access}}},
         {u"share_mode"_s, {}, {}, {}, {{.declared = shareMode, .consequence = Access}}},
@@ -625,6 +672,8 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
         {u"name"_s, "name", [](auto &c) { return c.item.originalName(); }},
         {u"config.file_system_id"_s, "existing_file_system_id", [](auto &c) { return ifSet(c.item.fileSystemId); }, {},
          {{.consequence = Replacement}}},
+        {u"throughput_mode"_s, "throughput_mode", [](auto &c) { return ifSet(c.item.throughputMode); }, {},
+         {{.declared = declaredThroughputMode, .attribute = u"aws_efs_file_system.this[0].throughput_mode"_s}}},
         {u"lifecycle.ia_days"_s, "transition_to_ia", [](auto &c) { return transitionArgument(c.item.lifecycle[u"ia_days"_s]); }, {},
          {transitionSetting(u"ia"_s)}},
         {u"lifecycle.archive_days"_s, "transition_to_archive",
@@ -645,6 +694,8 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
          {{.key = u"networking.subnets"_s, .plan = mountTargets}}},
         {u"mount_targets"_s, "default_subnet_zone", [](auto &c) { return onlyIf(isInDefaultSubnet(c), c.root.runtime.zone); }, mountTargetKeys,
          {{.key = u"networking.availability_zone"_s, .plan = mountTargets}}},
+        {u"availability_zone"_s, "more_default_subnet_zones", [](auto &c) { return ifSet(Value::texts(c.item.clientZones)); }, clientZoneKeys,
+         {{.key = u"mount_target_zones"_s, .plan = mountTargets}}},
         {u"mount_targets"_s, "admit_own_group", [](auto &c) { return onlyIf(c.item.efs.admitsAttachedOnly); }, {},
          {{.declared = [](auto &c) { return c.item.efs.admitsAttachedOnly ? u"attached"_s : c.item.efs.createsMountTargets ? u"create"_s : u"existing"_s; },
            .plan = mountTargets, .consequence = Access}}},

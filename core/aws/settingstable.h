@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/aws/modulestate.h"
+#include "core/aws/reconciler.h"
 #include "core/aws/storageviews.h"
 #include "core/base/settingchange.h"
 
@@ -16,6 +17,7 @@ template<typename Root, typename Item> struct ModuleCall
     const Item &item;
     bool hasSecrets = false;   ///< the launch script has encrypted values
     bool isCompressed = false; ///< the launch script
+    const ReconcilerProgram *program = nullptr;
 };
 using InstanceCall = ModuleCall<InstanceRootView, InstanceView>;
 using StorageCall = ModuleCall<StorageRootView, StorageView>;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/statelesssteps.h"
 
+#include "core/gate/datalesstypes.h"
 #include "core/terraform/backendstateless.h"
 
 #include <QCoreApplication>
@@ -103,7 +104,7 @@ public:
         terraform::Step &plan = m_steps[indexOf(StepKind::Plan)].step;
         plan.arguments.removeOne(u"-detailed-exitcode"_s);
         plan.why = tr("Plans the removal of the ownership tags.");
-        for (const QString &prefix : {u"module"_s, u"aws_security_group"_s})
+        for (const QString &prefix : {u"module"_s, u"aws_security_group"_s, QString(gate::publishedProgram)})
             m_result.allowed.append(
                 {prefix, u"ownership-tags"_s, u"the root module leaves stateless mode"_s});
     }

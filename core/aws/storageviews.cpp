@@ -7,6 +7,7 @@
 #include "core/aws/serviceroles.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/names.h"
+#include "core/base/settingchange.h"
 #include "core/terraform/modulesource.h"
 
 using namespace Qt::StringLiterals;
@@ -25,7 +26,8 @@ StorageRootView viewOf(const Scope &scope, const model::AwsStorageBuilder &build
     view.moduleSource = terraform::moduleSource(settings.config.moduleSourceBase,
                                                 u"aws_storage_"_s + view.capability, view.place.folder);
     view.alias = superSafeName(builder.name);
-    view.tags = builder.variableTags;
+    view.tags = runtime.defaultTags;
+    view.tags.insert(builder.variableTags);
     if (const QString tag = configTag(settings); !tag.isEmpty())
         view.tags.insert(u"csis_config"_s, tag);
     view.backupRole = serviceRoleName(settings, runtime, backupsPurpose);
@@ -74,6 +76,18 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
         view.archive = view.recorded.snapshot.id.isEmpty() ? record->facts.value(u"archive"_s) : view.recorded.snapshot.name;
         if (record->state == "destroyed"_L1 && storage.state == "active"_L1)
             ++view.generation;
+    }
+    if (const model::AwsRuntime *runtime = builder && view.efs.admitsAttachedOnly ? runtimeOf(scope.configuration, *builder) : nullptr) {
+        // A mount target costs nothing, and has to outlast the instance that moves away.
+        if (view.current != u"destroyed"_s)
+            view.clientZones = entriesOfListValue(view.recorded.settings.value(u"mount_target_zones"_s));
+        for (const model::Instance &instance : scope.configuration.instances) {
+            if (!instance.availabilityZone.isEmpty() && std::ranges::contains(instance.storages, storage.name, &model::StorageMapping::storage))
+                view.clientZones.append(ownZoneOf(instance, *runtime));
+        }
+        view.clientZones.removeAll(QString());
+        view.clientZones.removeDuplicates();
+        view.clientZones.sort();
     }
     return view;
 }

@@ -45,6 +45,7 @@ struct StorageView : model::StorageOptions {
     QMap<QString, QString> lifecycle;
     QString fileSystemId;
     EfsOptions efs;
+    QStringList clientZones; ///< of a file system: where instances outside the runtime's zone are or were
     VolumeSettings volume;
     std::optional<bool> encrypted;
     model::Tags tags;

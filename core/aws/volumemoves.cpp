@@ -3,6 +3,7 @@
 #include "core/aws/volumemoves.h"
 
 #include "core/meta/resources.h"
+#include "core/model/singlefile.h"
 
 #include <QCoreApplication>
 
@@ -39,15 +40,27 @@ bool isRestoredInPlace(const model::Storage &storage, const meta::MetaState &met
            meta.storageState.value(storage.name).state == "active"_L1;
 }
 
+bool changesZone(const model::Storage &storage, const meta::MetaState &meta)
+{
+    if (storage.availabilityZone.isEmpty() || !isRestoredInPlace(storage, meta))
+        return false;
+    const QString applied =
+        meta::Resources(meta).find(storage.kind, storage.name).settings.value(u"availability_zone"_s);
+    return !model::regionOfZone(applied).isEmpty() && applied != storage.availabilityZone;
+}
+
 void addRestoreInPlace(terraform::GatedRoot &gated, const Scope &scope, const Place &place,
                        const model::ItemRef &storage)
 {
     const terraform::SourceList why{{storage, u"replaces_volume"_s}, {storage, u"snapshot_id"_s}};
-    const QString reason = u"storage %1 is restored from a snapshot"_s.arg(storage.name);
+    const bool moves = changesZone(*scope.configuration.storage(storage.name), scope.meta);
+    const QString reason =
+        (moves ? u"storage %1 moves to another zone"_s : u"storage %1 is restored from a snapshot"_s)
+            .arg(storage.name);
     gated.replacements.append({moduleAddress(storage) + u".aws_ebs_volume.this"_s, reason, why});
     for (const auto &[instance, launch] : scope.meta.launchParams.asKeyValueRange()) {
         const auto mount = std::ranges::find(launch.mounts, storage.name, &meta::LaunchMount::storage);
-        if (launch.launched && mount != launch.mounts.end())
+        if (launch.launched && mount != launch.mounts.end() && !moves) // that instance never starts again
             gated.beforeApply.append({unmountStep(scope, place, instance, *mount, reason), why});
     }
     gated.effects.append({terraform::EffectKind::Detach, storage.name, why});

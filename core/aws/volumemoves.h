@@ -19,6 +19,8 @@ QList<VolumeMove> volumeMoves(const config::Configuration &configuration, const 
 
 /// Whether the storage's current volume is to be replaced by one from its `snapshot_id`.
 bool isRestoredInPlace(const model::Storage &storage, const meta::MetaState &meta);
+/// Whether that restore takes it to another zone, as `move` requests.
+bool changesZone(const model::Storage &storage, const meta::MetaState &meta);
 
 /// Adds the unmount, the detach, the snapshot and the replacement of that volume.
 void addRestoreInPlace(terraform::GatedRoot &gated, const Scope &scope, const Place &place,

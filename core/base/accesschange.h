@@ -9,7 +9,17 @@ namespace csis {
 /// One change of what a user can do on an instance.
 struct AccessChange
 {
-    enum class Kind { LosesLogin, LosesSudo, LosesKey, IsRenamed, GainsLogin, GainsSudo, GainsKey };
+    enum class Kind {
+        LosesLogin,
+        LosesSudo,
+        LosesKey,
+        IsRenamed,
+        GainsLogin,
+        GainsSudo,
+        GainsKey,
+        HasDocker,
+        LosesDocker
+    };
 
     QString user;
     Kind kind = Kind::LosesLogin;

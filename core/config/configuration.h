@@ -55,6 +55,7 @@ struct Configuration {
     QList<model::Instance> instances;
     /// With `bake_images`: the scripts and playbooks that modifications name, and their roles, by path in the project.
     QMap<QString, QByteArray> modificationFiles;
+    bool modulesCompress = true; ///< see config::modulesCompress()
 
     int defaultsVersion = 0; ///< of a single-file project; otherwise 0
     QStringList overlays;   ///< as given

@@ -128,8 +128,13 @@ private:
             const bool isAdmin = m_project.version < 2 || booleanAt(user, u"admin").value_or(false);
             (isAdmin ? admins : members).append(user.find(u"name").text());
         }
-        return u"\ngroups:\n  - name: team\n    is_root: true\n    gid: 5001\n    admins: %1\n%2"_s.arg(
-            flowList(admins), members.isEmpty() ? QString() : u"    members: %1\n"_s.arg(flowList(members)));
+        const model::Access access = m_project.keys.access.value_or(model::Access());
+        const QString lists = listIfSet(u"      read: "_s, access.read) +
+                              listIfSet(u"      write: "_s, access.write) +
+                              listIfSet(u"      policies: "_s, access.policies);
+        return u"\ngroups:\n  - name: team\n    is_root: true\n    gid: 5001\n    admins: %1\n%2%3"_s.arg(
+            flowList(admins), listIfSet(u"    members: "_s, members),
+            lists.isEmpty() ? lists : QString(u"    access:\n"_s + lists));
     }
 
     static ImpliedKeys userKeys(const yaml::Node &user)
@@ -154,6 +159,8 @@ private:
             return keys << std::pair(u"mount_targets"_s, u"attached"_s);
         if (type == "s3"_L1)
             return keys << std::pair(u"bucket_name"_s, m_project.bucketName(name));
+        if (const QString zone = m_zones.value(name, m_project.otherZoneOf(owner)); !zone.isEmpty())
+            keys.append({u"availability_zone"_s, zone});
         if (storage.find(u"on_remove").text() != "retain"_L1)
             keys.append({u"final_snapshot"_s, u"true"_s});
         // By its name, so that its backups go on when its instance is removed.
@@ -164,6 +171,11 @@ private:
 
     QString instanceLines(const yaml::Node &instance)
     {
+        if (const QString zone = m_project.otherZoneOf(instance); !zone.isEmpty()) {
+            for (const yaml::Node &mount :
+                 yaml::asList(instance.find(u"storages")) + QList{instance.find(u"home")})
+                m_zones.insert(safeName((mount.isMapping() ? mount.find(u"name") : mount).text()), zone);
+        }
         ImpliedKeys keys{{u"image"_s, u"linux"_s}, {u"machine_type"_s, u"t3.micro"_s}};
         if (m_project.version < 2)
             return linesOf(instance, keys);
@@ -206,6 +218,8 @@ private:
                         : std::pair(u"final_snapshot"_s, u"true"_s));
         if (booleanAt(instance, u"protect").value_or(false))
             keys.append({u"protect"_s, u"true"_s});
+        if (const QString zone = m_project.otherZoneOf(instance); !zone.isEmpty())
+            keys.append({u"availability_zone"_s, zone});
         if (names.size() > 1)
             keys.append({u"moved_from"_s, flowList(names.sliced(1))});
         if (!m_impliedHomes.contains(names.first())) // or else the instance is declared twice
@@ -218,6 +232,7 @@ private:
     QSet<QString> m_storages;                  ///< the written ones
     QSet<QString> m_currentHomes;              ///< named after the instances as they are called now
     QHash<QString, yaml::Node> m_writtenHomes; ///< each with its instance
+    QHash<QString, QString> m_zones; ///< by storage: that of its instance, if it is not the project's
     QSet<QString> m_impliedHomes;
     QString m_homes;
 };
@@ -236,6 +251,33 @@ QString ImpliedProject::bucketName(const QString &suffix) const
     return name == whole && name.size() <= longest
                ? name
                : QString(name.left(longest - digestLength) + sha256Hex(whole.toUtf8()).left(digestLength));
+}
+
+QString ImpliedProject::zone() const
+{
+    return keys.availabilityZone.isEmpty() && keys.subnetId.isEmpty() ? QString(keys.region + u'a')
+                                                                      : keys.availabilityZone;
+}
+
+QString ImpliedProject::otherZoneOf(const yaml::Node &entry) const
+{
+    const QString own = entry.find(u"availability_zone").text();
+    return !own.isEmpty() && keys.subnetId.isEmpty() && own != zone() &&
+                   model::regionOfZone(own) == keys.region
+               ? own
+               : QString();
+}
+
+bool ImpliedProject::hasOtherZones() const
+{
+    const auto isElsewhere = [this](const yaml::Node &entry) { return !otherZoneOf(entry).isEmpty(); };
+    return std::ranges::any_of(written.find(u"instances").items(), isElsewhere) ||
+           std::ranges::any_of(written.find(u"storages").items(), isElsewhere);
+}
+
+QString listIfSet(const QString &start, const QStringList &entries)
+{
+    return entries.isEmpty() ? QString() : QString(start + flowList(entries) + u'\n');
 }
 
 QString missingKeys(const yaml::Node &written, const ImpliedKeys &keys, const QString &indent)

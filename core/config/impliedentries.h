@@ -15,9 +15,16 @@ struct ImpliedProject
     QString id; ///< as it appears in the names of roles and buckets; a rename keeps it
 
     QString bucketName(const QString &suffix) const;
+    /// Empty if only `subnet_id` decides it.
+    QString zone() const;
+    /// The zone that an entry names, unless it is the project's or the project has its own subnet.
+    QString otherZoneOf(const yaml::Node &entry) const;
+    bool hasOtherZones() const;
 };
 
 using ImpliedKeys = QList<std::pair<QString, QString>>;
+/// A line of YAML, unless the list is empty.
+QString listIfSet(const QString &start, const QStringList &entries);
 /// A line of YAML for each key that `written` lacks.
 QString missingKeys(const yaml::Node &written, const ImpliedKeys &keys, const QString &indent);
 

@@ -187,19 +187,26 @@ QString impliedRuntime(const ImpliedProject &project)
 {
     const model::SingleFileKeys &keys = project.keys;
     const QString &region = keys.region;
-    QString zone = keys.availabilityZone;
-    if (zone.isEmpty() && keys.subnetId.isEmpty())
-        zone = region + u'a';
+    QString tags = keys.tags.isEmpty() ? QString() : u"    default_tags:\n"_s;
+    for (const auto &[key, value] : keys.tags.asKeyValueRange())
+        tags += u"      %1: %2\n"_s.arg(yaml::writeScalar(key, yaml::Style::DoubleQuoted),
+                                        yaml::writeScalar(value, yaml::Style::DoubleQuoted));
     const auto line = lineIfSet;
     return u"\nruntime_builders:\n  - name: aws\n    type: aws\n    is_default: true\n"_s +
            line(u"    region: "_s, region) + line(u"    account_id: "_s, keys.accountId) +
            line(u"    credentials:\n      profile_name: "_s, keys.profile) +
            u"    default_machine_type: t3.micro\n    session_mechanism: ssm\n"_s +
-           line(u"    session_instance_profile: "_s, u"csis-%1-%2"_s.arg(project.id, region)) +
+           line(u"    session_instance_profile: "_s, keys.instanceProfile.isEmpty()
+                                                         ? u"csis-%1-%2"_s.arg(project.id, region)
+                                                         : keys.instanceProfile) +
+           line(u"    permissions_boundary: "_s, keys.permissionsBoundary) + tags +
+           listIfSet(u"    ignore_tags: "_s, keys.ignoreTags) +
            line(u"    networking:\n      network: "_s, keys.network.isEmpty() ? u"default"_s : keys.network) +
+           listIfSet(u"      addl_security_groups: "_s, keys.securityGroups) +
+           (project.hasOtherZones() ? u"      instance_zones: true\n"_s : QString()) +
            line(u"      subnets:\n        - subnet_id: "_s,
                 keys.subnetId.isEmpty() ? u"default"_s : keys.subnetId) +
-           line(u"          availability_zone: "_s, zone) + u"          is_default: true\n"_s;
+           line(u"          availability_zone: "_s, project.zone()) + u"          is_default: true\n"_s;
 }
 
 QString impliedBackend(const ImpliedProject &project)

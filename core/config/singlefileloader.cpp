@@ -56,15 +56,16 @@ yaml::Node withWrittenKeys(const yaml::Node &implied, const yaml::Node &written,
         return implied;
     QList<yaml::Entry> entries = implied.entries();
     for (yaml::Entry &entry : entries) {
-        const QString key = entry.key.text() == "profile_name"_L1 ? u"profile"_s : entry.key.text();
+        const QString key = model::singleFileKeyFor(entry.key.text());
         const yaml::Entry *own = model::singleFileKeysKind().field(key) ? written.entry(key) : nullptr;
         if (!own || own->value.text() != entry.value.text()) {
             entry.value = withWrittenKeys(entry.value, written, origins);
             continue;
         }
-        entry = {yaml::withText(own->key, entry.key.text()), yaml::withText(own->value, entry.value.text())};
+        entry = {yaml::withText(own->key, entry.key.text()),
+                 own->value.isScalar() ? yaml::withText(own->value, entry.value.text()) : own->value};
         origins.insert(entry.key.identity(), model::singleFile);
-        origins.insert(entry.value.identity(), model::singleFile);
+        bringFrom(model::singleFile, entry.value, origins);
     }
     return yaml::withEntries(implied, entries);
 }
@@ -193,8 +194,17 @@ QList<RawEntry> singleFileEntries(const LoadState &state, const QString &list)
     const QList<yaml::Node> implied = state.document(model::impliedFile).find(list).items();
     QList<RawEntry> entries;
     if (!model::singleFileLists().contains(list)) {
-        for (const yaml::Node &node : implied)
-            entries.append({model::impliedFile, node});
+        const yaml::Node access = entriesWhere(state.document(model::singleFile),
+                                               [](const QString &key) { return key == "access"_L1; });
+        for (const yaml::Node &node : implied) {
+            RawEntry &entry = entries.emplaceBack(model::impliedFile, node);
+            if (!node.entry(u"access"))
+                continue;
+            // Messages point to the user's own lines.
+            entry.node =
+                yaml::withEntries(node, node.entries().first(node.entries().size() - 1) + access.entries());
+            entry.foreign.insert(access.find(u"access").identity(), model::singleFile);
+        }
         return entries;
     }
     QHash<QString, yaml::Node> impliedByName;

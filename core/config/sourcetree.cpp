@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/config/modificationfiles.h"
+#include "core/config/modulefeatures.h"
 #include "core/config/say.h"
 #include "core/config/singlefileloader.h"
 #include "core/model/singlefile.h"
@@ -134,6 +135,7 @@ Result<SourceTree> readTree(const Files &files, const QString &root, const QStri
             readInto(tree, files, path, overlay);
     }
     tree.modificationFiles = readModificationFiles(files, tree);
+    tree.modulesCompress = modulesCompress(files, tree);
     return tree;
 }
 

@@ -155,6 +155,12 @@ QString CostText::source(const PriceBook &prices, const QString &region)
         .arg(table.region, credit, region);
 }
 
+QString CostText::spending(std::optional<double> spent, double limit)
+{
+    return spent ? tr("This account has spent %1 of %2 this month.").arg(dollars(*spent), dollars(limit))
+                 : tr("What this account has spent this month is unknown.");
+}
+
 QString CostText::budgetWarning(const Estimate &estimate)
 {
     if (!estimate.budget || !estimate.isOverBudget())

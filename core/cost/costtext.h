@@ -25,6 +25,8 @@ public:
     static QString source(const PriceBook &prices, const QString &region);
     /// Empty unless the estimate exceeds the budget.
     static QString budgetWarning(const Estimate &estimate);
+    /// What the whole account has spent this month.
+    static QString spending(std::optional<double> spent, double limit);
     /// For example "+$8.00/month".
     static QString difference(double monthly);
     /// The same with what has no amount, as in "+$8.00/month + usage".

@@ -3,6 +3,7 @@
 #include "core/desk/approval.h"
 
 #include "core/desk/unlistedchanges.h"
+#include "core/gate/datalesstypes.h"
 
 #include <algorithm>
 
@@ -51,6 +52,21 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
     return isNew && kind == Alias;
 }
 
+// The first instance of a root module brings the security group that all of them use, and that group follows
+// their tags.
+bool areSharedChangesExpected(const QList<ExpectedItem> &forecast, ItemChanges planned)
+{
+    planned.resources.removeIf(
+        [](const ResourceChange &one) { return gate::isPublishedProgram(one.address); });
+    const auto isGroup = [](const ResourceChange &one) { return one.type == "aws_security_group"_L1; };
+    return planned.effects.isEmpty() && std::ranges::all_of(planned.resources, isGroup) &&
+           std::ranges::any_of(forecast, [&](const ExpectedItem &one) {
+               return one.root == planned.root &&
+                      (one.action == ExpectedItem::Action::Create ? onlyCreates(planned)
+                                                                  : unlistedChanges(planned, one).isEmpty());
+           });
+}
+
 } // namespace
 
 bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &planned)
@@ -59,19 +75,13 @@ bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &p
         return false;
     if (!planned.destroysData && planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())
         return true;
+    if (planned.item.kind.isEmpty())
+        return areSharedChangesExpected(forecast, planned);
     const auto expected = std::ranges::find_if(forecast, [&](const ExpectedItem &one) {
-        // The first instance of a root module brings the security group that all of them use.
-        if (planned.item.kind.isEmpty())
-            return one.root == planned.root && one.action == ExpectedItem::Action::Create;
         return one.root == planned.root && one.ref() == planned.item;
     });
     if (expected == forecast.end())
         return false;
-    if (planned.item.kind.isEmpty())
-        return onlyCreates(planned) && std::ranges::all_of(planned.resources, [](const ResourceChange &one) {
-                   return one.type == "aws_security_group"_L1;
-               });
-
     constexpr double cent = 0.01;
     if (planned.cost.monthly > expected->monthly + cent ||
         (planned.cost.hasUnknown && !expected->hasUnknownPrice) ||

@@ -5,6 +5,7 @@
 #include "core/cost/costtext.h"
 #include "core/desk/reviewtext.h"
 #include "core/desk/unlistedchanges.h"
+#include "core/gate/datalesstypes.h"
 #include "core/review/changetext.h"
 
 #include <algorithm>
@@ -99,7 +100,9 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
     if (planned.item.kind.isEmpty()) {
         if (std::ranges::contains(planned.resources, u"aws_security_group"_s, &ResourceChange::type))
             phrases.append(tr("the security group of the instances"));
-        line.text = phrases.value(0);
+        if (std::ranges::any_of(planned.resources, gate::isPublishedProgram, &ResourceChange::address))
+            phrases.append(tr("the program that new instances fetch"));
+        line.text = phrases.join(u", "_s);
         return line;
     }
     const bool isNew = expected.action == Expected::Action::Create;
@@ -171,6 +174,10 @@ QString ChangeSummary::accessSentence(const AccessChange &change, const QStringL
         return tr("%1 gains access to %2.").arg(change.user, where);
     case GainsSudo:
         return tr("%1 gains sudo on %2.").arg(change.user, where);
+    case HasDocker:
+        return tr("%1 has root access to %2 through Docker.").arg(change.user, where);
+    case LosesDocker:
+        return tr("%1 loses Docker on %2, and their sessions end.").arg(change.user, where);
     case GainsKey:
         return tr("%1 gains a key on %2.").arg(change.user, where);
     }

@@ -79,6 +79,8 @@ bool followsFromItem(const QString &path, const events::PendingItem &listed)
         return !listed.access.isEmpty() || listed.setting(u"uid");
     if (path == "aws_instance.this.instance_initiated_shutdown_behavior"_L1)
         return listed.setting(u"idle_stop") != nullptr;
+    if (path.endsWith("http_put_response_hop_limit"_L1))
+        return listed.setting(u"docker") != nullptr;
     if (path.endsWith("role_arn"_L1))
         return listed.setting(u"tags.csis_backup") || listed.setting(u"tags.csis_schedule");
     static const QStringList named{u"tags.Name"_s, u"tags.csis_backup"_s, u"tags.csis_storage"_s,

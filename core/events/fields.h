@@ -83,8 +83,9 @@ template<>
 inline constexpr std::array names<Consequence>{"in-place",        "waiting",     "access",  "restart",
                                                "lost-protection", "replacement", "deletion"};
 template<>
-inline constexpr std::array names<AccessChange::Kind>{"loses-login", "loses-sudo", "loses-key", "renamed",
-                                                      "gains-login", "gains-sudo", "gains-key"};
+inline constexpr std::array names<AccessChange::Kind>{"loses-login", "loses-sudo",  "loses-key",
+                                                      "renamed",     "gains-login", "gains-sudo",
+                                                      "gains-key",   "has-docker",  "loses-docker"};
 
 template<>
 inline constexpr std::array names<EffectKind>{

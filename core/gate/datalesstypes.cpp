@@ -11,6 +11,11 @@ using namespace Qt::StringLiterals;
 
 namespace csis::gate {
 
+bool isPublishedProgram(QStringView address)
+{
+    return address.startsWith(publishedProgram) && address.sliced(publishedProgram.size()).startsWith(u'[');
+}
+
 bool isAccountList(QStringView address)
 {
     return address.startsWith("module.instance_"_L1) && address.contains(".aws_ssm_parameter.accounts["_L1);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QString>
 #include <QStringView>
 
 namespace csis::gate {
@@ -12,5 +13,9 @@ bool holdsNoData(QStringView type);
 
 /// Whether the address is a parameter that the instance module derives from the declared accounts.
 bool isAccountList(QStringView address);
+
+/// The parameters with a copy of the reconciler. They come and go with the instances that fetch it.
+inline constexpr QLatin1StringView publishedProgram{"aws_ssm_parameter.csis_reconciler"};
+bool isPublishedProgram(QStringView address);
 
 } // namespace csis::gate

@@ -39,8 +39,12 @@ public:
             lostAddresses(facts);
         }
         account(facts);
-        for (const QString &address : facts.drifted)
-            m_shown.append(u"Changed outside: %1"_s.arg(address));
+        for (const QString &address : facts.drifted) {
+            // The roles and the bucket of `bootstrap` also list what their sibling resources add after them.
+            const auto isChanged = [&](const Change &change) { return change.address == address && !change.actions.contains(u"no-op"); };
+            if (!address.startsWith(u"module.bootstrap.") || std::ranges::any_of(m_verdict.plan.changes, isChanged))
+                m_shown.append(u"Changed outside: %1"_s.arg(address));
+        }
         if (m_verdict.passed())
             m_verdict.notes = m_shown + m_verdict.notes;
         else
@@ -169,7 +173,7 @@ private:
             const bool recorded = standing.contains(change.address);
             if (change.action != PlanAction::Create || change.isData || !(recorded || vanished.contains(change.address)))
                 continue;
-            if (!recorded && (holdsNoData(change.type) || isAccountList(change.address))) {
+            if (!recorded && (holdsNoData(change.type) || isAccountList(change.address) || isPublishedProgram(change.address))) {
                 m_shown.append(u"Deleted outside and created again: %1"_s.arg(change.address));
             } else if (const GuardSanction *sanction = sanctionOf(change.address, u"recreate"_s)) {
                 m_recreated += recorded && !vanished.contains(change.address);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/gate/datalesstypes.h"
 #include "core/gate/judge.h"
 
 #include <QHash>
@@ -101,6 +102,8 @@ Verdict judge(Plan plan, const Whitelist &whitelist)
             continue;
         }
         change.sanctionedBy = entries.allowing(change.address);
+        if (change.sanctionedBy.isEmpty() && isPublishedProgram(change.address))
+            change.sanctionedBy = publishedProgram;
         if (change.sanctionedBy.isEmpty() && entries.declares(change.address)) {
             change.sanctionedBy = change.address;
             verdict.notes.append(u"Destroy sanctioned by the declaration: %1"_s.arg(change.address));

@@ -94,6 +94,22 @@ QList<AccessChange> accessOfNewAccount(const QString &name, bool hasSudo)
     return access;
 }
 
+// Docker is as good as root, which is news only for those without sudo.
+QList<AccessChange> dockerAccess(const aws::InstanceView &view, const InstanceContents &known)
+{
+    QList<AccessChange> access;
+    const bool hadDocker = known.upkeep.contains(aws::dockerEntry);
+    for (const aws::Login &login : view.firstBoot && (view.docker || hadDocker)
+                                       ? view.firstBoot->accounts.logins
+                                       : QList<aws::Login>()) {
+        const bool had = hadDocker && known.accounts.contains(login.name);
+        if (!login.sudo && (had != view.docker || (had && known.accounts[login.name].sudo)))
+            access.append(
+                {login.name, view.docker ? AccessChange::Kind::HasDocker : AccessChange::Kind::LosesDocker});
+    }
+    return access;
+}
+
 InstanceContents launchedContents(const config::Configuration &configuration, const QString &id,
                                   const QString &script)
 {
@@ -318,7 +334,7 @@ QList<AccessChange> InstanceUpdates::accessAtLaunch(const aws::InstanceView &vie
     QList<AccessChange> access;
     for (const aws::Login &login : view.firstBoot ? view.firstBoot->accounts.logins : QList<aws::Login>())
         access += accessOfNewAccount(login.name, login.sudo);
-    return access;
+    return access + dockerAccess(view, {});
 }
 
 void InstanceUpdates::compareUpkeep(const aws::InstanceView &view, const QStringList &known,
@@ -338,6 +354,17 @@ void InstanceUpdates::compareUpkeep(const aws::InstanceView &view, const QString
         update.changes.append(tr("stop managing %1, without uninstalling anything").arg(dropped));
     if (!added.isEmpty() || !dropped.isEmpty())
         addSetting(update, listChange(u"packages"_s, applied.packages, view.packages));
+    if (view.docker != applied.docker) {
+        update.changes.append(
+            view.docker ? tr("set up Docker, which gives every user root access")
+                        : tr("take Docker from its users, and end the sessions of those without sudo"));
+        addSetting(update,
+                   {u"docker"_s, flagValue(applied.docker), flagValue(view.docker), Consequence::Access});
+    }
+    if (applied.docker &&
+        (!view.docker ||
+         std::ranges::contains(update.access, AccessChange::Kind::LosesLogin, &AccessChange::kind)))
+        update.changes.append(tr("leave their containers running; check `docker ps`"));
     if (view.securityUpdates != applied.securityUpdates) {
         const auto text = [](bool isOn) { return isOn ? u"security"_s : unsetValue; };
         update.changes.append(view.securityUpdates ? tr("turn on security updates")
@@ -362,7 +389,7 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
         return update;
     if (known.hasReconciler && known.report.time.isEmpty()) {
         update.changes.append(tr("confirm its first boot"));
-        if (view.idleMinutes > 0)
+        if (view.idleMinutes > 0 && !view.fetchesProgram)
             update.changes.append(tr("install idle stop, without which it keeps running"));
         return update;
     }
@@ -387,6 +414,11 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
             update.changes.append(tr("mount %1").arg(name));
     }
     compareUpkeep(view, known.upkeep, update);
+    for (const AccessChange &change : dockerAccess(view, known)) {
+        update.access.append(change);
+        if (!view.docker && !update.revoked.contains(change.user))
+            update.revoked.append(change.user);
+    }
     if (wanted.fetchesAccounts && !known.fetchesAccounts)
         update.changes.append(tr("set up fetching the accounts at boot"));
     if (!known.hasReconciler)

@@ -534,6 +534,13 @@ QString obstacleToRestore(const config::Configuration &configuration, const meta
                                   "it with `protect: false`.")
             .arg(storage.name);
     for (const QString &name : instancesMounting(meta, storage.name)) {
+        if (aws::changesZone(storage, meta)) {
+            if (meta.pins.pendingReplacements.contains(name))
+                continue;
+            return IntentReviewer::tr(
+                       "Storage '%2' would leave the zone without instance '%1'. Run `move %1 --zone %3`.")
+                .arg(name, storage.name, storage.availabilityZone);
+        }
         if (!configuration.instance(name) || meta.pins.pendingReplacements.contains(name))
             return IntentReviewer::tr(
                        "Apply the removal or the replacement of instance '%1' before you restore '%2'.")

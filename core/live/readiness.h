@@ -9,7 +9,19 @@ namespace csis::live {
 /// Something that would make an apply fail halfway, or leave instances that nobody can reach.
 struct Shortfall
 {
-    enum class Kind { AccountId, StateBucket, Role, RouteToSsm, InternetGateway, Offering, Quota, Key };
+    enum class Kind {
+        AccountId,
+        StateBucket,
+        Role,
+        RoleSettings,
+        Budget,
+        RouteToSsm,
+        InternetGateway,
+        Offering,
+        Quota,
+        Key,
+        ForeignRole
+    };
 
     Kind kind = Kind::Role;
     QString message;        ///< the cause and the fix

@@ -20,8 +20,10 @@ struct RefusalText
 QString adviceAfter(const QString &error)
 {
     if (error.contains("InsufficientInstanceCapacity"_L1))
-        return RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few "
-                               "minutes, or apply another `machine_type`. Its storages are kept.");
+        return RefusalText::tr(
+            "AWS has no instance of that type free in this zone now. Try again in a few "
+            "minutes (`start NAME --wait 30m` keeps trying), apply another `machine_type`, or run `move NAME "
+            "--zone ZONE`. A small type is enough to reach the files. Its storages are kept.");
     if (error.contains("VcpuLimitExceeded"_L1))
         return RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
                                "vCPU quota in Service Quotas. Then try again.");

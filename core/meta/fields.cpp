@@ -119,6 +119,7 @@ CSIS_STORED(LaunchParameters,
     field("ephemeral", &T::ephemeral),
     field("userdata", &T::userdata, OmitEmpty),
     field("user_data_sha256", &T::userDataSha256, OmitEmpty),
+    field("fetches_program", &T::fetchesProgram, OmitEmpty),
     field("run", &T::run, OmitEmpty),
     field("launched", &T::launched),
     field("launched_run", &T::launchedRun, OmitEmpty))

@@ -61,6 +61,7 @@ struct LaunchParameters {
     QString run;
     bool launched = false;
     QString launchedRun;
+    bool fetchesProgram = false; ///< its root module publishes the reconciler for it
     yaml::Record raw; ///< the entry as recorded, other keys kept
 
     friend bool operator==(const LaunchParameters &, const LaunchParameters &) = default;

@@ -16,6 +16,8 @@ QString idleState(const UpkeepReport::Idle &idle)
     if (!idle.error.isEmpty())
         return UpkeepReport::tr("kept running, because a check fails: %1").arg(idle.error);
     const QHash<QString, QString> work{{u"terminal"_s, UpkeepReport::tr("someone is typing")},
+                                       {u"notebook"_s, UpkeepReport::tr("a notebook is in use")},
+                                       {u"files"_s, UpkeepReport::tr("a user's program writes files")},
                                        {u"cpu"_s, UpkeepReport::tr("the CPU is busy")},
                                        {u"gpu"_s, UpkeepReport::tr("a GPU is busy")},
                                        {u"disk"_s, UpkeepReport::tr("a disk is busy")},

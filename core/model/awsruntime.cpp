@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/model/awsruntime.h"
 
+#include "core/model/accountkeys.h"
 #include "core/model/describecommon.h"
 
 using namespace Qt::StringLiterals;
@@ -116,6 +117,10 @@ const Kind &awsNetworkingKind()
             .object(&AwsNetworking::availabilityZones,
                     {.name = u"availability_zones"_s, .type = FieldType::ObjectList, .doc = Say::tr("Zones; one may be the default.")},
                     awsAvailabilityZoneKind)
+            .add(&AwsNetworking::instanceZones,
+                 {.name = u"instance_zones"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
+                  .doc = Say::tr("With `subnet_id: default`, lets instances and volumes have their own `availability_zone`."),
+                  .form = {Say::tr("A zone for each instance")}})
             .add(&AwsNetworking::additionalSecurityGroups,
                  {.name = u"addl_security_groups"_s, .type = FieldType::TextList,
                   .doc = Say::tr("Security groups attached to every instance in addition to the generated one. EFS accepts connections from them."),
@@ -154,9 +159,9 @@ const Kind &awsRuntimeKind()
                     {.name = u"networking"_s, .type = FieldType::Object, .doc = Say::tr("Network, subnets and security groups."),
                      .form = {Say::tr("Network")}},
                     awsNetworkingKind)
-            .add(&AwsRuntime::ignoreTags,
-                 {.name = u"ignore_tags"_s, .type = FieldType::TextList, .mayBeEncrypted = false, .effect = Effect::Tooling,
-                  .doc = Say::tr("Tags that other systems own. Plans and drift checks leave them alone. End a key with * to match a prefix.")})
+            .add(&AwsRuntime::defaultTags, defaultTagsField(u"default_tags"_s))
+            .add(&AwsRuntime::ignoreTags, ignoreTagsField())
+            .add(&AwsRuntime::permissionsBoundary, permissionsBoundaryField())
             .add(&AwsRuntime::stateConfiguration,
                  {.name = u"state_configuration"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                   .refersTo = u"state_backends"_s, .effect = Effect::Tooling,

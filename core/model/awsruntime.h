@@ -35,6 +35,7 @@ struct AwsNetworking {
     QList<AwsAvailabilityZone> availabilityZones;
     QStringList additionalSecurityGroups;
     QStringList sshIngressSecurityGroupIds;
+    bool instanceZones = false;
 
     const AwsSubnet *defaultSubnet() const;  ///< the first marked as default
     QString defaultAvailabilityZone() const; ///< the zone marked as default, empty when none is
@@ -49,6 +50,8 @@ struct AwsRuntime : Builder {
     std::optional<AwsNetworking> networking;
     QString sessionMechanism; ///< "ssm" or empty
     QString sessionInstanceProfile;
+    Tags defaultTags;
+    QString permissionsBoundary;
     QStringList ignoreTags; ///< keys, or prefixes that end in `*`
     QString iamInstanceProfile; ///< build machines only
     bool ephemeral = false;

@@ -18,9 +18,9 @@ QString checkKeepDays(const QString &name, const QString &value)
 
 QString checkEveryHours(const QString &name, const QString &value)
 {
-    if (value.toInt() > 0 && 24 % value.toInt() == 0)
+    if (value.toInt() == Backup::weekly || (value.toInt() > 0 && 24 % value.toInt() == 0))
         return {};
-    return Say::tr("storage '%1': every_hours must be 1, 2, 3, 4, 6, 8, 12 or 24, but is %2")
+    return Say::tr("storage '%1': every_hours must be 1, 2, 3, 4, 6, 8, 12, 24 or 168, but is %2")
         .arg(name, value);
 }
 
@@ -46,18 +46,20 @@ const Kind &backupKind()
                   .check = checkKeepDays,
                   .synonyms = {u"retention"_s, u"retention_days"_s, u"keep"_s, u"days"_s},
                   .form = {Say::tr("Keep for"), Section::General, Traits::Ebs | Traits::S3, Say::tr("days")}})
-            .add(&Backup::everyHours,
-                 {.name = u"every_hours"_s,
-                  .type = FieldType::Integer,
-                  .defaultText = u"24"_s,
-                  .doc = Say::tr("EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12 or 24."),
-                  .check = checkEveryHours,
-                  .form = {Say::tr("Every"),
-                           Section::General,
-                           Traits::Ebs,
-                           Say::tr("hours"),
-                           Control::Plain,
-                           {u"1"_s, u"2"_s, u"3"_s, u"4"_s, u"6"_s, u"8"_s, u"12"_s, u"24"_s}}})
+            .add(
+                &Backup::everyHours,
+                {.name = u"every_hours"_s,
+                 .type = FieldType::Integer,
+                 .defaultText = u"24"_s,
+                 .doc = Say::tr(
+                     "EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12, 24, or 168 for every Sunday."),
+                 .check = checkEveryHours,
+                 .form = {Say::tr("Every"),
+                          Section::General,
+                          Traits::Ebs,
+                          Say::tr("hours"),
+                          Control::Plain,
+                          {u"1"_s, u"2"_s, u"3"_s, u"4"_s, u"6"_s, u"8"_s, u"12"_s, u"24"_s, u"168"_s}}})
             .done();
     return kind;
 }

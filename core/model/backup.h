@@ -9,6 +9,8 @@ namespace csis::model {
 /// The `backup` key of a storage.
 struct Backup
 {
+    static constexpr int weekly = 168;
+
     bool enabled = true;
     int keepDays = 14;
     int everyHours = 24;

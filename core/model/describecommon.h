@@ -47,7 +47,7 @@ template<class T> void describeItem(Describe<T> &d, bool mayHaveAliases = true, 
                             .form = {Say::tr("Other names")}});
     d.add(&T::tags, {.name = u"tags"_s, .type = FieldType::TextMap, .effect = tags,
                      .doc = tags == Effect::None ? Say::tr("Ignored.")
-                                                 : Say::tr("Tags of the created resources."),
+                                                 : tags == Effect::Build ? Say::tr("Tags of baked images and of their build instances.") : Say::tr("Tags of the created resources."),
                      .form = {Say::tr("Tags")}});
     d.add(&T::config, {.name = u"config"_s, .type = FieldType::Object, .effect = Effect::Load,
                        .doc = Say::tr("Values of your own, for templates."),

@@ -39,16 +39,6 @@ schema::Expansion expandUpdates(const yaml::Node &scalar)
                                                               : expandOff(scalar);
 }
 
-// 0 if the text is not a duration.
-int minutesOf(const QString &text)
-{
-    static const QRegularExpression duration(
-        uR"(\A(?:(\d{1,3})\s*d(?:ays?)?)?\s*(?:(\d{1,4}(?:\.\d+)?)\s*h(?:ours?|rs?)?)?\s*(?:(\d{1,6})\s*m(?:in(?:ute)?s?)?)?\z)"_s);
-    const QRegularExpressionMatch match = duration.match(text.trimmed().toLower());
-    return (match.captured(1).toInt() * 24 * 60) + qRound(match.captured(2).toDouble() * 60) +
-           match.captured(3).toInt();
-}
-
 QString checkIdleStop(const QString &name, const QString &value)
 {
     constexpr int shortest = 10;
@@ -129,6 +119,13 @@ void describeDailyUse(schema::Describe<Instance> &d)
               .form = {.label = Say::tr("Packages"),
                        .section = Section::Software,
                        .control = schema::Control::Words}})
+        .add(&Instance::docker, {.name = u"docker"_s,
+                                 .type = FieldType::Boolean,
+                                 .defaultText = u"false"_s,
+                                 .mayBeEncrypted = false,
+                                 .doc = Say::tr("Installs Docker, and lets every user of the instance use "
+                                                "it. That is as good as root access."),
+                                 .form = {Say::tr("Docker (root access)"), Section::Software}})
         .custom({.name = u"updates"_s,
                  .type = FieldType::Choice,
                  .defaultText = noneWord,
@@ -183,6 +180,15 @@ void addImpliedMounts(Instance &instance)
                                   .mountPoint = homeMountPoint,
                                   .node = homeAttachment(instance),
                                   .isHome = true});
+}
+
+int minutesOf(const QString &text)
+{
+    static const QRegularExpression duration(
+        uR"(\A(?:(\d{1,3})\s*d(?:ays?)?)?\s*(?:(\d{1,4}(?:\.\d+)?)\s*h(?:ours?|rs?)?)?\s*(?:(\d{1,6})\s*m(?:in(?:ute)?s?)?)?\z)"_s);
+    const QRegularExpressionMatch match = duration.match(text.trimmed().toLower());
+    return (match.captured(1).toInt() * 24 * 60) + qRound(match.captured(2).toDouble() * 60) +
+           match.captured(3).toInt();
 }
 
 QString idleStopValue(int minutes)

@@ -22,5 +22,7 @@ bool isArmType(const QString &machineType);
 
 /// As one would write it: "none", "45m" or "2h".
 QString idleStopValue(int minutes);
+/// Of a time such as 45m or 2h; 0 for any other text.
+int minutesOf(const QString &text);
 
 } // namespace csis::model

@@ -110,8 +110,8 @@ const Kind &instanceKind()
                      .form = {Say::tr("Attached storages"), Section::Storage}},
                     readStorages);
         describeDailyUse(d);
-        d.add(&Instance::availabilityZone, {.name = u"availability_zone"_s, .effect = Effect::Gate,
-                                               .doc = Say::tr("Only validated against the subnet and the storages. The subnet decides the zone."),
+        d.add(&Instance::availabilityZone, {.name = u"availability_zone"_s,
+                                               .doc = Say::tr("In csis.yaml or with `instance_zones`, it chooses the default subnet. Otherwise it is only validated. To change it, use `move`."),
                                                .synonyms = {u"zone"_s, u"az"_s},
                                             .form = {Say::tr("Availability zone")}})
             .add(&Instance::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,

@@ -34,6 +34,7 @@ struct InstanceOptions {
     bool internet = false;
     std::optional<QStringList> users; ///< canonical; unset: the whole group
     QStringList packages;
+    bool docker = false;
     bool securityUpdates = false;
     int idleMinutes = 0; ///< 0: it never stops by itself
     QString imagePolicy = QStringLiteral("pinned");

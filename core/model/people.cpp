@@ -5,6 +5,7 @@
 #include "core/model/describecommon.h"
 #include "core/model/shorthands.h"
 #include "core/schema/scalars.h"
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -121,6 +122,7 @@ const Kind &groupKind()
             .checked({.name = u"iam_role"_s,
                       .doc = Say::tr("Name of an IAM role and its instance profile. The group's instances use it instead of session_instance_profile."),
                       .form = {Say::tr("IAM role")}})
+            .object(&Group::access, accessField(), accessKind)
             .add(&Group::attributes, {.name = u"attributes"_s, .type = FieldType::Object, .effect = Effect::Gate,
                                       .doc = Say::tr("Attributes at an identity system; a posix group has none."),
                                       .form = {Say::tr("Attributes")}});
@@ -177,6 +179,15 @@ const Kind &userKind()
                      .synonyms = {u"sudo"_s, u"is_admin"_s, u"administrator"_s},
                      .form = {Say::tr("Administrator (sudo)"), Section::Access, Traits::ImpliedAdmins}},
                     [](User &user, const yaml::Node &node, const Field &, schema::Binder &) { user.admin = node; })
+            // Earlier versions ignored this key too. The rule user.shell reports a value that is not used.
+            .custom({.name = u"shell"_s, .effect = Effect::Identity,
+                     .doc = Say::tr("Login shell, such as zsh or /bin/zsh. List it under the `packages` of the instances."),
+                     .form = {Say::tr("Login shell"), Section::Access, 0, {}, Control::Plain, {u"/bin/bash"_s, u"/bin/zsh"_s, u"/bin/fish"_s}}},
+                    [](User &user, const yaml::Node &node, const Field &, schema::Binder &) {
+                        static const QRegularExpression path(uR"(\A((/[\w.+-]+)+|ENC\[\S+\]|([a-z]*sh))\z)"_s);
+                        const QRegularExpressionMatch match = path.match(node.text());
+                        user.shell = (match.hasCaptured(3) ? u"/bin/"_s : QString()) + match.captured();
+                    })
             .add(&User::movedFrom, {.name = u"moved_from"_s, .type = FieldType::TextList, .effect = Effect::Identity,
                                     .doc = Say::tr("Earlier names. The account and its home are renamed, and keep their files."),
                                     .form = {Say::tr("Former names")}})

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/model/accountkeys.h"
 #include "core/model/builder.h"
 
 namespace csis::model {
@@ -29,6 +30,7 @@ struct Group : Item {
     std::optional<int> gid; ///< unset when deferred
     bool includeRootGroupInAdmins = true;
     bool unmanaged = false;
+    std::optional<Access> access;
     yaml::Node attributes;
 };
 
@@ -39,6 +41,7 @@ struct User : Item {
     QString email;
     std::optional<int> uid;
     QStringList publicKeys;
+    QString shell; ///< a path; empty for that of the group builder
     QStringList movedFrom;
     yaml::Node admin; ///< only the implied group of a single-file project reads it
     bool isServiceAccount = false;

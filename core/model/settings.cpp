@@ -155,7 +155,12 @@ const Kind &configMapKind()
                   .doc = Say::tr("Whole US dollars per month. `cost` and the review warn when the estimate is higher."),
                   .check = [](const QString &, const QString &value) {
                       return value.toInt() < 0 ? Say::tr("monthly_budget is %1, but must be 0 or more. Remove the key for no budget.").arg(value) : QString();
-                  }})
+                  },
+                  .form = {Say::tr("Monthly budget"), Section::General, 0, u"USD"_s}})
+            .add(&ConfigMap::budgetEmails,
+                 {.name = u"budget_email"_s, .type = FieldType::TextList, .effect = Effect::Tooling,
+                  .doc = Say::tr("Who gets mail when the whole account has spent 50, 80, 100 and 150% of `monthly_budget`. `bootstrap` sets that up."),
+                  .form = {Say::tr("Mail about the budget to"), Section::General}})
             .add(&ConfigMap::gateGuards,
                  {.name = u"gate_guards"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Gate,
                   .doc = Say::tr("The gate also blocks data loss other than destroys, unknown plan content and a lost state.")})

@@ -43,6 +43,7 @@ struct ConfigMap {
     bool explicitRemoval = false;
     bool finalSnapshots = false;
     std::optional<int> monthlyBudget; ///< USD
+    QStringList budgetEmails;
     QStringList knownTypes;
 };
 

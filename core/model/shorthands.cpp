@@ -65,10 +65,11 @@ Expansion expandBackup(const yaml::Node &scalar)
     // Not `every_hours: 24`, which only EBS has.
     if (word == "daily"_L1)
         return yaml::derivedMapping(scalar, u"enabled"_s, yaml::derivedScalar(scalar, u"true"_s));
-    if (word == "hourly"_L1)
-        return yaml::derivedMapping(scalar, u"every_hours"_s, yaml::derivedScalar(scalar, u"1"_s));
+    if (word == "hourly"_L1 || word == "weekly"_L1)
+        return yaml::derivedMapping(scalar, u"every_hours"_s,
+                                    yaml::derivedScalar(scalar, word == "hourly"_L1 ? u"1"_s : u"168"_s));
     return std::unexpected(
-        ShorthandError{Say::tr("true, false, daily, hourly or a mapping such as {every_hours: 6}")});
+        ShorthandError{Say::tr("true, false, daily, hourly, weekly or a mapping such as {every_hours: 6}")});
 }
 
 Expansion expandTime(const yaml::Node &scalar)
@@ -160,8 +161,9 @@ const schema::Shorthand *backupShorthand()
 {
     static const schema::Shorthand shorthand{
         .expand = expandBackup,
-        .doc = Say::tr("Instead of a mapping, write `true` or `daily`, `false`, or `hourly` (EBS only)."),
-        .words = {u"true"_s, u"false"_s, u"daily"_s, u"hourly"_s}};
+        .doc = Say::tr(
+            "Instead of a mapping, write `true` or `daily`, `false`, or `hourly` or `weekly` (EBS only)."),
+        .words = {u"true"_s, u"false"_s, u"daily"_s, u"hourly"_s, u"weekly"_s}};
     return &shorthand;
 }
 

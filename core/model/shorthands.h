@@ -11,7 +11,7 @@ namespace csis::model {
 const schema::Shorthand *sizeShorthand();
 /// A storage's name, for an attachment with default values.
 const schema::Shorthand *attachmentShorthand();
-/// `true`, `false`, `daily` or `hourly`, for a `backup` mapping.
+/// `true`, `false`, `daily`, `hourly` or `weekly`, for a `backup` mapping.
 const schema::Shorthand *backupShorthand();
 /// `7pm`, for "19:00".
 const schema::Shorthand *timeShorthand();

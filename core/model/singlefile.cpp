@@ -58,6 +58,15 @@ schema::Field withImpliedKeys(schema::Field list)
 
 } // namespace
 
+QString singleFileKeyFor(const QString &key)
+{
+    static const QHash<QString, QString> renamed{{u"profile_name"_s, u"profile"_s},
+                                                 {u"default_tags"_s, u"tags"_s},
+                                                 {u"session_instance_profile"_s, u"instance_profile"_s},
+                                                 {u"addl_security_groups"_s, u"security_groups"_s}};
+    return renamed.value(key, key);
+}
+
 QString regionOfZone(const QString &zone)
 {
     static const QRegularExpression name(uR"(\A([a-z]+(?:-[a-z]+)+-\d+)(?:-[a-z]+-\d+)?[a-z]\z)"_s);
@@ -119,7 +128,7 @@ const schema::Kind &singleFileKeysKind()
             .add(&SingleFileKeys::network,
                  {.name = u"network"_s,
                   .mayBeEncrypted = false,
-                  .doc = Say::tr("The VPC of `subnet_id`, unless it is the default VPC."),
+                  .doc = Say::tr("The VPC of `subnet_id`. By default it is looked up."),
                   .check = looksLike(u"vpc-[0-9a-z]+"_s, u"vpc-0a1b2c3d"_s),
                   .synonyms = {u"vpc"_s, u"vpc_id"_s},
                   .form = {Say::tr("VPC")}})
@@ -140,7 +149,43 @@ const schema::Kind &singleFileKeysKind()
                                  "account and the region."),
                   .check = looksLike(u"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"_s, u"lab-state"_s),
                   .form = {Say::tr("State bucket")}})
+            .add(&SingleFileKeys::tags, defaultTagsField(u"tags"_s))
+            .add(&SingleFileKeys::ignoreTags, ignoreTagsField())
+            .add(&SingleFileKeys::permissionsBoundary, permissionsBoundaryField())
+            .add(&SingleFileKeys::instanceProfile,
+                 {.name = u"instance_profile"_s,
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr(
+                      "The name of an existing instance profile, in place of the one from `bootstrap`."),
+                  .check = looksLike(u"[\\w+=,.@-]{1,128}"_s, u"lab-instances"_s),
+                  .synonyms = {u"role"_s, u"iam_role"_s},
+                  .form = {Say::tr("Instance profile")}})
+            .add(&SingleFileKeys::securityGroups,
+                 {.name = u"security_groups"_s,
+                  .type = schema::FieldType::TextList,
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr(
+                      "Existing security groups to attach to every instance, besides the project's own."),
+                  .check = looksLike(u"sg-[0-9a-z]+"_s, u"sg-0a1b2c3d"_s),
+                  .form = {Say::tr("More security groups")}})
+            .object(&SingleFileKeys::access, accessField(), accessKind)
             .done();
+    return kind;
+}
+
+const schema::Kind &projectFormKind()
+{
+    static const schema::Kind kind = [] {
+        schema::Field settings = *globalSettingsKind().field(u"config");
+        const auto shown = std::make_shared<schema::Kind>(*settings.object());
+        shown->fields.removeIf([](const schema::Field &field) { return field.form.label.isEmpty(); });
+        settings.object = [shown] { return shown.get(); };
+        settings.required = true; // or the form would offer to remove it, with the keys that it does not show
+        settings.form = {Say::tr("Budget")};
+        schema::Kind all = singleFileKeysKind();
+        all.fields.append(settings);
+        return all;
+    }();
     return kind;
 }
 

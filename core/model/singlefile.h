@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/model/accountkeys.h"
 #include "core/schema/field.h"
 
 namespace csis::model {
@@ -17,7 +18,7 @@ inline constexpr int newestDefaults = 2;
 /// Starts the name of an implied bucket until `account_id` is set. AWS lets nobody create such a bucket.
 inline constexpr QLatin1StringView placeholderBucketPrefix("amzn-s3-demo-");
 
-/// The keys that only a single-file project has. All but `defaults` describe its runtime and backend.
+/// The keys that only a single-file project has. All but `defaults` describe its runtime, backend and group.
 struct SingleFileKeys
 {
     int defaults = 0;
@@ -29,12 +30,23 @@ struct SingleFileKeys
     QString availabilityZone;
     QString state;
     QString stateBucket;
+    QMap<QString, QString> tags;
+    QStringList ignoreTags;
+    QString permissionsBoundary;
+    QString instanceProfile;
+    QStringList securityGroups;
+    std::optional<Access> access;
 };
+
+/// The key of csis.yaml that sets this key of the implied runtime.
+QString singleFileKeyFor(const QString &key);
 
 /// us-east-1 for us-east-1a; empty if `zone` is not the name of an availability zone or a local zone.
 QString regionOfZone(const QString &zone);
 
 const schema::Kind &singleFileKeysKind();
+/// Those keys, and the ones under `config` that have a field in forms.
+const schema::Kind &projectFormKind();
 /// The lists that a single-file project can contain.
 const QStringList &singleFileLists();
 /// The whole file.

@@ -238,6 +238,9 @@ const Kind &storageKind()
             .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s, u"attached"_s},
                       .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances' subnet, and only the instances that attach the storage can reach it."),
                       .form = {Say::tr("Mount targets"), Section::Other, Traits::Efs}})
+            .add(&Storage::throughputMode, {.name = u"throughput_mode"_s, .type = FieldType::Choice, .choices = {u"bursting"_s, u"elastic"_s}, .mayBeEncrypted = false,
+                      .doc = Say::tr("EFS only. Bursting slows down under steady load, and elastic is billed by the data moved. By default it is bursting, or elastic with `archive_days`."),
+                      .form = {Say::tr("Throughput mode"), Section::Other, Traits::Efs}})
             .checked({.name = u"mount_policy"_s, .type = FieldType::Choice, .defaultText = u"open"_s, .choices = {u"open"_s, u"access-points"_s},
                       .doc = Say::tr("EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one."),
                       .form = {Say::tr("Mount policy"), Section::Other, Traits::Efs}})

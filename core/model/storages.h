@@ -64,6 +64,7 @@ struct StorageOptions {
     QString state = QStringLiteral("active");
     QString snapshotId;
     QString replacesVolume;
+    QString throughputMode;
     std::optional<Backup> backup;
 
     bool operator==(const StorageOptions &) const = default;

@@ -140,6 +140,11 @@ QJsonObject toJson(const DeploymentStatus &status)
                        {u"problems"_s, QJsonArray::fromStringList(status.problems)},
                        {u"warnings"_s, QJsonArray::fromStringList(status.warnings)},
                        {u"read"_s, encodeTime(status.read)}};
+    QJsonObject roles;
+    for (const auto &[arn, addresses] : status.roles.asKeyValueRange())
+        roles.insert(arn, QJsonArray::fromStringList(addresses));
+    if (!roles.isEmpty())
+        object.insert("roles"_L1, roles);
     if (status.billed)
         object.insert("billed"_L1, arrayOf(*status.billed, encodeBilled));
     return object;

@@ -82,6 +82,8 @@ struct DeploymentStatus
     std::optional<QList<BilledResource>> billed =
         {};                         ///< with `--billed`; `warnings` says if it is incomplete
     events::Remaining changes = {}; ///< not read back from JSON: Studio compares the unsaved text
+    QMap<QString, QStringList> roles =
+        {}; ///< by ARN: the `s3://` addresses that the project declares for it; not read back either
 
     bool operator==(const DeploymentStatus &) const = default;
 };

@@ -47,17 +47,15 @@ LiveUpdate::LiveUpdate(Action action, const config::Configuration &configuration
     m_request.insert("declaration"_L1, normalized(declaration + mounts.text));
     m_request.insert("fetches"_L1, m_declared.fetchesAccounts);
     m_request.insert("grows_root"_L1, m_expected[root].size > 0);
-    m_request.insert("program"_L1, aws::completeProgram);
-    if (view.idleMinutes > 0 || view.securityUpdates)
-        m_request.insert("upkeep"_L1, aws::upkeepProgram);
     m_request.insert("launched"_L1, aws::textOf(aws::AccountList::fromLaunchScript(launchScript).entries()));
 }
 
-QString LiveUpdate::script(const QDateTime &now, const QDateTime &deadline) const
+QString LiveUpdate::script(const QDateTime &now, const QDateTime &deadline, qint64 attempt) const
 {
     constexpr qsizetype largestCommand = 90000; // SSM takes about 97 KB
     QJsonObject request = m_request;
     request.insert("time"_L1, double(now.toMSecsSinceEpoch()) / 1000);
+    request.insert("attempt"_L1, attempt);
     if (QString command = aws::reconcilerCommand(request, deadline); command.size() <= largestCommand)
         return command;
     // The copy in the request is only for an instance that cannot fetch it.
@@ -137,6 +135,7 @@ void LiveUpdate::readProblems(const QJsonObject &report, Outcome &outcome) const
         }
         const QString subject = kind + u' ' + problem["name"_L1].toString();
         contents.report.problems.append(printable(subject.trimmed() + u": "_s + message));
+        outcome.isInstalling |= problem["working"_L1].toBool();
         if (problem["waiting"_L1].toBool())
             outcome.awaited.append(contents.report.problems.last());
     }

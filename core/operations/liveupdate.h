@@ -22,8 +22,9 @@ public:
                const aws::InstanceView &view, const meta::InstanceContents &known,
                const QString &launchScript = {});
 
-    /// For `sh`. It can be repeated, and does nothing if it starts after `deadline`.
-    QString script(const QDateTime &now, const QDateTime &deadline) const;
+    /// For `sh`. It can be repeated, and does nothing if it starts after `deadline`. The repeats of one
+    /// apply have the same `attempt`.
+    QString script(const QDateTime &now, const QDateTime &deadline, qint64 attempt = 0) const;
 
     struct Outcome
     {
@@ -31,6 +32,7 @@ public:
         bool hasReport = false;
         QStringList awaited;     ///< what may still succeed by itself
         QStringList mountPoints; ///< those that lead to their storage
+        bool isInstalling = false;
     };
     /// `output` is what script() printed.
     Outcome outcome(const QString &output, const QDateTime &now) const;

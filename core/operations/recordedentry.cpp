@@ -45,7 +45,7 @@ yaml::Record typedRecord(const QString &value)
 // The recorded settings that are keys of the entry and differ from their defaults. Secrets stay encrypted.
 yaml::Record settingsAsKeys(const meta::ResourceRecord &record, const schema::Kind &kind)
 {
-    QMap<QString, QString> awsDefaults{{u"backup"_s, u"false"_s}};
+    QMap<QString, QString> awsDefaults{{u"backup"_s, u"false"_s}, {u"throughput_mode"_s, u"bursting"_s}};
     if (record.settings.value(u"volume_type"_s) == "gp3"_L1)
         awsDefaults.insert({{u"iops"_s, u"3000"_s}, {u"throughput"_s, u"125"_s}});
     yaml::Record entry;
@@ -77,6 +77,8 @@ void addContents(yaml::Record &entry, const config::Configuration &configuration
     recorded.readInto(applied);
     if (!applied.packages.isEmpty())
         entry.set(u"packages"_s, listRecord(applied.packages));
+    if (applied.docker)
+        entry.set(u"docker"_s, true);
     if (applied.securityUpdates)
         entry.set(u"updates"_s, u"security"_s);
     if (applied.idleMinutes > 0)

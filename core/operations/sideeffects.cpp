@@ -168,6 +168,13 @@ private:
                    "`snapshot list %1`.")
                     .arg(m_item, storage->snapshotId));
         const QString holder = lifecycle::instancesMounting(m_meta, m_item).value(0);
+        if (aws::changesZone(*storage, m_meta) && !holder.isEmpty()) {
+            add(Detach, aws::storagesKind, volume,
+                tr("Detach %1 (%2) from the stopped instance %3, to move it to %4. The root volume does not "
+                   "move, and that zone may have no capacity either.")
+                    .arg(m_item, volume, holder, storage->availabilityZone));
+            return {};
+        }
         add(Detach, aws::storagesKind, volume,
             holder.isEmpty() ? tr("Check that no instance uses %1").arg(volume)
                              : tr("Unmount and detach %1 (%2) on %3, ending the processes that use it")

@@ -209,7 +209,8 @@ private:
     void writeTags(hcl::Body &source)
     {
         QMap<QString, Value> tags;
-        const model::Tags declared = m_series.tags();
+        model::Tags declared = m_runtime.defaultTags;
+        declared.insert(m_series.tags());
         for (const auto &[key, value] : declared.asKeyValueRange())
             tags.insert(key, value);
         if (!m_configuration.settings.id.isEmpty())
@@ -223,6 +224,8 @@ private:
         };
         source.attribute("temporary_key_pair_name", Expression("\"csis-bake-${var.token}\""));
         source.attribute("run_tags", map(), ownKey(u"tags"_s));
+        if (!m_runtime.defaultTags.isEmpty())
+            source.attribute("run_volume_tags", map(), runtimeKey(u"default_tags"_s));
         tags.insert(
             {{u"csis_series"_s, m_series.item().name},
              {u"csis_parent"_s, m_series.image ? Value(Expression("var.source_ami")) : Value(u"vendor"_s)},

@@ -26,6 +26,8 @@ QString fateOf(const PendingItem &item)
         return item.startsEmpty ? ChangeText::tr("%1 will be created, empty.")
                                 : ChangeText::tr("%1 will be created.");
     case PendingItem::Action::Replace:
+        if (item.kind == aws::storagesKind && item.setting(u"availability_zone"))
+            return ChangeText::tr("%1 will move to another zone with its data.");
         if (item.kind == aws::storagesKind)
             return ChangeText::tr("%1 will be rolled back, after a snapshot of its current data.");
         return item.keepsSnapshot

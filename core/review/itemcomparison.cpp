@@ -84,7 +84,11 @@ void ItemComparison::compareTable(const QList<aws::Setting<Call>> &rows, const C
                 continue;
             if (!tracked.when || tracked.when(applied, declared))
                 change.consequence = tracked.consequence;
-            if (change.consequence == Consequence::Replacement)
+            if (tracked.key == "availability_zone"_L1 && !replacementAdvice().isEmpty())
+                change.obstacle = tr("To leave it where it is, write `availability_zone: %1` in its entry. "
+                                     "`move` takes an instance and its volumes to another zone.")
+                                      .arg(m_recorded.stored(tracked.key));
+            else if (change.consequence == Consequence::Replacement)
                 change.obstacle = replacementAdvice();
             else if (isLeftAlone && m_pending.action == Pending::Action::Update)
                 change.obstacle =

@@ -127,6 +127,8 @@ private:
             return;
         }
         ItemComparison comparison(m_configuration, m_meta, item);
+        if (aws::changesZone(storage, m_meta))
+            item.action = Action::Replace;
         item.keepsSnapshot = !isActive && builder->traits().archives;
         comparison.add({u"state"_s, state.state, storage.state,
                         item.keepsSnapshot ? Consequence::Deletion : Consequence::InPlace});

@@ -66,6 +66,11 @@ QString networkOf(const model::AwsNetworking &networking, const AccountFacts &fa
 {
     if (!isReservedWord(networking.network))
         return networking.network;
+    const live::Subnet *found = nullptr;
+    if (const model::AwsSubnet *subnet = networking.defaultSubnet())
+        live::presenceOf(facts.subnets, subnet->subnetId, &found);
+    if (found) // as in the generated files
+        return found->vpc;
     const live::Vpc *vpc = defaultVpc(facts);
     return vpc ? vpc->id : QString();
 }
@@ -92,7 +97,7 @@ void judgeVpc(const Subject &subject, Findings &findings)
 void judgeDefaultVpc(const Subject &subject, Findings &findings)
 {
     eachNetwork(subject, [&](const model::AwsRuntime &runtime, const model::AwsNetworking &networking, const AccountFacts &facts) {
-        if (isReservedWord(networking.network) && facts.vpcs && !defaultVpc(facts))
+        if (isReservedWord(networking.network) && facts.vpcs && networkOf(networking, facts).isEmpty())
             findings.add(runtime.ref(), u"networking.network"_s,
                          u"The AWS account has no default VPC in %1, which the networking configuration for AWS cloud builder %2 asks for: name a "
                          "VPC as `network:`"_s.arg(runtime.region, runtime.name));

@@ -258,7 +258,7 @@ void checkProfileNames(const Subject &subject, Findings &findings)
 void checkUserDataSize(const Subject &subject, Findings &findings)
 {
     // Generating every script would be slow, so only those that could be too large are generated.
-    const qsizetype fixedText = aws::reconcilerInstaller(aws::completeProgram).size() + 2000;
+    const qsizetype fixedText = aws::ReconcilerProgram::with(true, true, true).encodedSize() + 2000;
     constexpr qsizetype perItem = 100;
     const QByteArray variable = "\"user_data_base64\"";
     const bool canCompress = subject.moduleVariables.value(u"aws_instance"_s, variable).contains(variable);
@@ -269,14 +269,27 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
         if (!runtime)
             continue;
         aws::InstanceViews views(scope, *runtime);
+        const aws::InstanceRootView root = aws::viewOf(scope, *owner.builder, *runtime);
         for (const model::Instance *instance : owner.instances) {
-            qsizetype bound = fixedText + 3 * instance->userdata.size();
+            qsizetype bound = 3 * instance->userdata.size();
             for (const model::StorageMapping &mapping : instance->storages)
                 bound += perItem + 3 * mapping.mountPoint.size() + 9 * mapping.storage.size();
-            if (bound + views.accountScriptSize(instance->image) <= aws::maxUserDataSize)
+            // The rest of the script shrinks about as much as base64 does.
+            if (bound + views.accountScriptSize(instance->image) +
+                    (root.canCompress ? fixedText * 3 / 4 : fixedText) <=
+                aws::maxUserDataSize)
                 continue;
             const aws::InstanceView view = views.of(*instance);
-            const aws::LaunchScript script = aws::LaunchScript::of({}, view);
+            const aws::LaunchScript script = aws::LaunchScript::of(root, view);
+            if (!script.program && !view.isKept() &&
+                (canCompress ? script.fits() : !script.needsCompression()))
+                findings
+                    .add(
+                        instance->ref(), u"userdata"_s,
+                        u"instance '%1': its launch script has no room for the reconciler, so a basic script sets it up once; to get the reconciler, %2"_s
+                            .arg(instance->name, canCompress ? u"use live updates or shorten `userdata`"_s
+                                                             : u"run `upgrade-modules --write`"_s))
+                    .severity = Severity::Warning;
             if (!script.needsCompression())
                 continue;
             const qsizetype size = script.compressedSize();

@@ -40,6 +40,8 @@ QString upkeepKeyOf(const model::InstanceOptions &instance)
 {
     if (instance.idleMinutes > 0)
         return u"idle_stop"_s;
+    if (instance.docker)
+        return u"docker"_s;
     if (instance.securityUpdates)
         return u"updates"_s;
     return instance.packages.isEmpty() || instance.ephemeral ? QString() : u"packages"_s;
@@ -107,6 +109,42 @@ void checkAdminKeys(const Subject &subject, Findings &findings)
     }
 }
 
+void checkDocker(const Subject &subject, Findings &findings)
+{
+    forEachView(
+        subject,
+        [](const model::Instance &instance) {
+            return instance.docker || instance.packages.contains("docker"_L1);
+        },
+        [&](const aws::InstanceView &view, const model::AwsRuntime &) {
+            const QString os = view.firstBoot ? view.firstBoot->osType : QString();
+            if (view.docker && os != "amazon"_L1 && !aws::usesApt(os))
+                findings.add(
+                    view.ref(), u"docker"_s,
+                    u"instance '%1': `docker` needs a stock or baked image of Amazon Linux, Debian or Ubuntu; use one, or install Docker in `userdata`"_s
+                        .arg(view.name));
+            else if (view.packages.contains("docker"_L1) && aws::usesApt(os))
+                findings
+                    .add(
+                        view.ref(), u"packages"_s,
+                        u"instance '%1': on %2, the package `docker` is not Docker; remove it, and set `docker: true`"_s
+                            .arg(view.name, os))
+                    .severity = Severity::Warning;
+        });
+}
+
+void checkShells(const Subject &subject, Findings &findings)
+{
+    for (const model::User &user : subject.configuration.users) {
+        if (const yaml::Entry *entry = user.node.entry(u"shell");
+            entry && !entry->value.isNull() && user.shell.isEmpty())
+            findings.add(
+                user.ref(), u"shell"_s,
+                u"user '%1': `shell` is ignored, because it is not a shell's name or path, such as zsh or /bin/zsh"_s
+                    .arg(user.name));
+    }
+}
+
 // Nothing is known about other AMIs.
 bool lacksGpuDriver(const aws::StockImage &stock)
 {
@@ -146,8 +184,8 @@ void checkRepositories(const Subject &subject, Findings &findings)
     forEachView(
         subject,
         [&](const model::Instance &instance) {
-            return !instance.internet &&
-                   (isSingleFile || instance.securityUpdates || !instance.packages.isEmpty());
+            return !instance.internet && (isSingleFile || instance.docker || instance.securityUpdates ||
+                                          !instance.packages.isEmpty());
         },
         [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
             if (view.firstBoot && view.firstBoot->osType != "amazon"_L1 &&
@@ -191,6 +229,8 @@ QList<Rule> dailyUseRules()
         {u"instance.needs-live-updates"_s, Severity::Error, checkLiveUpdates},
         {u"instance.users"_s, Severity::Error, checkInstanceUsers},
         {u"user.admin"_s, Severity::Error, checkAdminKeys},
+        {u"user.shell"_s, Severity::Warning, checkShells},
+        {u"instance.docker"_s, Severity::Error, checkDocker},
         {u"instance.gpu-driver"_s, Severity::Warning, checkGpuDrivers},
         {u"instance.no-repositories"_s, Severity::Warning, checkRepositories},
         {u"instance.security-group-count"_s, Severity::Error, checkGroupCount},

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/aws/place.h"
+#include "core/model/singlefile.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -52,7 +54,7 @@ void judgeZones(const Subject &subject, Findings &findings)
         if (!known.isZoned)
             continue;
         const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, known.builder->runtime);
-        const Placement place = runtime ? runtimePlacement(*runtime, true) : Placement{};
+        const Placement place = runtime && !aws::hasInstanceZones(*runtime) ? runtimePlacement(*runtime, true) : Placement{};
         if (!place.zone.isEmpty() && place.zone != storage.availabilityZone)
             findings.add(storage.ref(), u"availability_zone"_s,
                          u"storage '%1' declares availability zone '%2' but %3 is in '%4': a zonal storage must be where its "
@@ -70,7 +72,14 @@ void judgeZones(const Subject &subject, Findings &findings)
         QList<Claim> claims;
         if (const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, instance.runtime)) {
             const Placement place = runtimePlacement(*runtime, false);
-            claims.append({place.zone, place.who, runtime->ref(), u"networking"_s});
+            const bool hasOwnZone = !aws::ownZoneOf(instance, *runtime).isEmpty() && model::regionOfZone(instance.availabilityZone) == runtime->region;
+            if (!hasOwnZone)
+                claims.append({place.zone, place.who, runtime->ref(), u"networking"_s});
+            for (const model::Storage *storage : mounted) {
+                const model::StorageTraits *traits = storage ? subject.facts->of(*storage).traits : nullptr;
+                if (hasOwnZone && traits && traits->zonal && !isZoned(storage))
+                    claims.append({place.zone, u"storage '%1'"_s.arg(storage->name), storage->ref(), u"name"_s});
+            }
         }
         claims.append({instance.availabilityZone, u"instance '%1'"_s.arg(instance.name), instance.ref(), u"availability_zone"_s});
         for (const model::Storage *storage : mounted) {

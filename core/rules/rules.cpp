@@ -60,7 +60,7 @@ const QList<Rule> &allRules()
         + releaseRules() + reportRules() + readingRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingChangeRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
-        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules()
+        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules() + institutionRules()
         + misleadingInputRules();
     return rules;
 }

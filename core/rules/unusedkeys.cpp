@@ -82,10 +82,12 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
                   u"EFS keeps automatic backups for 35 days");
     if (type != "efs"_L1) {
         warn(u"mount_targets", u"it applies to EFS only");
+        warn(u"throughput_mode", u"it applies to EFS only");
         warn(u"mount_policy", u"it applies to EFS only");
         warnIfSet(findings, storage, storage.config, u"file_system_id", u"it applies to EFS only");
     } else if (!aws::adoptedFileSystem(storage, subject.meta).isEmpty()) {
         warn(u"lifecycle", u"an adopted file system keeps its own lifecycle policy");
+        warn(u"throughput_mode", u"an adopted file system keeps its own");
         warn(u"backup", u"an adopted file system keeps its own backup policy");
     } else if (!storage.fileSystemId.isEmpty()) {
         warnIfSet(

@@ -31,7 +31,7 @@ struct ProviderBlock {
     QList<Setting> settings; ///< `key` unused
     QList<SourceList> settingSources; ///< one a setting
     SourceList sources;
-    QList<Setting> ignoreTags = {}; ///< the attributes of that block; their sources are in `others`
+    QMap<QByteArray, QList<Setting>> blocks = {}; ///< the attributes of nested blocks; their sources are in `others`
 };
 
 struct Variable {

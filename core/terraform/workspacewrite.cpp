@@ -51,11 +51,11 @@ void Workspace::writeProviders(hcl::Body &file, Sources &sources) const
             block.attribute(setting.name, hcl::configured(setting.value), sources.of(provider.settingSources.value(i)));
         }
         block.attribute("alias", provider.alias);
-        if (provider.ignoreTags.isEmpty())
-            continue;
-        hcl::Body &ignored = block.block("ignore_tags", {}, sources.of(provider.ignoreTags.first().others));
-        for (const Setting &setting : provider.ignoreTags)
-            ignored.attribute(setting.name, setting.value);
+        for (const auto &[name, settings] : provider.blocks.asKeyValueRange()) {
+            hcl::Body &nested = block.block(name, {}, sources.of(settings.first().others));
+            for (const Setting &setting : settings)
+                nested.attribute(setting.name, setting.value);
+        }
     }
 }
 

@@ -32,7 +32,7 @@ MISTAKES = [
     ("storages", "storages: [{name: a, groups: [x], tags: [a]}]", "a list where a mapping is wanted"),
     ("storages", "storages: [{name: a, groups: [x], state: asleep}]", "a state that is none"),
     ("storages", "storages: [{name: a, groups: 'x, y'}]", "several words where a list is wanted"),
-    ("storages", "storages: [{name: a, groups: x, backup: weekly}]", "a word that is not a shorthand"),
+    ("storages", "storages: [{name: a, groups: x, backup: monthly}]", "a word that is not a shorthand"),
     ("instances", "instances: [web]", "a text where a mapping is wanted"),
     ("instances", "instances: [{name: [web]}]", "a list where a text is wanted"),
     ("instances", "instances: [{name: true}]", "a truth value where a text is wanted"),

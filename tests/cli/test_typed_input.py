@@ -211,7 +211,7 @@ class Mistakes(TypedInput):
             ("size: 20", "size: 1,5 TB", "schema.type", "such as 20, 20GB"),
             ("size: 20", "size: 9999999 TB", "schema.type", "from 1GB to 64TB"),
             ("size: 20", f"size: {'9' * 400}", "schema.type", "from 1GB to 64TB"),
-            ("size: 20", "backup: weekly", "schema.type", "true, false, daily, hourly or a mapping"),
+            ("size: 20", "backup: monthly", "schema.type", "true, false, daily, hourly, weekly or a mapping"),
             ("size: 20", "aliases: a/b", "names.characters", "invalid characters"),
             ("storages: [{", schedule.format("13pm", "mon"), "schema.value", "not a time of day"),
             ("storages: [{", schedule.format("7", "mon"), "schema.value", "not a time of day"),

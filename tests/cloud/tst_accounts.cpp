@@ -98,6 +98,8 @@ private Q_SLOTS:
         row("no VPC", other, {u"account.vpc: VPC ID vpc-1 %1 not found in AWS account."_s.arg(where)});
         other = own;
         other.vpcs = {{"vpc-1", false}};
+        row("the VPC of the subnet", other, {}, "default");
+        other.subnets.clear();
         row("no default VPC", other,
             {u"account.default-vpc: The AWS account has no default VPC in us-east-2, which the networking configuration for AWS cloud builder aws-main "
              "asks for: name a VPC as `network:`"_s},

@@ -60,7 +60,11 @@ private Q_SLOTS:
         QVERIFY(tree.has_value());
         config::SourceTree fixed = *tree;
         fixed.root = u"/tree"_s; // the place of the checkout must not show
-        const test::EmittedTree made = test::emitSource(fixed);
+        test::EmittedTree made = test::emitSource(fixed);
+        for (lifecycle::EmittedFile &emitted : made.emission.files) {
+            if (emitted.path.endsWith(".py"_L1)) // a copy of core/aws/reconciler, which tests/boot runs
+                emitted.bytes.truncate(emitted.bytes.indexOf('\n') + 1);
+        }
         for (const Diagnostic &diagnostic : made.loaded.diagnostics)
             QVERIFY2(diagnostic.severity != Severity::Error || diagnostic.id == "secrets.no-identity"_L1,
                      qPrintable(formatDiagnostic(diagnostic))); // encrypted values are emitted as they stand

@@ -67,7 +67,8 @@ QJsonArray withMountEntries(const QJsonArray &script)
 void removeReconciler(QByteArray &script)
 {
     static const QRegularExpression ours(uR"((?m)^(.*/csis-reconcile.*|mounts 1|owner \S+ \S+|END_OF_LAUNCH)\n|(?<= 277\d) (new|used))"_s);
-    script = QString::fromUtf8(script).remove(ours).toUtf8();
+    static const QRegularExpression program(uR"re((?s)user_data(?:_base64)? *= (?:base64gzip\()?sensitive\((.*?)"program" *=[^\n]*\n(.*?\}\))\)+)re"_s);
+    script = QString::fromUtf8(script).remove(ours).replace(program, uR"(user_data = \1\2)"_s).toUtf8();
 }
 
 } // namespace

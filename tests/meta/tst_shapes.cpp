@@ -122,6 +122,7 @@ users: [ann, bob]
     run: r1
     session: ssm
     user_data_sha256: '00'
+    fetches_program: true
     userdata: echo
 )"},
     {u"pins.yaml"_s, R"(images: {webimg@aws-main: ami-0base}

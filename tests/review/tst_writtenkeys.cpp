@@ -54,8 +54,7 @@ private Q_SLOTS:
         for (const char *key : {" enabled: false,", " disabled: true,", " expires: 2027-01-01,",
                                 " state: absent,", " shell: /sbin/nologin,", " is_enabeld: no,"})
             row("name: member,", key, "so member keeps access", "End the access");
-        for (const char *key :
-             {" role: admin,", " groups: [docker],", " shell: /bin/zsh,", " enabled: true,"})
+        for (const char *key : {" role: admin,", " groups: [docker],", " enabled: true,"})
             row("name: member,", key, "has no effect: it is not a setting", "Remove it");
         row("id: lab\n", "account_id: '123456789012'\nstate_bucket: ours\n",
             "the state stays on this computer", "Write `state: s3`");

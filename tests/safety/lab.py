@@ -53,7 +53,7 @@ class Lab(StrictAccount):
         """What the instances would fetch at boot."""
         reservations = self.ec2.describe_instances(Filters=[{"Name": "instance-state-name", "Values": ["running", "stopped"]}])
         ids = [one["Instances"][0]["InstanceId"] for one in reservations["Reservations"]]
-        parameters = self.ssm.get_parameters_by_path(Path="/csis", Recursive=True)["Parameters"]
+        parameters = self.ssm.get_paginator("get_parameters_by_path").paginate(Path="/csis", Recursive=True).search("Parameters")
         return "\n".join(base64.b64decode(one["Value"].split()[2]).decode() for one in parameters if one["Name"].split("/")[-2] in ids)
 
     def kill_apply_after(self, action):

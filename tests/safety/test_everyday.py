@@ -44,7 +44,8 @@ class Everyday(ProjectTest):
         return self.ec2.describe_instances(InstanceIds=[identifier])["Reservations"][0]["Instances"][0]
 
     def published_accounts(self):
-        parts = self.ssm.get_parameters_by_path(Path="/csis", Recursive=True)["Parameters"]
+        pages = self.ssm.get_paginator("get_parameters_by_path").paginate(Path="/csis", Recursive=True)
+        parts = [part for part in pages.search("Parameters") if "/reconciler/" not in part["Name"]]
         self.assertEqual({part["Name"].split("/")[4] for part in parts} - {self.instance()["InstanceId"]}, set())
         return base64.b64decode("".join(part["Value"].split()[2] for part in sorted(parts, key=lambda part: part["Name"]))).decode()
 

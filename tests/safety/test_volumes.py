@@ -193,9 +193,14 @@ class Instances(ProjectTest):
         self.apply()
         instances = self.running()
         entry = self.remove("instances", "analysis")
-        self.assertEqual(self.apply("instance-image").count("destroy"), 0)
+        program = len(
+            self.client("ssm").describe_parameters(Filters=[{"Key": "Name", "Values": ["/csis/QuickstartSession/accounts/reconciler/"]}])[
+                "Parameters"
+            ]
+        )
+        self.assertEqual(self.apply("instance-image").count("destroy"), program)
         self.set("instances", "analysis", **entry)
-        self.assertEqual(self.apply("instance-image").count("create", "replace", "destroy"), 0)
+        self.assertEqual(self.apply("instance-image").count("create", "replace", "destroy"), program)
         self.assertEqual(self.running(), instances)
 
     def test_01_an_apply_leaves_a_stopped_instance_alone(self):

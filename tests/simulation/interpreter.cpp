@@ -93,6 +93,10 @@ Constant callModuleFunction(QByteArrayView name, std::span<const Constant> argum
     }
     if (name == "sensitive" || name == "nonsensitive" || name == "base64gzip")
         return arguments[0];
+    if (name == "file") // only the reconciler is read this way, and nothing runs it
+        return Constant::text(QCryptographicHash::hash(fileBytes(text), QCryptographicHash::Sha256).toHex());
+    if (name == "basename")
+        return constantOf(text.section(u'/', -1));
     if (name == "sha256")
         return Constant::text(QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha256).toHex());
     if (name == "substr")

@@ -66,3 +66,24 @@ variable "service_roles" {
   default     = {}
   nullable    = false
 }
+
+variable "role_settings" {
+  description = "By role: its permissions boundary and tags, and for an instance's role a further inline policy and managed policies."
+  type = map(object({
+    boundary    = optional(string)
+    tags        = optional(map(string), {})
+    policy      = optional(string)
+    policy_arns = optional(list(string), [])
+  }))
+  default  = {}
+  nullable = false
+}
+
+variable "budget" {
+  description = "A monthly budget for the whole account, and who gets mail about it. Null: none."
+  type = object({
+    dollars = number
+    emails  = list(string)
+  })
+  default = null
+}

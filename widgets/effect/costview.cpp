@@ -62,7 +62,7 @@ private:
 CostView::CostView(QAction *updatePrices) : m_model(new Model(this))
 {
     m_total->setFont(look::Look::heading(font()));
-    for (QLabel *label : {m_total, m_details, m_source}) {
+    for (QLabel *label : {m_total, m_spending, m_details, m_source}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
         label->setContentsMargins(look::space, look::spaceTiny, look::spaceSmall, look::spaceTiny);
@@ -86,6 +86,8 @@ CostView::CostView(QAction *updatePrices) : m_model(new Model(this))
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(header);
+    layout->addWidget(m_spending);
+    m_spending->hide();
     layout->addWidget(m_budget);
     layout->addWidget(m_list, 1);
     layout->addWidget(m_details);
@@ -108,6 +110,12 @@ void CostView::setEstimate(const cost::Estimate &estimate)
         m_budget->showMessage(look::MessageBar::Kind::Warning, warning, {}, false);
     m_model->setItems(estimate.items);
     showDetails();
+}
+
+void CostView::setSpending(const QString &text)
+{
+    m_spending->setText(text);
+    m_spending->setVisible(!text.isEmpty());
 }
 
 void CostView::showDetails()

@@ -21,6 +21,7 @@ public:
     explicit CostView(QAction *updatePrices);
 
     void setEstimate(const cost::Estimate &estimate);
+    void setSpending(const QString &text);
     QTreeView *list() const { return m_list; }
 
 Q_SIGNALS:
@@ -35,6 +36,7 @@ private:
     QLabel *m_total = new QLabel;
     look::MessageBar *m_budget = new look::MessageBar;
     QTreeView *m_list = new QTreeView;
+    QLabel *m_spending = new QLabel;
     QLabel *m_details = new QLabel;
     QLabel *m_source = new QLabel;
 };

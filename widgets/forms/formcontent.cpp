@@ -59,14 +59,25 @@ FormContent itemContent(const rules::VerdictPtr &verdict, const model::Item &ite
 FormContent projectContent(const rules::VerdictPtr &verdict)
 {
     FormContent content = contentOfFile(verdict, model::singleFile);
-    content.kind = &model::singleFileKeysKind();
+    content.kind = &model::projectFormKind();
     content.title = content.item.find(u"id").text();
     // The lists and the other settings are not part of this form.
     QList<yaml::Entry> entries = content.item.entries();
     entries.removeIf([&](const yaml::Entry &entry) { return !content.kind->field(entry.key.text()); });
+    for (yaml::Entry &entry : entries) {
+        if (entry.key.text() != "config"_L1 || !entry.value.isMapping())
+            continue;
+        QList<yaml::Entry> keys = entry.value.entries();
+        keys.removeIf([&](const yaml::Entry &one) {
+            return !content.kind->field(u"config")->object()->field(one.key.text());
+        });
+        entry.value = yaml::withEntries(entry.value, keys);
+    }
     content.diagnostics.removeIf([&](const Diagnostic &problem) {
-        return !std::ranges::contains(entries, problem.where.range.begin.line,
-                                      [](const yaml::Entry &entry) { return entry.key.range().begin.line; });
+        return std::ranges::none_of(
+            entries, [line = problem.where.range.begin.line](const yaml::Entry &entry) {
+                return line >= entry.key.range().begin.line && line <= entry.value.range().end.line;
+            });
     });
     content.item = yaml::withEntries(content.item, entries);
     return content;

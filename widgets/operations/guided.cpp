@@ -53,6 +53,8 @@ QList<Operation> onInstance(const config::Configuration &tree, const meta::MetaS
             operations.append(Operation::Replace);
         else if (replacement == launch.build)
             operations.append(Operation::CancelReplacement);
+        if (tree.defaultsVersion > 0 || !declared->availabilityZone.isEmpty())
+            operations.append(Operation::Move);
         operations.append(Operation::Verify);
     }
     return operations;
@@ -71,6 +73,7 @@ QString operationWord(Operation operation)
     case Operation::Attach: return GuidedWords::tr("Attach a storage…");
     case Operation::Replace: return GuidedWords::tr("Replace the instance…");
     case Operation::CancelReplacement: return GuidedWords::tr("Cancel the replacement…");
+    case Operation::Move: return GuidedWords::tr("Move to another zone…");
     case Operation::Verify: return GuidedWords::tr("Verify");
     }
     return {};

@@ -8,7 +8,7 @@
 namespace csis::shell {
 
 /// What one is led through from a row of State.
-enum class Operation { Detach, Archive, Restore, Upgrade, Forget, Attach, Replace, CancelReplacement, Verify };
+enum class Operation { Detach, Archive, Restore, Upgrade, Forget, Attach, Replace, CancelReplacement, Move, Verify };
 
 /// What a button says that begins it.
 QString operationWord(Operation operation);

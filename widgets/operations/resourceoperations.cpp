@@ -100,6 +100,7 @@ void ResourceOperations::start(Operation operation, const model::ItemRef &item)
         break;
     case Operation::Replace:
     case Operation::CancelReplacement:
+    case Operation::Move:
         guideReplacement(operation, item.name);
         break;
     case Operation::Verify:
@@ -181,6 +182,20 @@ void ResourceOperations::attach(const QString &storage, const QString &instance)
 
 void ResourceOperations::guideReplacement(Operation operation, const QString &name)
 {
+    if (operation == Operation::Move) {
+        Q_EMIT m_workspace->commandAsked(
+            {.title = tr("Move instance %1").arg(name),
+             .explanation = tr("Stops the instance now, and takes snapshots of its volumes. The next apply "
+                               "re-creates both in the new zone. Its root volume does not move, and that "
+                               "zone may have no capacity either."),
+             .arguments = {u"move"_s, name, u"--yes"_s},
+             .confirmation = tr("Stop and prepare the move"),
+             .fields = {{.label = tr("Availability zone"),
+                         .option = u"--zone"_s,
+                         .pattern = u"[a-z0-9-]+"_s}},
+             .savesFirst = true});
+        return;
+    }
     if (operation == Operation::CancelReplacement) {
         Q_EMIT m_workspace->commandAsked(
             {tr("Keep instance %1").arg(name),

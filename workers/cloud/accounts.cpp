@@ -133,6 +133,7 @@ live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEn
     facts.groups = client.securityGroups();
     facts.zones = client.zones();
     aws::BootstrapInputs located = needs;
+    located.account = facts.identity ? facts.identity->account : QString();
     if (!stop.stop_requested() && needs.subnet == "default"_L1)
         located.subnet = defaultSubnetId(client, runtime).value_or(QString());
     if (!stop.stop_requested() && live::presenceOf(facts.subnets, located.subnet) == live::Presence::There) {

@@ -3,6 +3,7 @@
 #include "workers/cloud/bootstrapresources.h"
 
 #include "core/aws/projecttag.h"
+#include "core/aws/roledocuments.h"
 #include "core/aws/serviceroles.h"
 #include "core/live/awstables.h"
 #include "workers/cloud/lookups.h"
@@ -31,9 +32,20 @@ public:
 
     Result<void> role(const QString &name, const QString &purpose)
     {
-        return roleTags(m_client, name).transform([&](const live::AwsTags &tags) {
-            if (isOurs(tags))
-                addRole(name, purpose);
+        return findRole(m_client, name).and_then([&](const Role &existing) -> Result<void> {
+            if (!isOurs(existing.tags))
+                return {};
+            addRole(name, purpose);
+            return attachedPolicies(m_client, name).transform([&](const QStringList &arns) {
+                for (const QString &arn : arns) {
+                    if (existing.tags.contains(aws::policyMark(arn)))
+                        found.append({u"aws_iam_role_policy_attachment"_s,
+                                      u"access"_s,
+                                      QString(name + u' ' + arn),
+                                      {{u"id"_s, name}, {u"role"_s, name}, {u"policy_arn"_s, arn}},
+                                      u"aws_iam_role.instance"_s});
+                }
+            });
         });
     }
 
@@ -122,6 +134,7 @@ private:
             attachment(label, u"AmazonSSMManagedEC2InstanceDefaultPolicy"_s);
             inlinePolicy(u"parameters"_s);
             inlinePolicy(u"buckets"_s);
+            inlinePolicy(u"access"_s);
             found.append({u"aws_iam_instance_profile"_s, label, name, {{u"id"_s, name}}, role});
         }
     }

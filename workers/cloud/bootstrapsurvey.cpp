@@ -27,6 +27,12 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
         needs.interfaceEndpoints.clear();
         return {};
     }
+    if (network->isSharedWith(needs.account)) {
+        needs.interfaceEndpoints.clear();
+        needs.unchecked.append(
+            tr("the route to Systems Manager, because another account owns subnet %1").arg(needs.subnet));
+        return {};
+    }
     needs.s3RouteTables = {network->routes.table};
     QStringList reused;
     for (const VpcEndpoint &endpoint : network->endpoints) {

@@ -96,15 +96,16 @@ Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet)
 
 Result<SubnetNetwork> networkOfSubnet(const AwsClient &client, const QString &subnet)
 {
-    const Result<QString> vpc = vpcOfSubnet(client, subnet);
-    if (!vpc)
-        return std::unexpected(vpc.error());
-    const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, *vpc}});
+    const auto found = describe(client, u"DescribeSubnets"_s, "subnetSet"_L1, {{u"SubnetId.1"_s, subnet}});
+    if (!found)
+        return std::unexpected(found.error());
+    const QString vpc = found->value(0)["vpcId"_L1].text;
+    const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, vpc}});
     const auto tables = describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, inVpc);
     const auto endpoints = describe(client, u"DescribeVpcEndpoints"_s, "vpcEndpointSet"_L1, inVpc);
     if (!tables || !endpoints)
         return std::unexpected(tables ? endpoints.error() : tables.error());
-    SubnetNetwork network{*vpc, routesOf(*tables, subnet), {}};
+    SubnetNetwork network{vpc, routesOf(*tables, subnet), {}, found->value(0)["ownerId"_L1].text};
     for (const live::Element &item : *endpoints) {
         const QString state = item["state"_L1].text.toLower();
         if (state != "available"_L1 && state != "pending"_L1)

@@ -46,6 +46,13 @@ struct SubnetNetwork
     QString vpc;
     SubnetRoutes routes;
     QList<VpcEndpoint> endpoints; ///< of the whole VPC; available or pending
+    QString owner = {};
+
+    /// In a shared VPC, only the owner can see and create endpoints.
+    bool isSharedWith(const QString &account) const
+    {
+        return !owner.isEmpty() && !account.isEmpty() && owner != account;
+    }
 };
 
 /// The ID of the runtime's default subnet, looked up if it is declared as `default`. Errors:

@@ -5,6 +5,7 @@
 #include "core/aws/projecttag.h"
 #include "core/cost/instancetypes.h"
 #include "workers/cloud/bootstrapsurvey.h"
+#include "workers/cloud/budget.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/say.h"
@@ -61,6 +62,7 @@ public:
              policyShortfalls(m_client, m_needs).transform([this](const auto &found) {
                  m_result.shortfalls += found;
              }));
+        m_result.shortfalls += budgetShortfalls(m_client, m_needs);
         if (m_needs.instances.isEmpty() || m_needs.subnet.isEmpty() ||
             !note(tr("the instances, their routes and quotas"), readInstances()))
             return m_result;
@@ -131,6 +133,7 @@ private:
                     !instance.isReplaced)
                     continue;
                 m_changed.append(instance);
+                m_changed.last().needsRepositories &= existing == machines.end() || instance.isReplaced;
                 // A stopped instance stays stopped unless it is replaced, and a running one gives up its old
                 // type.
                 if (existing == machines.end() || instance.isReplaced || usesQuota(*existing))
@@ -171,7 +174,21 @@ private:
             QStringList missing = m_needs.interfaceEndpoints;
             for (const VpcEndpoint &endpoint : network.endpoints)
                 missing.removeAll(endpoint.service);
-            if (!namesOf(false).isEmpty() && !missing.isEmpty() && egress != Egress::Nat)
+            for (const aws::InstanceNeeds &instance : std::as_const(m_changed)) {
+                if (instance.needsRepositories && !instance.internet && egress != Egress::Nat)
+                    add(ShortfallKind::InternetGateway,
+                        tr("Instance '%1' could not install its packages, because it has no public address "
+                           "and subnet %2 has no NAT gateway. Set `internet: true`, choose another subnet, "
+                           "or use Amazon Linux.")
+                            .arg(instance.names.first(), m_needs.subnet));
+            }
+            if (namesOf(false).isEmpty() || missing.isEmpty() || egress == Egress::Nat)
+                return;
+            if (network.isSharedWith(m_needs.account))
+                m_result.unchecked.append(
+                    tr("the route to Systems Manager, because another account owns subnet %1")
+                        .arg(m_needs.subnet));
+            else
                 add(ShortfallKind::RouteToSsm,
                     tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run "
                        "`cs-image-system bootstrap` to create endpoints, or set `internet: true`.")
@@ -187,24 +204,18 @@ private:
                                                            {{u"SubnetId.1"_s, m_needs.subnet}});
         if (!subnet)
             return std::unexpected(subnet.error());
-        const QString zone = subnet->value(0)["availabilityZone"_L1].text;
         QSet<QString> seen;
         for (const aws::InstanceNeeds &instance : std::as_const(m_changed)) {
-            if (seen.contains(instance.machineType))
+            const QString zone =
+                instance.zone.isEmpty() ? subnet->value(0)["availabilityZone"_L1].text : instance.zone;
+            if (seen.contains(instance.machineType + zone))
                 continue;
-            seen.insert(instance.machineType);
-            const auto offers =
-                describe(m_client, u"DescribeInstanceTypeOfferings"_s, "instanceTypeOfferingSet"_L1,
-                         ec2Filters({{u"instance-type"_s, instance.machineType}})
-                             << std::pair(u"LocationType"_s, u"availability-zone"_s));
-            if (!offers)
-                return std::unexpected(offers.error());
-            QStringList zones;
-            for (const live::Element &offer : *offers)
-                zones.append(offer["location"_L1].text);
-            zones.sort();
-            if (!zones.contains(zone))
-                add(ShortfallKind::Offering, notOffered(instance, zone, zones));
+            seen.insert(instance.machineType + zone);
+            const Result<QStringList> zones = zonesOffering(m_client, instance.machineType);
+            if (!zones)
+                return std::unexpected(zones.error());
+            if (!zones->contains(zone))
+                add(ShortfallKind::Offering, notOffered(instance, zone, *zones));
         }
         return {};
     }
@@ -278,6 +289,38 @@ private:
 live::Readiness checkReadiness(const AwsClient &client, const aws::BootstrapInputs &needs)
 {
     return ReadinessCheck(client, needs).run();
+}
+
+Result<QStringList> zonesOffering(const AwsClient &client, const QString &machineType)
+{
+    return describe(client, u"DescribeInstanceTypeOfferings"_s, "instanceTypeOfferingSet"_L1,
+                    ec2Filters({{u"instance-type"_s, machineType}})
+                        << std::pair(u"LocationType"_s, u"availability-zone"_s))
+        .transform([](const QList<live::Element> &offers) {
+            QStringList zones;
+            for (const live::Element &offer : offers)
+                zones.append(offer["location"_L1].text);
+            zones.sort();
+            return zones;
+        });
+}
+
+QList<live::Shortfall> budgetShortfalls(const AwsClient &client, const aws::BootstrapInputs &needs)
+{
+    if (!needs.budget || needs.account.isEmpty())
+        return {};
+    const auto found = findBudget(client, needs);
+    if (!found)
+        return {
+            {ShortfallKind::Budget, tr("The budget was not checked: %1").arg(found.error().message), true}};
+    if (qRound(found->value_or(BudgetReport()).limit) == needs.budget->dollars &&
+        std::ranges::is_permutation(budgetSubscribers(client, needs).value_or(QStringList()),
+                                    needs.budget->emails))
+        return {};
+    return {{ShortfallKind::Budget,
+             tr("AWS does not have this `monthly_budget` and `budget_email` yet. Run `cs-image-system "
+                "bootstrap`."),
+             true}};
 }
 
 live::Shortfall missingAccountId()

@@ -3,7 +3,9 @@
 #include "workers/cloud/rolepolicies.h"
 
 #include "core/aws/projecttag.h"
+#include "core/aws/roledocuments.h"
 #include "core/aws/serviceroles.h"
+#include "core/live/awstables.h"
 #include "workers/cloud/say.h"
 
 #include <QJsonArray>
@@ -49,6 +51,17 @@ QStringList locationsIn(const QJsonArray &statements)
     return locations;
 }
 
+// The provider does not rewrite a policy that differs only in its order.
+QSet<QString> grantsIn(const QJsonArray &statements)
+{
+    QSet<QString> grants;
+    for (const QJsonValue statement : statements) {
+        for (const QString &location : locationsIn({statement}))
+            grants.insert(statement["Sid"_L1].toString() + u' ' + location);
+    }
+    return grants;
+}
+
 /// Compares one role with what tfmodules/aws_bootstrap would give it.
 struct RoleComparison
 {
@@ -56,6 +69,30 @@ struct RoleComparison
     QString role;
     QStringList lacking = {};
     QStringList surplus = {};
+    QStringList outdated = {}; ///< keys
+
+    Result<void> compareSettings(const Role &found, const aws::BootstrapInputs &needs)
+    {
+        if (found.boundaryFor(needs.boundary).arn != found.boundary)
+            outdated.append(u"`permissions_boundary`"_s);
+        live::AwsTags tags = found.tags;
+        tags.insert(needs.tags);
+        if (tags != found.tags)
+            outdated.append(u"`tags`"_s);
+        if (!needs.instanceProfiles.contains(role))
+            return {};
+        const model::Access access = needs.access.value(role);
+        Result<QStringList> attached = attachedPolicies(client, role);
+        const Result<QJsonArray> statements = statementsOf(client, role, u"csis-access"_s);
+        if (!attached || !statements)
+            return std::unexpected(attached ? statements.error() : attached.error());
+        attached->removeIf([&](const QString &arn) { return !found.tags.contains(aws::policyMark(arn)); });
+        const QJsonObject wanted = aws::accessPolicy(access, live::partitionOf(client.region()));
+        if (!std::ranges::is_permutation(*attached, access.policies) ||
+            grantsIn(*statements) != grantsIn(wanted["Statement"_L1].toArray()))
+            outdated.append(u"`access`"_s);
+        return {};
+    }
 
     Result<void> requireInline(const QString &policy)
     {
@@ -102,14 +139,21 @@ struct RoleComparison
 
 } // namespace
 
-Result<live::AwsTags> roleTags(const AwsClient &client, const QString &role)
+Result<Role> findRole(const AwsClient &client, const QString &name)
 {
-    return askAboutRole(client, u"GetRole"_s, role).transform([](const live::Element &answer) {
-        live::AwsTags tags;
-        for (const live::Element &tag : answer["GetRoleResult"_L1]["Role"_L1]["Tags"_L1].children)
-            tags.insert(tag["Key"_L1].text, tag["Value"_L1].text);
-        return tags;
+    return askAboutRole(client, u"GetRole"_s, name).transform([](const live::Element &answer) {
+        const live::Element &found = answer["GetRoleResult"_L1]["Role"_L1];
+        Role role{{}, found["PermissionsBoundary"_L1]["PermissionsBoundaryArn"_L1].text, !found.isMissing()};
+        for (const live::Element &tag : found["Tags"_L1].children)
+            role.tags.insert(tag["Key"_L1].text, tag["Value"_L1].text);
+        return role;
     });
+}
+
+aws::Boundary Role::boundaryFor(const QString &declared) const
+{
+    const bool isForeign = !boundary.isEmpty() && !tags.contains(aws::boundaryMark(boundary));
+    return {isForeign ? boundary : declared, !isForeign};
 }
 
 Result<QStringList> attachedPolicies(const AwsClient &client, const QString &role)
@@ -130,10 +174,20 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
     for (const QString &name : needs.instanceProfiles.keys() + needs.serviceRoles.keys()) {
         RoleComparison role{client, name};
         const Result<void> compared =
-            roleTags(client, name).and_then([&](const live::AwsTags &tags) -> Result<void> {
+            findRole(client, name).and_then([&](const Role &existing) -> Result<void> {
+                const live::AwsTags &tags = existing.tags;
                 if (tags.value(aws::bootstrapTag) != needs.runtime ||
-                    !needs.projectTags.contains(aws::projectTagValue(tags.value(aws::projectTag))))
+                    !needs.projectTags.contains(aws::projectTagValue(tags.value(aws::projectTag)))) {
+                    if (needs.access.contains(name) && existing.exists)
+                        found.append({live::Shortfall::Kind::ForeignRole,
+                                      tr("`access` does not change the role %1, which `bootstrap` did not "
+                                         "create. Give its owner the output of `iam-policy --roles`.")
+                                          .arg(name),
+                                      true});
                     return {};
+                }
+                if (Result<void> read = role.compareSettings(existing, needs); !read)
+                    return read;
                 return needs.serviceRoles.contains(name)
                            ? role.compareService(needs.serviceRoles[name])
                            : role.compareInstance(needs.instanceProfiles[name] + needs.readableBuckets[name]);
@@ -144,6 +198,10 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
             found.append(
                 {live::Shortfall::Kind::Role, tr("The role %1 lacks %2. Run `cs-image-system bootstrap`.")
                                                   .arg(name, role.lacking.join(u", "_s))});
+        if (!role.outdated.isEmpty())
+            found.append({live::Shortfall::Kind::RoleSettings,
+                          tr("The role %1 does not match %2. Run `cs-image-system bootstrap`.")
+                              .arg(name, role.outdated.join(u", "_s))});
         if (!role.surplus.isEmpty())
             found.append({live::Shortfall::Kind::Role,
                           tr("The role %1 still has access to s3://%2. Run `cs-image-system bootstrap` to "

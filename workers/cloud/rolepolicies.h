@@ -8,8 +8,18 @@
 
 namespace csis::cloud {
 
-/// None if the role does not exist.
-Result<live::AwsTags> roleTags(const AwsClient &client, const QString &role);
+/// A role as IAM reports it.
+struct Role
+{
+    live::AwsTags tags;
+    QString boundary;
+    bool exists = false;
+
+    /// A boundary that bootstrap did not set stays, whatever is declared.
+    aws::Boundary boundaryFor(const QString &declared) const;
+};
+
+Result<Role> findRole(const AwsClient &client, const QString &name);
 /// The ARNs of its managed policies.
 Result<QStringList> attachedPolicies(const AwsClient &client, const QString &role);
 

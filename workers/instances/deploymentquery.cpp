@@ -3,6 +3,8 @@
 #include "workers/instances/deploymentquery.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/bootstraproot.h"
+#include "core/aws/place.h"
 #include "core/aws/removalrecords.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
@@ -146,6 +148,32 @@ private:
 };
 
 // A bucket's name can be an encrypted value.
+// The owner of a bucket in another account asks for the ARN.
+void addRoles(const LoadedTree &tree, operations::DeploymentStatus &status)
+{
+    const config::Configuration &configuration = *tree.configuration;
+    for (const config::BuilderPtr &builder : configuration.builders.value(config::BuilderClass::Instance)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *builder);
+        const auto declared =
+            runtime ? aws::bootstrapNeeds(configuration, *runtime).access : QMap<QString, model::Access>();
+        for (const auto &[profile, access] : declared.asKeyValueRange()) {
+            const auto found = clientOfBuilder(tree, *builder).and_then([&](const cloud::AwsClient &client) {
+                return client.query(
+                    {u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, profile}}});
+            });
+            const QString text = found ? (*found)["GetInstanceProfileResult"_L1]["InstanceProfile"_L1]
+                                                 ["Roles"_L1]["member"_L1]["Arn"_L1]
+                                                     .text
+                                       : found.error().message;
+            const QString shown = configuration.opened ? configuration.opened->conceal(text) : text;
+            if (found)
+                status.roles.insert(shown, access.read + access.write);
+            else
+                status.warnings.append(shown);
+        }
+    }
+}
+
 void concealSecrets(operations::DeploymentStatus &status, const secrets::Opened &opened)
 {
     for (StorageStatus &storage : status.storages) {
@@ -178,6 +206,7 @@ operations::DeploymentStatus queryDeployment(const TreeOptions &options)
     status.changes = instances.changes;
     StorageQuery(renamed, status).run();
     checkScheduledWork(renamed, status);
+    addRoles(renamed, status);
     const BackendComparison backends = compareWithBackends(*tree, options);
     status.appliedElsewhere = backends.missed;
     status.problems += backends.problems;

@@ -58,6 +58,7 @@ struct InstanceUpdater::Job
     operations::LiveUpdate update;
     meta::InstanceContents known;
     bool revokesAccess = false;
+    bool hasBoundary = false;
     Result<live::Invocation> answer = {};
     operations::LiveUpdate::Outcome outcome = {};
 
@@ -74,18 +75,25 @@ struct InstanceUpdater::Job
     void run(const cloud::AwsClient &client, const cloud::Progress &progress)
     {
         constexpr int commandSeconds = 300;
-        const QDeadlineTimer deadline(
-            reportWaitLimit().value_or(std::chrono::seconds(isFirstBoot() ? 600 : 90)));
+        const auto limit = reportWaitLimit().value_or(std::chrono::seconds(isFirstBoot() ? 600 : 90));
+        const QDeadlineTimer longestInstallation(reportWaitLimit() ? std::chrono::hours(0)
+                                                                   : std::chrono::hours(1));
+        const qint64 attempt = QDateTime::currentMSecsSinceEpoch();
+        QDeadlineTimer deadline(limit);
         progress((isFirstBoot() ? tr("Waiting for the report of instance %1 (%2)")
                                 : tr("Updating instance %1 (%2)"))
                      .arg(name, id));
         QString shown;
         std::ignore = cloud::waitUntil(client, {.firstPause = std::chrono::seconds(3)}, [&] {
             const QDateTime now = QDateTime::currentDateTimeUtc();
-            answer =
-                cloud::runOnMachine(client, id, update.script(now, cloud::commandDeadline(commandSeconds)),
-                                    commandSeconds, u"update "_s + name);
+            answer = cloud::runOnMachine(client, id,
+                                         update.script(now, cloud::commandDeadline(commandSeconds), attempt),
+                                         commandSeconds, u"update "_s + name);
             outcome = update.outcome(answer ? answer->out : QString(), now);
+            if (outcome.isInstalling && !longestInstallation.hasExpired())
+                deadline.setRemainingTime(limit);
+            if (answer && answer->status == "TimedOut"_L1 && !isUnreachable() && !outcome.hasReport)
+                outcome.awaited.append(tr("Systems Manager reports %1").arg(answer->status));
             // EC2 reports an instance as running before its agent has registered.
             const bool isStarting =
                 isUnreachable() && (isFirstBoot() || cloud::hasJustStarted(client, id).value_or(false));
@@ -203,12 +211,16 @@ Result<InstanceUpdater::Job> InstanceUpdater::prepare(const cloud::AwsClient &cl
     if (!view || !known)
         return failure(u"live.undeclared"_s, tr("it is no longer declared"));
 
-    return Job{.name = name,
-               .id = id,
-               .update = {operations::LiveUpdate::Action::Update, *m_configuration, m_tree.meta, *view,
-                          *known, *launchScript},
-               .known = *known,
-               .revokesAccess = !updates.compare(*view, *known).revoked.isEmpty()};
+    return Job{
+        .name = name,
+        .id = id,
+        .update = {operations::LiveUpdate::Action::Update, *m_configuration, m_tree.meta, *view, *known,
+                   *launchScript},
+        .known = *known,
+        .revokesAccess = !updates.compare(*view, *known).revoked.isEmpty(),
+        .hasBoundary =
+            !m_configuration->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, view->runtime.name)
+                 ->permissionsBoundary.isEmpty()};
 }
 
 Result<void> InstanceUpdater::finish(const Job &job)
@@ -227,7 +239,10 @@ Result<void> InstanceUpdater::finish(const Job &job)
         if (job.isFirstBoot())
             return failure(u"live.failed"_s,
                            tr("%1. It stays unconfirmed; see `console-log %2` and `validate --account`.")
-                               .arg(cause.trimmed(), job.name));
+                                   .arg(cause.trimmed(), job.name) +
+                               (job.hasBoundary
+                                    ? u' ' + tr("The permissions boundary must allow Systems Manager too.")
+                                    : QString()));
         if (job.revokesAccess || !job.isUnreachable())
             return failure(u"live.failed"_s, cause);
         m_progress(tr("Instance %1 stays pending: %2").arg(job.name, cause));

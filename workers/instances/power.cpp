@@ -7,6 +7,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/runs/say.h"
+#include <QDeadlineTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -202,8 +203,17 @@ CommandAnswer changePower(const PowerRequest &request)
         answer.err.append(tr("Not approved; nothing was changed. Use --yes to skip the prompt."));
         changing.clear();
     }
+    const QDeadlineTimer deadline(request.wait);
     for (const FoundInstance &found : std::as_const(changing)) {
-        const Result<void> changed = perform(found, request.progress);
+        Result<void> changed = perform(found, request.progress);
+        for (int seconds = 2; !changed && changed.error().code.endsWith("InsufficientInstanceCapacity"_L1) &&
+                              !deadline.hasExpired();
+             seconds = std::min(2 * seconds, 60)) {
+            request.progress(tr("Waiting until AWS has capacity for instance %1.").arg(labelOf(found)));
+            if (!found.access.client.pause(std::chrono::seconds(seconds)))
+                break;
+            changed = perform(found, request.progress);
+        }
         const QString prefix = request.instances.size() == 1 ? command : command + u' ' + labelOf(found);
         if (changed)
             answer.out.append(done.arg(labelOf(found)));

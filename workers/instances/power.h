@@ -21,6 +21,7 @@ struct PowerRequest
     bool dryRun = false;
     std::function<bool(const QString &question)> approves; ///< asked once, before the first stop or reboot
     cloud::Progress progress;
+    std::chrono::minutes wait{0}; ///< for capacity
 };
 
 /// Handles the instances in turn, and waits until EC2 reports each start or stop. A failure of one does not

@@ -40,19 +40,6 @@ std::unexpected<Error> notAVolume(const QString &storage)
                        .arg(storage));
 }
 
-Result<cloud::AwsClient> clientOfBuilder(const LoadedTree &tree, const model::Builder &builder)
-{
-    const model::AwsRuntime *runtime = aws::runtimeOf(*tree.configuration, builder);
-    if (!runtime)
-        return failure(u"snapshot.runtime"_s, tr("Builder '%1' has no AWS runtime.").arg(builder.name));
-    return environmentForTarget(tree, QProcessEnvironment::systemEnvironment())
-        .and_then([&](const QProcessEnvironment &environment) {
-            return verifyAccount(tree, *runtime, {builder.name}, environment).and_then([&](const QString &) {
-                return cloud::clientOf(*runtime, environment);
-            });
-        });
-}
-
 // One builder for each runtime that can have snapshots of the project, an EBS builder if possible.
 QMap<QString, const model::Builder *> buildersByRuntime(const LoadedTree &tree, const QString &name)
 {
@@ -103,6 +90,19 @@ QString reasonToKeepSnapshot(const LoadedTree &tree, const StorageSnapshot &one)
 
 } // namespace
 
+Result<cloud::AwsClient> clientOfBuilder(const LoadedTree &tree, const model::Builder &builder)
+{
+    const model::AwsRuntime *runtime = aws::runtimeOf(*tree.configuration, builder);
+    if (!runtime)
+        return failure(u"snapshot.runtime"_s, tr("Builder '%1' has no AWS runtime.").arg(builder.name));
+    return environmentForTarget(tree, QProcessEnvironment::systemEnvironment())
+        .and_then([&](const QProcessEnvironment &environment) {
+            return verifyAccount(tree, *runtime, {builder.name}, environment).and_then([&](const QString &) {
+                return cloud::clientOf(*runtime, environment);
+            });
+        });
+}
+
 Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &name, const QString &id)
 {
     return listSnapshots(tree, name)
@@ -135,12 +135,14 @@ operations::EntryKeys restoreKeys(const StorageSnapshot &source, const model::St
     return keys;
 }
 
-live::AwsTags snapshotTags(const config::Configuration &configuration, const model::ItemRef &item,
-                           const QString &name)
+live::AwsTags snapshotTags(const config::Configuration &configuration, const model::AwsRuntime &runtime,
+                           const model::ItemRef &item, const QString &name)
 {
-    return {{u"Name"_s, name},
-            {u"csis_"_s + item.kind.chopped(1), item.name},
-            {aws::projectTag, configuration.settings.id}};
+    live::AwsTags tags = runtime.defaultTags;
+    tags.insert({{u"Name"_s, name},
+                 {u"csis_"_s + item.kind.chopped(1), item.name},
+                 {aws::projectTag, configuration.settings.id}});
+    return tags;
 }
 
 meta::SnapshotRecord finalSnapshotAmong(const QList<StorageSnapshot> &snapshots,
@@ -240,7 +242,9 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
     const QString name = u"csis-%1-manual-%2"_s.arg(hclLabel(storage), runId(now));
     const Result<QString> id = client.and_then([&](const cloud::AwsClient &one) {
         return cloud::startSnapshot(one, volume,
-                                    snapshotTags(*tree->configuration, {aws::storagesKind, storage}, name));
+                                    snapshotTags(*tree->configuration,
+                                                 *aws::runtimeOf(*tree->configuration, *builder),
+                                                 {aws::storagesKind, storage}, name));
     });
     if (!id)
         return refusal(id.error().message);

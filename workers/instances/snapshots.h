@@ -9,6 +9,9 @@
 
 namespace csis::runs {
 
+/// For the project's target, after a check of the account.
+Result<cloud::AwsClient> clientOfBuilder(const LoadedTree &tree, const model::Builder &builder);
+
 /// A snapshot of one of the project's EBS storages, whoever took it, or of an instance's root volume.
 struct StorageSnapshot
 {
@@ -19,8 +22,8 @@ struct StorageSnapshot
 };
 
 /// The tags of a snapshot that the product takes.
-live::AwsTags snapshotTags(const config::Configuration &configuration, const model::ItemRef &item,
-                           const QString &name);
+live::AwsTags snapshotTags(const config::Configuration &configuration, const model::AwsRuntime &runtime,
+                           const model::ItemRef &item, const QString &name);
 
 /// The snapshots of a storage or an instance, or of all, including destroyed ones. The newest come first.
 Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &name);

@@ -70,6 +70,7 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
     if ((!hasChanges && needs.lacksAccountId) || context.request.skipsReadiness ||
         context.request.isSpeculative() || context.accounts.value(runtime.name).isEmpty())
         return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
+    needs.account = context.accounts.value(runtime.name);
     for (aws::InstanceNeeds &instance : needs.instances)
         instance.isReplaced = isReplaced(context, *context.emitted->instance(instance.names.first()));
     return process::aside([&]() -> live::Readiness {
@@ -78,7 +79,9 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
             live::Readiness roles{cloud::policyShortfalls(*client, needs).value_or(QList<live::Shortfall>()),
                                   {}};
             for (live::Shortfall &shortfall : roles.shortfalls)
-                shortfall.isWarning = true;
+                shortfall.isWarning =
+                    shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them
+            roles.shortfalls += cloud::budgetShortfalls(*client, needs);
             return roles;
         }
         const Result<QString> subnet = client.and_then(

@@ -8,6 +8,7 @@
 #include "core/gate/datalesstypes.h"
 #include "core/gate/receipts.h"
 #include "core/meta/applied.h"
+#include "core/operations/foreigntags.h"
 #include "core/operations/verification.h"
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/effectkind.h"
@@ -144,7 +145,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
                "with an encrypted one; the files on the old one are lost.")
                 .arg(names.join(u", "_s)));
-    for (const QString &note : checks().backupNotes())
+    for (const QString &note : checks().backupNotes() + operations::foreignTagNotes(m_gatedPlan))
         m_context.note(note);
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/base/tofustate.h"
 #include "core/events/applyprogress.h"
+#include "core/gate/datalesstypes.h"
 #include "core/meta/resources.h"
 #include "workers/runs/say.h"
 
@@ -62,7 +63,8 @@ QStringList RootPass::targets() const
                         (kind == aws::storagesKind ? meta.storageState.keys() : meta.launchParams.keys());
     names.removeDuplicates();
     // Without any target, the plan would have everything.
-    QStringList options{u"-target=aws_security_group.csis_instances"_s};
+    QStringList options{u"-target=aws_security_group.csis_instances"_s,
+                        u"-target="_s + gate::publishedProgram};
     for (const QString &name : std::as_const(names)) {
         if (postponed.contains(name))
             continue;

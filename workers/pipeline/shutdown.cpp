@@ -4,6 +4,7 @@
 
 #include "core/aws/projecttag.h"
 #include "core/config/runtimes.h"
+#include "core/gate/datalesstypes.h"
 #include "workers/bake/builddisposer.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapresources.h"
@@ -121,7 +122,7 @@ Result<void> Shutdown::deleteResources()
     // The user confirms the list of what is deployed now, whoever applied it.
     request.sync = true;
     request.allowedChanges = m_request.allowedChanges;
-    for (const QString &address : {u"module"_s, u"aws_security_group"_s})
+    for (const QString &address : {u"module"_s, u"aws_security_group"_s, QString(gate::publishedProgram)})
         request.allowedChanges.append({address, gate::overwriteRule, u"the project is shut down"_s});
     SpeculativeProject copy;
     const Result<LoadedTree> tree =

@@ -18,6 +18,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/snapshots.h"
+#include "workers/instances/zonemove.h"
 #include "workers/pipeline/applycheck.h"
 #include "workers/process/command.h"
 #include "workers/providers/reuse.h"
@@ -95,6 +96,14 @@ private:
                 updater().list(*plan).transform([&](const auto &updates) { return *effects + updates; });
         if (!effects)
             return std::unexpected(effects.error());
+        if (std::ranges::contains(*effects, EffectKind::Detach, &events::SideEffect::kind)) {
+            if (Result<void> unused = cloud::clientOf(m_runtime, m_environment)
+                                          .and_then([this](const cloud::AwsClient &client) {
+                                              return requireUnusedSinceMove(client, m_tree, m_request.root);
+                                          });
+                !unused)
+                return unused;
+        }
         QJsonArray entries;
         for (const events::SideEffect &effect : *effects) {
             entries.append(events::toJson(effect));
@@ -201,7 +210,9 @@ private:
             const QString holder = m_request.lifecycle == "storage"_L1
                                        ? lifecycle::instancesMounting(m_tree.meta, m_item).value(0)
                                        : m_item;
-            return cloud::detachVolume(client, id, meta::instanceId(m_tree.meta, holder), m_progress);
+            return requireUnusedSinceMove(client, m_tree, m_request.root).and_then([&] {
+                return cloud::detachVolume(client, id, meta::instanceId(m_tree.meta, holder), m_progress);
+            });
         }
         case Stop:
             return cloud::stopInstance(client, id, m_progress).transform([](bool) {});
@@ -254,7 +265,8 @@ private:
         const QString name = u"csis-%1-%2-%3-%4"_s.arg(hclLabel(m_item), isFinal ? u"final"_s : u"archive"_s,
                                                        volume, runId(files::SystemClock().now()));
         const Result<QString> id = cloud::startSnapshot(
-            client, volume, snapshotTags(*m_tree.configuration, {aws::storagesKind, m_item}, name));
+            client, volume,
+            snapshotTags(*m_tree.configuration, m_runtime, {aws::storagesKind, m_item}, name));
         if (!id)
             return std::unexpected(id.error());
         m_progress(tr("Started snapshot %1").arg(*id));
@@ -271,8 +283,9 @@ private:
     {
         const QString name =
             u"csis-%1-root-%2-%3"_s.arg(hclLabel(m_item), volume, runId(files::SystemClock().now()));
-        return cloud::startSnapshot(client, volume,
-                                    snapshotTags(*m_tree.configuration, {aws::instancesKind, m_item}, name))
+        return cloud::startSnapshot(
+                   client, volume,
+                   snapshotTags(*m_tree.configuration, m_runtime, {aws::instancesKind, m_item}, name))
             .and_then([&](const QString &id) {
                 m_progress(tr("Started snapshot %1").arg(id));
                 return cloud::awaitSnapshot(client, id, m_progress);

@@ -3,22 +3,28 @@
 #include "workers/project/bootstrap.h"
 
 #include "core/aws/place.h"
+#include "core/aws/projecttag.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/config/projectedit.h"
 #include "core/lifecycle/projectchanges.h"
+#include "core/live/awstables.h"
 #include "core/model/singlefile.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapresources.h"
 #include "workers/cloud/bootstrapsurvey.h"
+#include "workers/cloud/budget.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/obstacles.h"
+#include "workers/cloud/readinesscheck.h"
+#include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
+#include "workers/project/bootstraprootrun.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/rootrun.h"
@@ -37,22 +43,6 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-/// The root module of `bootstrap`.
-class BootstrapRoot : public RootRun
-{
-public:
-    BootstrapRoot(RunSession &session, RootSteps steps, std::function<Result<void>()> check)
-        : RootRun(session, std::move(steps)), m_check(std::move(check))
-    {
-    }
-
-private:
-    Result<QString> workingCopy(const PlannedStep &step) override { return step.process.folder; }
-    Result<void> checkStillCurrent() override { return m_check(); }
-
-    std::function<Result<void>()> m_check;
-};
-
 /// One run of `bootstrap` for a runtime.
 class Bootstrap
 {
@@ -69,7 +59,9 @@ public:
     Result<QString> run()
     {
         const Result<aws::BootstrapInputs> inputs = process::aside([this] {
-            return readState().and_then([this] { return m_request.remove ? surveyRemoval() : survey(); });
+            return readState()
+                .and_then([this] { return m_request.remove ? surveyRemoval() : survey(); })
+                .and_then([this](const aws::BootstrapInputs &found) { return withBoundaries(found); });
         });
         if (!inputs && m_request.isShutdown && inputs.error().id == "bootstrap.in-use"_L1)
             return tr("What bootstrap created is kept. %1").arg(inputs.error().message);
@@ -96,7 +88,9 @@ public:
         if (!changes)
             return std::unexpected(changes.error());
         if (m_request.remove)
-            return finishRemoval(*inputs, *changes);
+            return finishRemoval(*inputs, *changes).transform([this](const QString &text) {
+                return (QStringList{text} + m_remarks).join(u'\n');
+            });
         const QString unchecked = inputs->unchecked.isEmpty()
                                       ? QString()
                                       : u' ' + tr("Not checked: %1.").arg(inputs->unchecked.join(u"; "_s));
@@ -106,6 +100,11 @@ public:
         if (m_request.planOnly)
             return QString((*changes ? tr("Nothing was applied.") : nothingMissing) + unchecked);
         return declareClientGroup(*inputs).transform([&]() -> QString {
+            addLaunchObstacles();
+            if (!m_remarks.isEmpty())
+                return (*changes ? tr("bootstrap has finished, but this is left:")
+                                 : tr("bootstrap has nothing to change, but this is left:")) +
+                       u'\n' + m_remarks.join(u'\n') + unchecked;
             if (*changes && unchecked.isEmpty())
                 return tr("The account is ready. Next: cs-image-system apply");
             return (*changes ? tr("The plan was applied.") : nothingMissing) + unchecked;
@@ -122,6 +121,7 @@ private:
                     aws::BootstrapInputs all = aws::bootstrapNeeds(*m_tree.configuration, m_runtime);
                     all.account = account;
                     all.subnet = subnet;
+                    all.partition = live::partitionOf(m_runtime.region);
                     return all;
                 });
             });
@@ -153,18 +153,79 @@ private:
             });
     }
 
-    // The state is local, so it lacks what other checkouts created. Only roles change with the project.
-    Result<void> adoptTagged(const aws::BootstrapInputs &all)
+    // The state is local, so it lacks what other checkouts created. Only roles and the budget change with the
+    // project.
+    Result<void> adoptTagged(aws::BootstrapInputs &all)
     {
         const model::GlobalSettings &settings = m_tree.configuration->settings;
         return (m_request.remove ? cloud::findBootstrapResources
                                  : cloud::findBootstrapRoles)(m_client, settings, m_runtime, all)
-            .transform([this](const QList<aws::BootstrapResource> &found) {
-                if (const auto extended = m_isEncrypted ? std::nullopt : aws::withResources(m_state, found)) {
+            .transform([&](QList<aws::BootstrapResource> found) {
+                const QString forgotten = adoptBudget(all, found) ? QString() : aws::budgetType;
+                if (const auto extended =
+                        m_isEncrypted ? std::nullopt : aws::withResources(m_state, found, forgotten)) {
                     m_extendedState = QJsonDocument(*extended).toJson();
                     m_state = readTofuState(m_extendedState).value_or(m_state);
                 }
             });
+    }
+
+    /// False if the plan has to leave the budget out.
+    bool adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapResource> &found)
+    {
+        // The instances' role remembers it for a checkout that has neither the key nor the state.
+        if (!all.budget &&
+            !std::ranges::contains(m_state.resources, QString(aws::budgetType), &StateResource::type) &&
+            !cloud::findRole(m_client, m_runtime.sessionInstanceProfile)
+                 .value_or(cloud::Role())
+                 .tags.contains(aws::budgetMark))
+            return true;
+        const auto budget = cloud::findBudget(m_client, all);
+        if (budget && !*budget)
+            return true;
+        const auto tags = budget.and_then([&](const auto &) { return cloud::budgetTags(m_client, all); });
+        if (tags && aws::isOwn(m_tree.configuration->settings, *tags)) {
+            found.append(
+                {aws::budgetType, u"monthly"_s, 0, {{u"id"_s, QString(all.account + u':' + all.name)}}});
+            return true;
+        }
+        all.budget.reset();
+        m_remarks.append(
+            tags ? tr("The budget %1 was left alone, because it does not have this project's tag.")
+                       .arg(all.name)
+                 : tr("The budget %1 was left out, so do not rely on its mail: %2")
+                       .arg(all.name, tags.error().message));
+        return false;
+    }
+
+    Result<aws::BootstrapInputs> withBoundaries(aws::BootstrapInputs planned) const
+    {
+        const QString &declared = m_runtime.permissionsBoundary;
+        for (const QString &name : planned.instanceProfiles.keys() + planned.serviceRoles.keys()) {
+            const Result<cloud::Role> role = cloud::findRole(m_client, name);
+            if (!role)
+                return std::unexpected(role.error());
+            const aws::Boundary boundary = planned.boundaries[name] = role->boundaryFor(declared);
+            if (!declared.isEmpty() && boundary.arn != declared)
+                planned.notes.append(tr("The role %1 keeps the boundary %2, which this project did not set.")
+                                         .arg(name, boundary.arn));
+            else if (!role->boundary.isEmpty() && boundary.arn != role->boundary)
+                planned.notes.append(
+                    tr("The role %1 loses the boundary %2, which this project no longer declares.")
+                        .arg(name, role->boundary));
+        }
+        return planned;
+    }
+
+    // What bootstrap cannot fix, such as a quota, still keeps the account from being ready.
+    void addLaunchObstacles()
+    {
+        const live::Readiness readiness =
+            process::aside([this] { return cloud::checkReadiness(m_client, m_needs); });
+        for (const live::Shortfall &shortfall : readiness.shortfalls) {
+            if (!shortfall.isWarning && !shortfall.needsBootstrap())
+                m_remarks.append(m_session.conceal(shortfall.message));
+        }
     }
 
     Result<aws::BootstrapInputs> survey()
@@ -172,6 +233,7 @@ private:
         Result<aws::BootstrapInputs> all = needs();
         if (!all)
             return all;
+        m_needs = *all;
         if (m_request.noEndpoints && !std::exchange(all->interfaceEndpoints, {}).isEmpty())
             all->unchecked.append(tr("whether instances can reach SSM (--no-endpoints)"));
         const auto obstacles = cloud::networkObstacles(m_client, *all);
@@ -236,7 +298,7 @@ private:
 
     Result<aws::BootstrapInputs> surveyRemoval()
     {
-        return needs().and_then([this](const aws::BootstrapInputs &all) -> Result<aws::BootstrapInputs> {
+        return needs().and_then([this](aws::BootstrapInputs all) -> Result<aws::BootstrapInputs> {
             m_managed = {
                 .name = all.name, .account = all.account, .subnet = all.subnet, .project = all.project};
             if (const Result<void> adopted = adoptTagged(all); !adopted)
@@ -311,14 +373,14 @@ private:
     }
 
     /// Returns whether the plan changes anything.
-    Result<bool> runRoot(const aws::BootstrapInputs &inputs) const
+    Result<bool> runRoot(const aws::BootstrapInputs &inputs)
     {
         RootSteps steps(u"bootstrap"_s, m_runtime.name);
         for (const terraform::SourcedStep &one :
              aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly, m_request.remove,
                                  inputs.dropsEndpoints))
             steps.steps.append(steps.describe(one.step, stepCommand(one.step, m_folder, m_environment)));
-        BootstrapRoot root(m_session, steps, [&] {
+        BootstrapRootRun root(m_session, steps, m_request.allowedChanges, [&] {
             return checkUnedited(m_tree, m_request.tree.overlays, m_runtime.name).and_then([&] {
                 return checkAccount(inputs.account);
             });
@@ -327,6 +389,11 @@ private:
         const RootRun::Status status = root.run();
         if (status == RootRun::Status::Ok)
             return root.hasChanges();
+        if (root.hasFailedOnlyAtBudget() && !m_request.remove) {
+            m_remarks.append(tr("AWS rejected the change of the budget, so do not rely on its mail. "
+                                "Everything else was applied."));
+            return true;
+        }
         return failure(u"bootstrap.run"_s,
                        status == RootRun::Status::Refused
                            ? tr("The gate blocked the plan; nothing was applied. The root module is in %1.")
@@ -393,6 +460,8 @@ private:
     bool m_isEncrypted = false;
     QByteArray m_extendedState;     ///< with what other checkouts created; empty if that is nothing
     aws::BootstrapInputs m_managed; ///< what a removal starts from
+    aws::BootstrapInputs m_needs;
+    QStringList m_remarks; ///< what is left to do afterward
     QString m_removedGroup;
 };
 

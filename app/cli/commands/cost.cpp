@@ -6,6 +6,7 @@
 #include "core/cost/costtext.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/system.h"
+#include "workers/project/spending.h"
 
 #include <QJsonArray>
 
@@ -112,10 +113,14 @@ public:
                                       m_refresh ? cloud::PriceRefresh::Always : cloud::PriceRefresh::IfOld);
         const cost::Estimate estimate = cost::estimate(*tree->configuration, tree->meta, update.prices);
         const int code = m_refresh && !update.problems.isEmpty() ? 1 : 0;
+        const Result<cloud::BudgetReport> budget = runs::readSpending(*tree);
+        const auto [limit, spent] = budget.value_or(cloud::BudgetReport());
         if (global.json) {
             QJsonObject json = estimateJson(estimate);
             json.insert("exit"_L1, code);
             json.insert("problems"_L1, QJsonArray::fromStringList(update.problems));
+            json.insert("account_spent"_L1, roundedOrNull(spent));
+            json.insert("account_budget"_L1, budget ? limit : QJsonValue());
             printJson(json);
             return code;
         }
@@ -124,7 +129,11 @@ public:
             messages.append(m_refresh ? problem : tr("warning: %1").arg(problem));
         if (estimate.isOverBudget())
             messages.append(tr("warning: %1").arg(CostText::budgetWarning(estimate)));
-        return tell(global, {code, estimateLines(estimate), messages});
+        return tell(global, {code,
+                             estimateLines(estimate)
+                                 << CostText::spending(spent, limit) +
+                                        (budget ? QString() : QString(u' ' + budget.error().message)),
+                             messages});
     }
 
 private:

@@ -7,6 +7,7 @@
 #include "core/aws/bootstraproot.h"
 #include "core/aws/memberaccess.h"
 #include "core/aws/place.h"
+#include "core/aws/roledocuments.h"
 #include "core/live/awstables.h"
 #include "core/model/statelessbackend.h"
 #include "workers/files/system.h"
@@ -37,6 +38,9 @@ public:
         options
             .text("--member", m_member, "Print the policy to start, stop and log in to this user's instances")
             .excludes("--bootstrap");
+        options.flag("--roles", m_roles, "Print the roles of `bootstrap`, for an administrator to create")
+            .excludes("--bootstrap")
+            .excludes("--member");
         m_output.declare(options);
     }
 
@@ -57,6 +61,12 @@ public:
                                                  "account. Add `account_id` to csis.yaml.")));
         const aws::PolicyScope scope =
             aws::policyScopeOf(configuration, *runtime, live::partitionOf(runtime->region));
+        if (m_roles) {
+            printJson(
+                QJsonObject{{u"roles"_s, aws::roleDocuments(aws::bootstrapNeeds(configuration, *runtime),
+                                                            *runtime, scope.partition)}});
+            return 0;
+        }
         // An empty name, as from an unset shell variable, must not select the administrator's policy.
         if (!m_member.isNull())
             return printMemberPolicy(global, *tree, *runtime, scope);
@@ -99,6 +109,7 @@ private:
     QString m_member;
     QString m_runtime;
     bool m_bootstrap = false;
+    bool m_roles = false;
     PolicyOutput m_output;
 };
 

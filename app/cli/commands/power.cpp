@@ -4,6 +4,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/runconsole.h"
+#include "core/model/instancekeys.h"
 
 using namespace Qt::StringLiterals;
 
@@ -21,10 +22,17 @@ public:
         options.list("instance", m_instances, "One or more names, host names or aliases").isRequired = true;
         if (m_action != runs::PowerRequest::Action::Start)
             options.flag("--yes", m_yes, "Do not prompt");
+        else
+            options.text("--wait", m_wait,
+                         "Keep trying for this long, such as 30m, while AWS has no capacity");
     }
 
     int execute(const GlobalOptions &global) override
     {
+        const std::chrono::minutes wait(model::minutesOf(m_wait));
+        if (!m_wait.isEmpty() && wait.count() <= 0)
+            return tell(global,
+                        {2, {}, {tr("--wait takes a time such as 30m or 2h, not '%1'.").arg(m_wait)}});
         QString shown;
         const auto progress = [&shown](const QString &line) {
             if (std::exchange(shown, line) != line)
@@ -32,12 +40,13 @@ public:
         };
         const auto approves = [this](const QString &question) { return m_yes || confirm(question); };
         return tell(global, runs::changePower({treeOptions(global), m_action, m_instances, global.dryRun,
-                                               approves, progress}));
+                                               approves, progress, wait}));
     }
 
 private:
     runs::PowerRequest::Action m_action;
     QStringList m_instances;
+    QString m_wait;
     bool m_yes = false;
 };
 

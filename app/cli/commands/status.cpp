@@ -72,6 +72,8 @@ QStringList deploymentLines(const operations::DeploymentStatus &status)
                 {one.kind, one.id, one.name, one.monthly ? QString::number(*one.monthly, 'f', 2) : u"?"_s});
         lines << tableLines(rows) << QString();
     }
+    for (const auto &[arn, addresses] : status.roles.asKeyValueRange())
+        lines << tr("Role %1, declared for: %2").arg(arn, addresses.join(u", "_s));
     if (!status.appliedElsewhere.isEmpty())
         lines << tr("Applied from another checkout (pull, or run `state sync`):");
     for (const QString &change : status.appliedElsewhere)

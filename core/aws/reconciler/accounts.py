@@ -13,8 +13,10 @@ from collections.abc import Callable
 from contextlib import suppress
 
 from .declaration import Declaration, User
+from .packages import AGENT
+from .parts import WITH_EFS, WITH_LIVE
 from .state import State
-from .system import Problem, is_within, read, remove, run, try_run, write
+from .system import STATE, Problem, is_within, read, remove, run, try_run, write, write_keys
 
 KEYS = "/etc/ssh/csis-keys/"
 
@@ -111,6 +113,11 @@ def home_for(declaration: Declaration, user: User) -> str:
     return "/home/" + (kept + [user.name])[0]
 
 
+def usable_shell(user: User) -> str:
+    """sshd rejects an account whose shell is missing. A shell that is meant to reject it stays."""
+    return user.shell if os.access(user.shell, os.X_OK) or user.shell.endswith(("nologin", "false")) else "/bin/bash"
+
+
 def rename(state: State, declaration: Declaration, user: User) -> None:
     account = user.uid and find_account(user.uid)
     if not account or account.pw_name not in user.former or not managed_account(state, account.pw_name):
@@ -140,7 +147,7 @@ def create(state: State, declaration: Declaration, user: User) -> None:
         state.save()
     if not account:
         uid = ["-u", user.uid] if user.uid else []
-        run("useradd", "-M", "-p", "*", "-d", home_for(declaration, user), "-g", user.group, "-s", user.shell, *uid, user.name)
+        run("useradd", "-M", "-p", "*", "-d", home_for(declaration, user), "-g", user.group, "-s", usable_shell(user), *uid, user.name)
     elif state.first_boot and not user.uid and account.pw_dir == "/home/" + user.name != home_for(declaration, user):
         os.makedirs("/var/lib/csis-home", exist_ok=True)
         run("usermod", "-m", "-d", home_for(declaration, user), user.name)
@@ -149,25 +156,28 @@ def create(state: State, declaration: Declaration, user: User) -> None:
 def restrict(account: pwd.struct_passwd, user: User) -> None:
     """An account whose new name or uid was rejected gains nothing, and loses only what is no longer declared."""
     path = KEYS + account.pw_name
-    write(path, "".join(key + "\n" for key in user.keys if key.split()[1] in read(path).split()))
+    write_keys(path, "".join(key + "\n" for key in user.keys if key.split()[1] in read(path).split()))
     if not user.sudo:
         remove(sudo_file(account))
 
 
 def update(declaration: Declaration, user: User) -> None:
     account = pwd.getpwnam(user.name)
+    if not user.sudo:
+        remove(sudo_file(account))
+    write_keys(KEYS + user.name, "".join(key + "\n" for key in user.keys))
     if user.sudo:
         write(sudo_file(account), user.name + " ALL=(ALL) NOPASSWD:ALL\n", 0o440)
-    else:
-        remove(sudo_file(account))
-    write(KEYS + user.name, "".join(key + "\n" for key in user.keys))
     if expiry(user.name) != [""]:
         run("usermod", "-e", "", user.name)
-    if user.uid and (account.pw_gid, account.pw_shell) != (grp.getgrnam(user.group).gr_gid, user.shell):
-        run("usermod", "-g", user.group, "-s", user.shell, user.name)
+    if user.uid and (account.pw_gid, account.pw_shell) != (grp.getgrnam(user.group).gr_gid, usable_shell(user)):
+        run("usermod", "-g", user.group, "-s", usable_shell(user), user.name)
     # EFS has no ACLs, so only the umask lets a group edit each other's files. pam_umask reads it from this field.
-    if user.uid and not account.pw_gecos and any(mount.kind == "efs" for mount in declaration.mounts):
-        run("usermod", "-c", ",,,,umask=002", user.name)
+    if WITH_EFS and user.uid and any(mount.kind == "efs" for mount in declaration.mounts):
+        if not account.pw_gecos:
+            run("usermod", "-c", ",,,,umask=002", user.name)
+        # On Red Hat's family, /etc/bashrc can reset it.
+        write("/etc/profile.d/csis-umask.sh", 'case $(getent passwd "$(id -u)") in *umask=002*) umask 002 ;; esac\n')
 
 
 def key_files() -> str:
@@ -199,11 +209,37 @@ def reserve_ids(key: str, lowest: int) -> None:
         write("/etc/login.defs", re.sub(pattern, "", text) + f"\n{key} {highest}\n")
 
 
+def add_subordinate_ids(declaration: Declaration) -> None:
+    """Rootless containers need them. They follow from the uid, so images in a kept home keep their owners."""
+    for path in ("/etc/subuid", "/etc/subgid"):
+        text = read(path)
+        for user in declaration.users.values():
+            if user.uid and f"\n{user.name}:" not in "\n" + text:
+                for former in set(user.former) - set(declaration.users):
+                    text = re.sub(f"(?m)^{re.escape(former)}:.*\n", "", text)
+                start = (user.uid % 64000 + 1000) << 16
+                while f":{start}:" in text:
+                    start += 65536
+                text += f"{user.name}:{start}:65536\n"
+        write(path, text)
+
+
+def create_agent_account() -> None:
+    """The agent would create it in /home, and gives it no sudo if that is full or not mounted."""
+    if not find_account("ssm-user") and "ssm-user" not in read(STATE + "userdata"):
+        rule = "/etc/sudoers.d/ssm-agent-users"
+        if not os.path.exists(rule):
+            write(rule, "ssm-user ALL=(ALL) NOPASSWD:ALL\n", 0o440)
+        os.makedirs("/var/lib/csis-home", exist_ok=True)
+        run("useradd", "-mb", "/var/lib/csis-home", "ssm-user")
+
+
 def reconcile_accounts(state: State, declaration: Declaration) -> None:
     users = declaration.users.values()
-    for user in users:
-        with state.step("user", user.name):
-            rename(state, declaration, user)
+    if WITH_LIVE:
+        for user in users:
+            with state.step("user", user.name):
+                rename(state, declaration, user)
     for name in set(state.users) - set(declaration.users):
         with state.step("user", name):
             account = managed_account(state, name)
@@ -227,3 +263,10 @@ def reconcile_accounts(state: State, declaration: Declaration) -> None:
                 update(declaration, user)
             elif account:
                 restrict(account, user)
+        with state.step("shell", user.name):
+            if usable_shell(user) != user.shell:
+                raise Problem(f"{user.shell} does not exist, so the account has bash; add the shell to `packages`")
+    with state.step("accounts"):
+        add_subordinate_ids(declaration)
+        if declaration.entries("package " + AGENT):
+            create_agent_account()

@@ -4,9 +4,11 @@
 
 import glob
 import os
+import re
 import time
 from contextlib import suppress
 
+from .jupyter import has_active_kernel
 from .system import read, run
 
 # Averages over one sample. CPU counts cores, because one busy core is a tiny share of a large instance.
@@ -43,13 +45,19 @@ class Sample:
                 self.typed.add((path, os.stat(path).st_atime))
         self.names: set[str] = set()
         self.user_cpu: dict[tuple[str, str], float] = {}
+        self.written: set[tuple[str, str]] = set()
+        self.notebooks: list[tuple[int, str]] = []
         for path in glob.glob("/proc/[0-9]*"):
-            with suppress(FileNotFoundError, ProcessLookupError, IndexError):  # it has just ended
+            with suppress(FileNotFoundError, ProcessLookupError, PermissionError, IndexError):  # it has just ended
                 head, _, tail = read(path + "/stat").rpartition(")")
                 self.names.add(head.partition("(")[2])
                 words = tail.split()
                 if is_person(os.stat(path).st_uid):
                     self.user_cpu[path, words[19]] = sum(map(int, words[11:15])) / ticks
+                    # This counts only what goes to a file system, not to a terminal or a socket.
+                    self.written.update((path, count) for count in re.findall(r"\nwrite_bytes: ([1-9]\d*)", read(path + "/io")))
+                    if re.search("jupyter|notebook", read(path + "/cmdline")):
+                        self.notebooks.append((os.stat(path).st_uid, path[6:]))
 
 
 def is_gpu_busy() -> bool:
@@ -65,7 +73,8 @@ def work_of_people(before: Sample, now: Sample) -> str:
         return "terminal"
     if sum(used - before.user_cpu.get(key, 0) for key, used in now.user_cpu.items()) >= BUSY_CORES * (now.time - before.time):
         return "cpu"
-    return "gpu" if is_gpu_busy() else ""
+    since = time.time() - (time.monotonic() - before.time)
+    return "notebook" if any(has_active_kernel(uid, pid, since) for uid, pid in now.notebooks) else ""
 
 
 def machine_load(before: Sample, now: Sample) -> str:
@@ -82,7 +91,8 @@ def is_being_maintained(now: Sample) -> bool:
     """Taking a lock to test it could keep `userdata` from starting, so this reads the kernel's list."""
     held = read("/proc/locks")
     for path in glob.glob("/run/csis/*"):
-        facts = os.stat(path)
-        if f" {os.major(facts.st_dev):02x}:{os.minor(facts.st_dev):02x}:{facts.st_ino} " in held:
-            return True
+        with suppress(FileNotFoundError):
+            facts = os.stat(path)
+            if f" {os.major(facts.st_dev):02x}:{os.minor(facts.st_dev):02x}:{facts.st_ino} " in held:
+                return True
     return bool(now.names.intersection(PACKAGE_MANAGERS))

@@ -1,77 +1,74 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The commands of the installed program: `launch`, `logins`, and by default one whole pass."""
+"""The commands of the installed program. Without one, it makes a pass and waits for the slow work."""
 
 import os
 import sys
 import time
+from collections.abc import Callable
 
-from .accounts import adopt_baked_accounts
-from .declaration import Declaration
-from .reconcile import converge, describe, install_units, reconcile, refresh
-from .state import State
-from .system import STATE, digest, lock, prepare_process, remove, try_run, write
+from .hold import hold_command
+from .idle import watch_idle
+from .launch import begin_first_boot, save_launch_input
+from .parts import WITH_LIVE
+from .reconcile import converge, describe, reconcile, refresh
+from .request import REQUEST, serve_request
+from .state import State, locked_state
+from .system import RETRY, STATE, prepare_process, read, wait_limit
+from .updates import are_updates_due
 from .userdata import run_userdata
-
-RETRY = 75
-
-
-def prepare_launch(fetches: bool) -> None:
-    text = os.fsdecode(sys.stdin.buffer.read())
-    with lock("state"):
-        state = State()
-        if state.launch != digest(text):  # or else the launch script is run a second time
-            # An image that was made from an instance has that instance's files.
-            remove(STATE + "launch-applied")
-            state.text, script = text.split("\n# first boot\n", 1)
-            write(STATE + "userdata", script, 0o600)
-            write(STATE + "userdata.result", "waiting")
-            state.launch, state.time, state.released = digest(text), 0, {}
-            state.first_boot, state.fetches, state.gid = True, fetches, os.environ.get("GID", "")
-            state.from_image = [mount.path for mount in Declaration(state.text).mounts]
-            adopt_baked_accounts(state)
-            state.save()
-    install_units()
-    os.sync()
+from .work import ask_for_work, do_work, is_userdata_due, missing_packages, start_work, wait_for_work
 
 
 def guard_logins() -> None:
     """Someone who was removed while the instance was off must not get in."""
     end = time.monotonic() + 30
-    with lock("state"):
-        while True:
-            state = State()
+    with locked_state() as state:
+        state.problems = []
+        while WITH_LIVE and not refresh(state) and state.problems and time.monotonic() < end:
             state.problems = []
-            if refresh(state) or not state.problems or time.monotonic() > end:
-                break
             time.sleep(2)
         converge(state, with_mounts=False)
-        state.save()
 
 
-def main(arguments: list[str]) -> int:
-    if "logins" in arguments:
-        guard_logins()
-        return 0
-    end = time.monotonic()
-    if "launch" in arguments:
-        prepare_launch("fetch" in arguments)
-        end += int(os.environ.get("CSIS_MOUNT_WAIT", 300))
-    state = reconcile()
-    while time.monotonic() < end and any(problem["waiting"] for problem in state.problems):
-        time.sleep(3)
+def settle(end: float) -> int:
+    """Repeats until `end` while a problem may go away by itself."""
+    while True:
         state = reconcile()
+        if missing_packages(state) or is_userdata_due(state):
+            wait_for_work()
+            state = State()
+        if time.monotonic() > end or not any(problem["waiting"] for problem in state.problems):
+            break
+        time.sleep(3)
+    if not state.problems:
+        return 0
     os.write(2, os.fsencode(describe(state)))
-    if state.problems and "launch" in arguments:
-        try_run("systemctl", "start", "--no-block", "csis-reconcile")
-    if "reconcile" in arguments and {problem["kind"] for problem in state.problems} == {"package"}:
-        time.sleep(int(os.environ.get("CSIS_MOUNT_WAIT", 900)))  # constant retries would look like work to idle stop
-    code = None if state.first_boot else run_userdata(state.gid)
-    if code is not None:
-        state = reconcile()  # it may have replaced the configuration of sshd
-    return RETRY if state.problems else code or 0
+    start_work()
+    return RETRY
+
+
+def first_boot() -> int:
+    with locked_state() as state:
+        begin_first_boot(state)
+    code = settle(wait_limit(300))
+    result = read(STATE + "userdata.result")
+    return code or (int(result) if result.isdigit() else 1)
+
+
+def main(command: str = "", *arguments: str) -> int | None:
+    if command == "launch":
+        save_launch_input()
+        return first_boot()
+    commands: dict[str, Callable[[], int | None]] = {"logins": guard_logins, "reconcile": do_work, "userdata": run_userdata}
+    if WITH_LIVE:
+        commands["first-boot"] = first_boot
+        commands["watch"] = watch_idle
+        commands["hold"] = lambda: hold_command(list(arguments))
+        commands["updates"] = lambda: ask_for_work() if are_updates_due() else None
+    return commands[command]() if command in commands else settle(0)
 
 
 if __name__ == "__main__":
     prepare_process()
-    sys.exit(main(sys.argv[1:]))
+    sys.exit(serve_request() if WITH_LIVE and REQUEST else main(*sys.argv[1:]))

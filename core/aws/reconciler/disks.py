@@ -33,7 +33,8 @@ def partitions(disk: str) -> list[str]:
 
 
 def probe(device: str) -> dict[str, str]:
-    return dict(re.findall(r"(?m)^(\w*(?:TYPE|UUID|USAGE))=(.*)", run("blkid", "-p", "-o", "export", device, ok=(0, 2))))
+    """The noise of a new encrypted volume can pass for an Atari partition table, which has no signature."""
+    return dict(re.findall(r"(?m)^(\w*(?:TYPE|UUID|USAGE))=(?!atari)(.*)", run("blkid", "-p", "-o", "export", device, ok=(0, 2))))
 
 
 def looks_unused(disk: str) -> bool:
@@ -75,7 +76,7 @@ def find_file_system(state: State, mount: Mount) -> tuple[str, dict[str, str]]:
     if not disk:
         raise Waiting(f"volume {mount.source} is not attached")
     format_if_new(state, mount, disk)
-    found = [(device, probe(device)) for device in partitions(disk) or [disk]]
+    found = [(device, probe(device)) for device in ("PTTYPE" in probe(disk) and partitions(disk)) or [disk]]
     # A root volume also has a small partition for the firmware.
     usable = [one for one in found if one[1].get("USAGE") == "filesystem" and (one[1]["TYPE"] != "vfat" or len(found) == 1)]
     if len(usable) == 1:

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reads the instance's declaration from Parameter Store, with the credentials of its role."""
+"""Reads from Parameter Store, with the credentials of the instance's role."""
 
 import base64
 import hmac
@@ -50,19 +50,19 @@ def get_parameter(url: str, region: str, keys: dict[str, str], name: str) -> Any
             raise Problem(f"cannot read {name}: {code}") from None
 
 
-def fetch() -> tuple[str, float]:
-    """The declaration and the time of its publication. The text is empty if there is none."""
+def fetch(name: str = "") -> tuple[bytes, float]:
+    """What is published under that name, by default the declaration, and when. It is empty if there is nothing."""
     region = metadata("placement/region")
     url = os.environ.get("AWS_ENDPOINT_URL_SSM") or f"https://ssm.{region}." + metadata("services/domain")
     keys = json.loads(metadata("iam/security-credentials/" + metadata("iam/security-credentials/")))
     profile = json.loads(metadata("iam/info"))["InstanceProfileArn"].split("/")[-1]
-    prefix = f"/csis/{profile}/accounts/" + metadata("instance-id")
+    prefix = f"/csis/{profile}/accounts/" + (name or metadata("instance-id"))
     first = get_parameter(url, region, keys, prefix + "/0")
     if not first:
-        return "", 0
+        return b"", 0
     count, expected, text = first["Value"].split()
     for index in range(1, int(count)):
         text += (get_parameter(url, region, keys, f"{prefix}/{index}") or first)["Value"].split()[2]
     if digest(text) != expected:
         raise Waiting("it is being published")
-    return os.fsdecode(base64.b64decode(text)), first["LastModifiedDate"]
+    return base64.b64decode(text), first["LastModifiedDate"]

@@ -2,14 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Home directories, which may be on a storage that other instances have used."""
 
+import functools
 import os
 import pwd
 import re
 
 from .accounts import as_user, managed_account
 from .declaration import Declaration, User
+from .parts import WITH_EFS
 from .state import State
-from .system import STATE, Problem, is_within, read, try_run, write
+from .system import STATE, Problem, is_full, is_within, read, remove, try_run, write, write_keys
+
+UNVERIFIED = "holds keys that may have been revoked; move back your own"
 
 
 def create_home(account: pwd.struct_passwd, user: User) -> None:
@@ -47,8 +51,36 @@ def remove_managed_keys(home: str, declared: set[str], earlier: set[str], origin
         write(path + ".unverified", read(path + ".unverified") + "".join(others), 0o600)
     kept = [line for line in lines if needed.intersection(line.split()) or (is_known and line in others)]
     if kept != lines:
-        write(path, "".join(kept), 0o600)
+        write_keys(path, "".join(kept), 0o600)
     write(record, "".join(key + "\n" for key in sorted(managed)), 0o600)
+
+
+def protect_ssh_files(directory: str) -> None:
+    """OpenSSH rejects these if the group can write them, as it could if the user created them with the umask 002."""
+    os.makedirs(directory, 0o700, exist_ok=True)
+    for name in ("", "config", "authorized_keys"):
+        if not os.path.lexists(directory + name):
+            write(directory + name, "", 0o600)
+        if os.stat(directory + name).st_mode & 0o22:
+            os.chmod(directory + name, 0o600 if name else 0o700)
+
+
+def restore_keys(path: str, original: str) -> None:
+    others = [line + "\n" for line in (read(path) + "\n" + read(path + "2")).splitlines() if line not in original]
+    if others:
+        write(path + ".unverified", read(path + ".unverified") + "".join(others), 0o600)
+        write(path, original, 0o600)
+        remove(path + "2")
+
+
+def restore_keys_of_image(state: State, declaration: Declaration) -> None:
+    """The image's own users have sudo. On a kept home volume, a former administrator may have left a key for them."""
+    for account in pwd.getpwall():
+        path = account.pw_dir + "/.ssh/authorized_keys"
+        if account.pw_name not in declaration.users and is_within(path, "/home") and os.path.exists(os.path.dirname(path)):
+            state.notices[path + ".unverified"] = UNVERIFIED
+            if not as_user(account, functools.partial(restore_keys, path, read("/home.before-mount" + path[5:]))):
+                os.rename(os.path.dirname(path), account.pw_dir + "/.ssh.unverified-" + os.uname().nodename)
 
 
 def reconcile_home(state: State, declaration: Declaration, user: User, mounted: set[str]) -> None:
@@ -66,8 +98,11 @@ def reconcile_home(state: State, declaration: Declaration, user: User, mounted: 
         earlier = {key for name in [user.name, *user.former] for key in read(STATE + "accounts/" + name).split()}
         origins = {mount.kind for mount in above} | ({"bake"} if user.name in state.from_image else set())
         if not as_user(account, lambda: remove_managed_keys(home, declared, earlier, origins)):
-            raise Problem(f"cannot check the keys in {home}/.ssh; make it writable")
-        state.notices[home + "/.ssh/authorized_keys.unverified"] = "holds keys that may have been revoked; move back your own"
+            fix = "its disk is full, so delete files or raise its size" if is_full(home) else "make it writable"
+            raise Problem(f"cannot check the keys in {home}/.ssh; {fix}")
+        state.notices[home + "/.ssh/authorized_keys.unverified"] = UNVERIFIED
+        if WITH_EFS and "umask=002" in account.pw_gecos:
+            as_user(account, lambda: protect_ssh_files(home + "/.ssh/"))
 
 
 def prepare_mount_in_home(state: State, declaration: Declaration, path: str) -> None:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Mounts the declared storages."""
 
+import glob
 import os
 import re
 import struct
@@ -9,11 +10,12 @@ from contextlib import suppress
 
 from .declaration import Declaration, Mount
 from .disks import find_file_system, grow, make_uuid_unique, probe
-from .homes import prepare_mount_in_home
+from .homes import prepare_mount_in_home, restore_keys_of_image
 from .mounttable import fstab_line, has_efs_line, is_mounted, mounted_at, set_fstab_line
 from .nfs import set_up_nfs
+from .parts import WITH_ACCOUNTS, WITH_EBS, WITH_EFS
 from .state import State
-from .system import Problem, Waiting, is_within, run, try_run
+from .system import Problem, Waiting, is_within, read, run, try_run
 
 ASIDE = ".before-mount"
 SYSTEM = r"/((etc|s?bin|boot|lib\d*|usr/(s?bin|lib\w*|local/sbin)|var/lib/(amazon|cloud|csis|dpkg|rpm))(/.*)?|opt|tmp|usr(/\w+)?|var(/lib|/log|/tmp)?|)"
@@ -26,13 +28,28 @@ def seal(path: str) -> None:
         try_run("chattr", "+i", path)
 
 
+def services_in(path: str) -> list[str]:
+    """Those that have a file open there. They would go on writing to the directory after it has moved."""
+    found = set()
+    for link in glob.glob("/proc/*/fd/*") + glob.glob("/proc/*/cwd"):
+        with suppress(OSError):
+            if is_within(os.readlink(link), path):
+                groups = read("/proc/" + link.split("/")[2] + "/cgroup")
+                found.update(re.findall(r"system.slice.*/((?!ssh|cloud-|csis-|.*ssm-agent)[^/\n]+\.service)", groups))
+    return sorted(found)
+
+
 def clear_mount_point(state: State, mount: Mount) -> None:
     path = mount.path
     if os.listdir(path):
         if not state.first_boot or path not in state.from_image or re.fullmatch(SYSTEM, path):
             raise Problem("it is not empty, and the mount would hide its files; move them or choose another mount_point")
-        state.notices[path + ASIDE] = "holds the files that the image had at that mount point"
+        if path != "/home":
+            state.notices[path + ASIDE] = "holds the files that the image had at that mount point"
+        services = state.stopped.setdefault(path, services_in(path))
         state.save()
+        if services:
+            run("systemctl", "stop", *services)
         run("mv", "-T", path, path + ASIDE)
         seal(path)
 
@@ -49,9 +66,10 @@ def attach(state: State, declaration: Declaration, mount: Mount) -> None:
         if not re.search("accesspoint=|noresvport,nosuid|nofail,x-systemd.growfs", fstab_line(path)):
             raise Problem("something else is mounted there; unmount it or choose another mount_point")
         run("umount", path)
-    prepare_mount_in_home(state, declaration, path)
+    if WITH_ACCOUNTS:
+        prepare_mount_in_home(state, declaration, path)
     seal(path)
-    if mount.kind == "efs":
+    if WITH_EFS and mount.kind == "efs":
         clear_mount_point(state, mount)
         if mount.via[0] == "/":
             set_up_nfs(state, declaration, mount)
@@ -59,7 +77,7 @@ def attach(state: State, declaration: Declaration, mount: Mount) -> None:
             iam = ",iam" if mount.flag == "iam" else ""
             set_fstab_line(path, mount.source + ":/", f"efs _netdev,tls,accesspoint={mount.via},nosuid,nodev,nofail{iam} 0 0")
         command = ["timeout", "60", "mount", path]
-    else:
+    elif WITH_EBS:
         device, facts = find_file_system(state, mount)
         clear_mount_point(state, mount)
         if facts["UUID"] not in fstab_line(path):
@@ -108,7 +126,9 @@ def set_up(state: State, declaration: Declaration, mount: Mount) -> None:
             run("chmod", "--reference", path + ASIDE, path)
     if is_new:
         try_run("restorecon", "-R", path)
-    if mount.kind == "efs":
+    if WITH_ACCOUNTS and state.first_boot and path == "/home" and declaration.entries("accounts"):
+        restore_keys_of_image(state, declaration)
+    if WITH_EFS and mount.kind == "efs":
         if path == "/home":
             run("chmod", "o+x", path)  # for administrators outside the group
             try_run("setsebool", "-P", "use_nfs_home_dirs", 1)
@@ -144,7 +164,9 @@ def reconcile_mount(state: State, declaration: Declaration, mount: Mount) -> Non
     if volume.get("ready") != mount.path:
         set_up(state, declaration, mount)
         volume["ready"] = mount.path
-    if mount.kind == "ebs":
+    if state.stopped.get(mount.path):
+        run("systemctl", "start", "--no-block", *state.stopped.pop(mount.path))
+    if WITH_EBS and mount.kind == "ebs":
         kind, device = mounted_at(mount.path)
         ensure_volume_line(mount.path, probe(device))
         grow(state, mount.source, mount.path, kind)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Mounts EFS where the distribution has no mount helper. Launch scripts without such a mount leave this module out."""
+"""Mounts EFS where the distribution has no mount helper."""
 
 from .declaration import Declaration, Mount
 from .mounttable import set_fstab_line

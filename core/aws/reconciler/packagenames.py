@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Looks up the packages that an instance declares by name. Launch scripts without any leave this module out."""
+"""Looks up the packages that an instance declares by name."""
 
+import re
 import shutil
 
 from .system import Problem, Waiting, run, try_run
@@ -20,7 +21,12 @@ def check_available(name: str) -> str:
         try_run("apt-get", "-qq", "update")
         if not run("apt-get", "indextargets"):
             raise Waiting("cannot download the lists of packages; does the instance have internet access?")
-        is_known = "Package: " + name in run("apt-cache", "showpkg", name).split("\n")
+        # apt also lists a name that another package only mentions.
+        entry = ("\n" + run("apt-cache", "showpkg", name)).partition(f"\nPackage: {name}\n")[2]
+        providers = set(re.findall(r"\n(\S+)", entry.partition("Reverse Provides:")[2]))
+        is_known = bool(re.match(r"Versions: *\n\S", entry)) or len(providers) == 1
+        if providers and not is_known:
+            raise Problem("several packages provide it; choose from " + ", ".join(sorted(providers)))
     else:
         is_known = bool(run("yum", "-q", "repoquery", "--whatprovides", name, error=Waiting))
     if not is_known:

@@ -13,14 +13,21 @@ from .system import Waiting, run, try_run
 AGENT = "amazon-ssm-agent"
 
 
+def has_command(name: str) -> bool:
+    return bool(shutil.which(name)) or os.path.exists("/snap/" + name)
+
+
 def is_installed(name: str, source: str) -> bool:
     """The name is that of a command or, if the source is `-`, of a package."""
-    return has_package(name) if source == "-" else bool(shutil.which(name)) or os.path.exists("/snap/" + name)
+    return has_package(name) if source == "-" else has_command(name)
 
 
-def install(command: str, origin: str) -> None:
-    """`origin` is `-`, the name of a package, or the URL of a package or of the AWS CLI's archive."""
-    source = check_available(command) if origin == "-" else origin
+def start_agent() -> None:
+    try_run("systemctl", "enable", "--now", "--no-block", AGENT)  # a snap has another name, and starts by itself
+
+
+def install_from(source: str) -> None:
+    """`source` is the name of a package, or the URL of a package or of the AWS CLI's archive."""
     with tempfile.TemporaryDirectory(dir="/root") as directory:
         if "://" in source:
             machine = os.uname().machine
@@ -34,8 +41,15 @@ def install(command: str, origin: str) -> None:
         elif shutil.which("apt-get"):
             try_run("dpkg", "--force-confold", "--configure", "-a")  # after an interruption
             try_run("apt-get", "-qq", "update")
-            run("apt-get", "-qq", "--no-remove", "-o", "DPkg::Lock::Timeout=120", "install", source, error=Waiting)
+            run("apt-get", "-qq", "--no-remove", "install", source, error=Waiting)
         else:
             run("yum", "-qy", "install", source, error=Waiting)
-    if not is_installed(command, origin):
+
+
+def install(name: str, source: str) -> None:
+    if not is_installed(name, source):
+        install_from(check_available(name) if source == "-" else source)
+    if not is_installed(name, source):
         raise Waiting(f"{source} does not provide it")
+    if name == AGENT:
+        start_agent()

@@ -1,62 +1,39 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""One pass over the declaration."""
+"""One pass over the declaration. It is short, because it leaves packages and `userdata` to work.py."""
 
+import os
 import signal
 
 from .accounts import configure_sshd, reconcile_accounts
 from .declaration import Declaration
+from .docker import reconcile_docker, reconcile_docker_group
+from .efsnames import pin_efs_names
 from .fetch import fetch
 from .homes import reconcile_home
 from .mounts import reconcile_mounts
 from .mounttable import is_mounted
-from .packages import AGENT, install, is_installed
-from .state import State
-from .system import PROGRAM, STATE, Waiting, lock, remove, run, try_run, write
-
-
-def install_units() -> None:
-    """The first unit runs before anyone can log in. The second does the rest, and repeats until nothing fails."""
-    for name, text in (
-        ("logins", "Before=systemd-user-sessions.service ssh.service sshd.service\n[Service]\nType=oneshot\nTimeoutStartSec=180"),
-        ("reconcile", "After=csis-logins.service\n[Service]\nRestartForceExitStatus=75 SIGALRM\nRestartSec=30\nKillMode=process"),
-    ):
-        write(
-            f"/etc/systemd/system/csis-{name}.service",
-            f"[Unit]\nWants=network-online.target\nAfter=network-online.target\n{text}\nExecStart={PROGRAM} {name}\n"
-            "StandardOutput=journal+console\n[Install]\nWantedBy=multi-user.target\n",
-        )
-    run("systemctl", "enable", "csis-logins", "csis-reconcile")
+from .packages import AGENT, is_installed, start_agent
+from .parts import WITH_ACCOUNTS, WITH_EBS, WITH_EFS, WITH_LIVE
+from .state import State, locked_state
+from .system import STATE, Waiting, remove, write
 
 
 def refresh(state: State) -> bool:
     """Whether Parameter Store has a declaration."""
     with state.step("fetch"):
-        text, published = fetch() if state.fetches else ("", 0)
+        text, published = fetch() if state.fetches else (b"", 0)
         if text:
-            state.offer(text, published)
+            state.offer(os.fsdecode(text), published)
             return True
     return False
 
 
-def converge(state: State, with_mounts: bool = True) -> None:
-    declaration = Declaration(state.text)
-    with state.step("declaration"):
-        state.save()
-        if declaration.entries("partial"):
-            raise Waiting("the accounts have not been fetched yet")
-    # A section that is absent is not managed. It does not mean "remove everything".
-    if declaration.entries("accounts") and not state.has_fixed_accounts():
-        reconcile_accounts(state, declaration)
-    if declaration.users:
-        with state.step("sshd"):
-            configure_sshd(state)
-    if with_mounts and declaration.entries("mounts"):
-        reconcile_mounts(state, declaration)
+def reconcile_homes(state: State, declaration: Declaration) -> None:
     mounted = set()
     for mount in declaration.mounts:
         with state.step("mount", mount.name):
-            if is_mounted(mount):
+            if (WITH_EBS or WITH_EFS) and is_mounted(mount):
                 mounted.add(mount.path)
     # A renamed user leaves their old home before someone else with that name needs it.
     for user in sorted(declaration.users.values(), key=lambda user: not user.former):
@@ -66,47 +43,60 @@ def converge(state: State, with_mounts: bool = True) -> None:
     signal.alarm(0)
 
 
+def converge(state: State, with_mounts: bool = True) -> None:
+    declaration = Declaration(state.text)
+    if WITH_LIVE:
+        with state.step("declaration"):
+            state.save()
+            if declaration.entries("partial"):
+                raise Waiting("the accounts have not been fetched yet")
+    # A section that is absent is not managed. It does not mean "remove everything".
+    if WITH_ACCOUNTS and declaration.entries("accounts") and not state.has_fixed_accounts():
+        reconcile_accounts(state, declaration)
+    if WITH_ACCOUNTS and declaration.users:
+        with state.step("sshd"):
+            configure_sshd(state)
+    if WITH_LIVE and declaration.entries("mounts"):
+        with state.step("docker"):
+            reconcile_docker_group(state, declaration)
+    if (WITH_EBS or WITH_EFS) and with_mounts and declaration.entries("mounts"):
+        reconcile_mounts(state, declaration)
+        if WITH_LIVE:
+            pin_efs_names(state, declaration)
+            with state.step("docker"):
+                reconcile_docker(declaration)
+    if WITH_ACCOUNTS:
+        reconcile_homes(state, declaration)
+
+
+def check_packages(state: State) -> None:
+    for name, source in Declaration(state.text).entries("package", 2):
+        with state.step("package", name):
+            if not is_installed(name, source):
+                busy = {"kind": "package", "name": name, "message": "it is being installed", "waiting": True, "working": True}
+                state.problems.append(state.failures.get(name, busy))
+            elif name == AGENT and state.first_boot:
+                start_agent()
+
+
 def describe(state: State) -> str:
     return "".join("csis-launch: FAILED: {kind} {name}: {message}\n".format(**problem) for problem in state.problems)
 
 
-def finish(state: State) -> State:
-    if state.first_boot:
-        state.first_boot = any(problem["kind"] != "fetch" and problem["name"] != AGENT for problem in state.problems)
-        if state.first_boot:
-            write(STATE + "launch-failed", describe(state))
-        else:
-            remove(STATE + "launch-failed")
-    state.save()
-    return state
-
-
 def reconcile(sent: tuple[str, float] | None = None) -> State:
     """`sent` is a declaration that came with a request. It counts only if none can be fetched."""
-    with lock("state"):
-        state = State()
+    with locked_state() as state:
         state.problems = []
-        if not refresh(state) and sent:
+        if WITH_LIVE and not refresh(state) and sent:
             state.offer(*sent)
-        outside = state.problems[:]
-        packages = dict((command, source) for command, source in Declaration(state.text).entries("package", 2))
-        if AGENT in packages and state.first_boot:
-            try_run("systemctl", "enable", "--now", "--no-block", AGENT)
+        if WITH_ACCOUNTS:
+            check_packages(state)
         converge(state)
-        missing = [command for command in packages if not is_installed(command, packages[command])]
-        if not missing:
-            return finish(state)
-        state.save()
-    # Packages can take minutes. They come last, and do not hold up another pass that revokes access.
-    state.problems = outside
-    for command in missing:
-        with state.step("package", command), lock("packages"):
-            if not is_installed(command, packages[command]):
-                install(command, packages[command])
-            if command == AGENT:
-                run("systemctl", "enable", "--now", "--no-block", AGENT)
-    with lock("state"):
-        state = State()
-        state.problems = outside
-        converge(state)
-        return finish(state)
+        if state.first_boot:
+            # `userdata` may be what installs a shell.
+            state.first_boot = any(one["kind"] not in ("fetch", "shell") and one["name"] != AGENT for one in state.problems)
+            with state.step("mount", "/"):
+                remove(STATE + "launch-failed")
+                if state.first_boot and not any("working" in one for one in state.problems):
+                    write(STATE + "launch-failed", describe(state))
+    return state

@@ -116,12 +116,13 @@ def is_copying() -> bool:
         return True
 
 
-def move_homes() -> None:
+def move_homes() -> bool:
+    """Whether there was anything to move."""
     with suppress(BlockingIOError), lock("homes", fcntl.LOCK_NB):
         allow_logins()  # after an interruption
         mount = home_to_move(State())
         if not mount:
-            return
+            return False
         remove(STAGING + "error")
         copy_in_background(mount)
     end = time.monotonic() + 200
@@ -131,3 +132,4 @@ def move_homes() -> None:
         time.sleep(0.5)
     if read(STAGING + "error"):
         raise Problem(read(STAGING + "error"))
+    return True

@@ -8,11 +8,11 @@ import os
 import time
 from typing import Any
 
-from .accounts import KEYS, expiry, key_files, managed_account, sudo_file
+from .accounts import KEYS, expiry, key_files, managed_account, sudo_file, usable_shell
 from .declaration import Declaration, Mount, User
 from .mounttable import is_mounted, mounted_at
 from .state import State
-from .system import STATE, Problem, digest, lock, read
+from .system import STATE, Problem, digest, is_full, lock, read
 from .upkeepunits import describe_upkeep
 
 DESCRIBED = 20  # SSM returns 24,000 characters of output
@@ -24,7 +24,7 @@ def check_user(state: State, user: User) -> None:
         raise Problem("the account is missing or disabled")
     if read(KEYS + user.name).split("\n")[:-1] != user.keys or os.path.exists(sudo_file(account)) != user.sudo:
         raise Problem("its keys or sudo differ from the declaration")
-    if user.uid and (account.pw_gid, account.pw_shell) != (grp.getgrnam(user.group).gr_gid, user.shell):
+    if user.uid and (account.pw_gid, account.pw_shell) != (grp.getgrnam(user.group).gr_gid, usable_shell(user)):
         raise Problem("its group or shell differs from the declaration")
 
 
@@ -79,6 +79,8 @@ def make_report(state: State, mounts: list[Mount]) -> dict[str, Any]:
     state.problems = [one for one in state.problems if one not in by_hand]
     notices = ["user {name}: {message}".format(**one) for one in by_hand]
     notices += [f"{path} {text}" for path, text in state.notices.items() if os.path.exists(path)]
+    if is_full("/", 128):
+        notices.insert(0, "the root volume is full or almost full; delete files, or raise `root_volume_size`")
     found = {"/": disk_use(state, "/", "/")}
     for mount in mounts:
         with state.step("mount", mount.name):
@@ -99,7 +101,7 @@ def make_report(state: State, mounts: list[Mount]) -> dict[str, Any]:
         "failed_users": [name for kind, name in causes if kind == "user"],
         "sshd": ("sshd", "") not in causes,
         "mounts": found,
-        "problems": [one for index, one in enumerate(problems) if index < DESCRIBED or one["kind"] != "user"],
+        "problems": [one for index, one in enumerate(problems) if index < DESCRIBED or one["kind"] not in ("user", "shell")],
         "notices": notices[:DESCRIBED],
         "userdata": userdata_result(),
         "upkeep": upkeep,

@@ -5,94 +5,101 @@
 A request brings its own copy of the code, so it also works on an instance of an earlier version.
 """
 
-import base64
 import json
-import lzma
 import os
 import sys
 import time
-import zlib
 from typing import Any
 
 from .declaration import Declaration
 from .disks import grow
+from .launch import LAUNCH_INPUT, begin_first_boot
 from .mounttable import mounted_at
-from .reconcile import install_units, reconcile
+from .reconcile import reconcile
 from .rehome import move_homes
 from .report import make_report
 from .revocation import revoke_grants
-from .state import State
-from .system import PROGRAM, STATE, Problem, lock, prepare_process, read, try_run, write
+from .state import State, locked_state
+from .system import Problem, install_program, lock
+from .units import install_units
 from .unmount import unmount
+from .updates import are_updates_due
 from .upgrade import move_agent_account, remove_old_scripts, take_over
-from .upkeepunits import install_upkeep, start_first_update
+from .upkeepunits import install_upkeep
+from .work import ask_for_work, is_userdata_due, start_work
+
+REQUEST: dict[str, Any] = globals().get("REQUEST", {})  # the command sets it before it runs the program
 
 
-def unpack(program: str) -> str:
-    return f"#!{sys.executable} -I\n" + lzma.decompress(base64.b85decode(program.replace(".", "{"))).decode()
+def install_reconciler(state: State) -> None:
+    is_new = install_program(REQUEST["program"])
+    if is_new or not os.path.lexists("/etc/systemd/system/multi-user.target.wants/csis-reconcile.service"):
+        install_units()
+    begin_first_boot(state)
+    state.fetches = REQUEST["fetches"]
+    take_over(state, Declaration(REQUEST["launched"]))
+    remove_old_scripts()
+    install_upkeep(is_new)
 
 
-def update_instance(request: dict[str, Any]) -> list[dict[str, Any]]:
-    """Returns the problems that a pass does not know about."""
-    with lock("state"):
-        state = State()
-        count = len(state.problems)
+def update_instance() -> State:
+    with locked_state() as first:
+        first.problems = []
         # A full root volume would keep everything else from being changed.
-        with state.step("mount", "/"):
-            if request["grows_root"]:
-                grow(state, "/", "/", mounted_at("/")[0])
-        with state.step("installation"):
-            program = unpack(request["program"])
-            is_enabled = os.path.lexists("/etc/systemd/system/multi-user.target.wants/csis-reconcile.service")
-            if read(PROGRAM) != program or not is_enabled:
-                write(PROGRAM, program, 0o700)
-                install_units()
-            for mount in Declaration(request["mounts"]).mounts:
-                state.released.pop(mount.path, None)
-            state.fetches = request["fetches"]
-            take_over(state, Declaration(request["launched"]))
-            remove_old_scripts()
-        problems = state.problems[count:]
+        with first.step("mount", "/"):
+            if REQUEST["grows_root"]:
+                grow(first, "/", "/", mounted_at("/")[0])
+        with first.step("installation"):
+            install_reconciler(first)
+        for mount in Declaration(REQUEST["mounts"]).mounts:
+            first.released.pop(mount.path, None)
+        # An apply repeats its request while it waits. Only a new one tries a failed package again at once.
+        if first.attempt != REQUEST["attempt"]:
+            first.attempt, first.failures = REQUEST["attempt"], {}
     # The sender's clock may be ahead of the one that dates the next declaration.
-    sent = (request["declaration"], min(request["time"], time.time())) if request["declaration"] else None
+    sent = (REQUEST["declaration"], min(REQUEST["time"], time.time())) if REQUEST["declaration"] else None
     state = reconcile(sent)
-    if move_agent_account(Declaration(state.text)):
-        state = reconcile()
-    count = len(state.problems)
-    with state.step("mount", "/home"):
-        move_homes()
-    with state.step("installation"):
-        if request.get("upkeep"):
-            install_upkeep(unpack(request["upkeep"]))
-            start_first_update(Declaration(state.text))
-    if State().problems or read(STATE + "userdata.result") == "waiting":
-        try_run("systemctl", "start", "--no-block", "csis-reconcile")
-    return problems + state.problems[count:]
-
-
-def answer(request: dict[str, Any]) -> None:
-    if time.time() > request["deadline"]:
-        raise Problem("the command arrived after its deadline and did nothing; check the clock of your computer")
-    mounts = Declaration(request["mounts"]).mounts
-    if request["action"] == "unmount":
-        with lock("state"):
-            return unmount(State(), mounts[0])
-    # The agent can answer before cloud-init has started the launch script.
-    report: dict[str, Any] = {"starting": True}
-    if State().launch or not request.get("awaits_launch"):
-        if request["action"] == "revoke":
-            revoke_grants(request["grants"])
-        problems = update_instance(request) if request["action"] == "update" else []
-        with lock("state"):
+    with first.step("user", "ssm-user"):
+        if move_agent_account(Declaration(state.text)):
+            state = reconcile()
+    with first.step("mount", "/home"):
+        if move_homes():
             state = State()
-            state.problems[:0] = problems  # they are the causes of the others
-            report = make_report(state, mounts)
+    is_installing = any(one["kind"] == "package" and one["waiting"] for one in state.problems)
+    if is_installing or is_userdata_due(state) or (are_updates_due() and not state.first_boot):
+        ask_for_work()
+    elif state.problems:
+        start_work()
+    state.problems[:0] = first.problems  # they are the causes of the others
+    return state
+
+
+def has_launch_begun() -> bool:
+    """The agent can answer before cloud-init has started the launch script, or before the loader has the program."""
+    if os.path.exists(LAUNCH_INPUT):
+        return bool(REQUEST["action"] == "update")
+    return bool(State().launch) or not REQUEST.get("awaits_launch")
+
+
+def answer() -> None:
+    if time.time() > REQUEST["deadline"]:
+        raise Problem("the command arrived after its deadline and did nothing; check the clock of your computer")
+    action, mounts = REQUEST["action"], Declaration(REQUEST["mounts"]).mounts
+    if action == "unmount":
+        with locked_state() as state:
+            return unmount(state, mounts[0])
+    report: dict[str, Any] = {"starting": True}
+    if has_launch_begun():
+        # What a pass found is reported from memory, because a full disk may not have taken it.
+        found = update_instance() if action == "update" else revoke_grants(REQUEST["grants"]) if action == "revoke" else None
+        with lock("state"):
+            report = make_report(found or State(), mounts)
     sys.stdout.buffer.write(os.fsencode("csis-report: " + json.dumps(report, ensure_ascii=False, separators=(",", ":")) + "\n"))
 
 
-if __name__ == "__main__":
-    prepare_process()
+def serve_request() -> int:
     try:
-        answer(json.loads(os.fsdecode(zlib.decompress(base64.b64decode(sys.stdin.read())))))
+        answer()
     except (Problem, OSError) as error:
         sys.exit(str(error))
+    return 0

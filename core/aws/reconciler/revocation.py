@@ -3,8 +3,8 @@
 """Takes access away, and adds nothing."""
 
 from .reconcile import converge, refresh
-from .state import State
-from .system import digest, lock
+from .state import State, locked_state
+from .system import digest
 
 
 def without_grants(text: str, grants: list[list[str]]) -> str:
@@ -21,14 +21,13 @@ def without_grants(text: str, grants: list[list[str]]) -> str:
     return "\n".join(kept)
 
 
-def revoke_grants(grants: list[list[str]]) -> None:
-    with lock("state"):
-        state = State()
-        state.problems = [problem for problem in state.problems if problem["kind"] not in ("user", "sshd", "fetch", "declaration")]
+def revoke_grants(grants: list[list[str]]) -> State:
+    with locked_state() as state:
+        state.problems = [problem for problem in state.problems if problem["kind"] not in ("user", "shell", "sshd", "fetch", "declaration")]
         refresh(state)
         text = without_grants(state.text, grants)
         if text != state.text:
             # It has to be newer than what is published, which the next boot fetches again.
             state.offer(text, state.time + 0.001)
         converge(state, with_mounts=False)
-        state.save()
+    return state

@@ -9,11 +9,13 @@ from contextlib import contextmanager
 from typing import Any
 
 from .declaration import Declaration
-from .system import STATE, Waiting, read, write
+from .parts import WITH_LIVE
+from .reserve import keep_reserve, release_reserve
+from .system import STATE, Waiting, lock, read, write
 
 
 class State:
-    """The contents of state.json. Use it only while holding the lock `state`."""
+    """The contents of state.json. Change it only in locked_state()."""
 
     def __init__(self) -> None:
         self.text = ""  # the newest declaration
@@ -29,6 +31,10 @@ class State:
         self.mounts: list[str] = []  # the paths whose fstab lines are managed
         self.released: dict[str, float] = {}  # when a path was unmounted for a detach
         self.problems: list[dict[str, Any]] = []
+        self.failures: dict[str, dict[str, Any]] = {}  # the problem of each package whose last installation failed
+        self.stopped: dict[str, list[str]] = {}  # the services that wait for a mount, by its path
+        self.attempt = 0.0  # identifies the apply that last asked for the packages
+        self.docker: list[str] = []  # the users whom this program has added to the group docker
         self.notices: dict[str, str] = {}  # by the path that each is about
         vars(self).update(json.loads(read(STATE + "state.json") or "{}"))
 
@@ -54,3 +60,17 @@ class State:
             yield
         except Exception as error:
             self.problems.append({"kind": kind, "name": name, "message": str(error), "waiting": isinstance(error, Waiting)})
+
+
+@contextmanager
+def locked_state() -> Iterator[State]:
+    """Saves it at the end. If that fails, the caller still has the problems to report."""
+    with lock("state"):
+        if WITH_LIVE:
+            release_reserve()
+        state = State()
+        yield state
+        with state.step("mount", "/"):
+            state.save()
+        if WITH_LIVE:
+            keep_reserve()

@@ -6,11 +6,14 @@ import fcntl
 import hashlib
 import os
 import subprocess
+import sys
+import time
 from contextlib import suppress
 from typing import IO
 
 STATE = "/var/lib/csis/"
 PROGRAM = "/usr/local/sbin/csis-reconcile"
+RETRY = 75  # the exit code after which systemd starts a unit again
 
 
 class Problem(Exception):
@@ -24,6 +27,7 @@ class Waiting(Problem):
 def prepare_process() -> None:
     os.umask(0o22)
     os.chdir("/")
+    os.environ["NEEDRESTART_SUSPEND"] = "1"  # or Ubuntu restarts services after apt, also the one that runs it
     os.environ["PATH"] = os.environ.get("PATH", "/usr/bin") + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 
 
@@ -42,6 +46,10 @@ def try_run(*command: object) -> None:
     """For commands that only some systems have or need."""
     with suppress(Problem, OSError):
         run(*command)
+
+
+def is_active(unit: str) -> bool:
+    return run("systemctl", "is-active", unit, ok=(0, 3, 4)).strip() == "active"
 
 
 def read(path: str) -> str:
@@ -66,6 +74,36 @@ def write(path: str, text: str, mode: int = 0o644) -> None:
     descriptor = os.open(directory, os.O_RDONLY)
     os.fsync(descriptor)
     os.close(descriptor)
+
+
+def write_keys(path: str, text: str, mode: int = 0o644) -> None:
+    """On a full disk it reuses the file's own blocks, because a revoked key must not stay."""
+    try:
+        write(path, text, mode)
+    except OSError:
+        if not os.path.exists(path):
+            raise
+        with open(path, "r+b") as file:
+            file.write(os.fsencode(text))
+            file.truncate()
+
+
+def install_program(source: str) -> bool:
+    """Whether it is new. Users run it too, as `csis-hold`."""
+    text = f"#!{sys.executable} -I\n{source}"
+    is_new = read(PROGRAM) != text
+    write(PROGRAM, text, 0o755)
+    return is_new
+
+
+def is_full(path: str, mebibytes: int = 8) -> bool:
+    facts = os.statvfs(path)
+    return facts.f_bavail * facts.f_frsize < mebibytes << 20
+
+
+def wait_limit(seconds: int) -> float:
+    """When to give up, by the monotonic clock."""
+    return time.monotonic() + int(os.environ.get("CSIS_MOUNT_WAIT", seconds))
 
 
 def remove(*paths: str) -> None:

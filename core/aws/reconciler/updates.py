@@ -7,14 +7,16 @@ import json
 import os
 import shutil
 import time
+from contextlib import suppress
 
 from .declaration import Declaration
 from .hold import utc
 from .state import State
-from .system import STATE, Problem, lock, read, run, try_run, write
+from .system import STATE, Problem, read, run, try_run, write
 
 # A driver works only with the kernel that it was built for, and its libraries only with the loaded driver.
 GPU_PACKAGES = ("kernel", "kmod-nvidia", "linux-", "nvidia", "libnvidia", "cuda")
+LAST_ATTEMPT = "/run/csis/updated"
 GPU_HOLD = "/etc/apt/apt.conf.d/51csis-gpu"
 
 
@@ -27,9 +29,13 @@ def install_security_updates() -> None:
         run("apt-get", "-qq", "-o", "APT::Update::Error-Mode=any", "update")
         run("unattended-upgrade")
         return
-    # Amazon Linux is locked to the release of its image, which never gets an update.
-    release = ["--releasever=latest"] if "platform:al20" in read("/etc/os-release") else []
-    run("yum", "-qy", *release, *[f"--exclude={name}*" for name in held], "upgrade", "--security")
+    run("yum", "-qy", *[f"--exclude={name}*" for name in held], "upgrade", "--security")
+
+
+def follow_latest_release(state: State) -> None:
+    """Amazon Linux is locked to the release of its image, which gets no updates. Installing from it would undo some."""
+    if Declaration(state.text).entries("updates") and "platform:al20" in read("/etc/os-release"):
+        write("/etc/dnf/vars/releasever", "latest\n")
 
 
 def needs_reboot() -> bool:
@@ -43,14 +49,21 @@ def last_update() -> dict[str, str]:
     return dict(json.loads(read(STATE + "updates.json") or "{}"))
 
 
-def update_system() -> int:
-    if not Declaration(State().text).entries("updates"):
-        return 0
-    with lock("packages"):
-        try:
-            install_security_updates()
-            result = {"time": utc(time.time())}
-        except (Problem, OSError) as error:
-            result = dict(last_update(), error=str(error))
-    write(STATE + "updates.json", json.dumps(result))
-    return int("error" in result)
+def are_updates_due() -> bool:
+    """After each start and then daily. The SSM agent uses the same package manager, so a failure is retried sooner."""
+    pause = 3000 if "error" in last_update() else 86000
+    return bool(Declaration(State().text).entries("updates")) and time.monotonic() > float(read(LAST_ATTEMPT) or "-inf") + pause
+
+
+def update_if_due() -> None:
+    if not are_updates_due():
+        return
+    write(LAST_ATTEMPT, str(time.monotonic()))
+    try:
+        follow_latest_release(State())
+        install_security_updates()
+        result = {"time": utc(time.time())}
+    except (Problem, OSError) as error:
+        result = dict(last_update(), error=str(error))
+    with suppress(OSError):
+        write(STATE + "updates.json", json.dumps(result))

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Takes over an instance from the scripts of version 0.3 and earlier."""
+"""Takes over an instance from the basic launch script, or from an earlier version."""
 
 import glob
 import os
@@ -46,6 +46,8 @@ def take_over(state: State, launched: Declaration) -> None:
     if not state.launch:
         adopt_accounts(state, launched)
         adopt_first_boot(state)
+    if "the image had" in state.notices.get("/home.before-mount", ""):  # as version 0.4 noted
+        del state.notices["/home.before-mount"]
     state.save()
 
 

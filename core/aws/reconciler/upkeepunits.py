@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Installs the program of upkeep.py with its systemd units, and describes what it does."""
+"""Installs the systemd units of idle stop and updates, and describes what they do."""
 
 import json
 import os
@@ -10,40 +10,31 @@ from .declaration import Declaration
 from .hold import IDLE, held_until, utc
 from .packages import is_installed
 from .state import State
-from .system import read, run, write
+from .system import PROGRAM, Problem, is_active, read, run, write
 from .updates import last_update, needs_reboot
 
-UPKEEP = "/usr/local/bin/csis-hold"
+HOLD = "/usr/local/bin/csis-hold"
 UNITS = {
-    "csis-idle.service": f"[Service]\nExecStart={UPKEEP} --watch\nRestart=always\nRestartSec=60\n[Install]\nWantedBy=multi-user.target\n",
-    # The SSM agent updates itself with the same package manager, so a failure is retried.
-    "csis-updates.service": "[Unit]\nWants=network-online.target\nAfter=network-online.target\nStartLimitIntervalSec=6h\n"
-    f"StartLimitBurst=3\n[Service]\nExecStart={UPKEEP} --update\nRestart=on-failure\nRestartSec=10min\nKillMode=process\n",
-    # An instance that is usually stopped would miss a fixed time of day.
-    "csis-updates.timer": "[Timer]\nOnActiveSec=2min\nOnUnitInactiveSec=1d\n[Install]\nWantedBy=timers.target\n",
+    "csis-idle.service": f"[Service]\nExecStart={PROGRAM} watch\nRestart=always\nRestartSec=60\n[Install]\nWantedBy=multi-user.target\n",
+    "csis-updates.service": f"[Service]\nExecStart={PROGRAM} updates\nKillMode=process\n",
+    "csis-updates.timer": "[Timer]\nOnActiveSec=1h\nOnUnitActiveSec=1h\n[Install]\nWantedBy=timers.target\n",
 }
 UNIT_OF_ENTRY = {"idle": "csis-idle.service", "updates": "csis-updates.timer"}
 
 
 def is_unit_running(unit: str) -> bool:
-    return os.path.exists(UPKEEP) and run("systemctl", "is-active", unit, ok=(0, 3, 4)).strip() == "active"
+    return os.path.exists(HOLD) and is_active(unit)
 
 
-def install_upkeep(program: str) -> None:
+def install_upkeep(is_new: bool) -> None:
     """Both units stay enabled and follow the declaration, so a change also reaches an instance that was stopped."""
-    is_new = read(UPKEEP) != program
-    write(UPKEEP, program, 0o755)
+    write(HOLD, f'#!/bin/sh\nexec {PROGRAM} hold "$@"\n', 0o755)
     write("/etc/profile.d/csis-idle.sh", f"case $- in *i*) cat {IDLE}notice 2>/dev/null || : ;; esac\n")
     for name, text in UNITS.items():
         write("/etc/systemd/system/" + name, text)
     if is_new or not all(map(is_unit_running, UNIT_OF_ENTRY.values())):
         run("systemctl", "enable", *UNIT_OF_ENTRY.values())
         run("systemctl", "restart", *UNIT_OF_ENTRY.values())
-
-
-def start_first_update(declaration: Declaration) -> None:
-    if declaration.entries("updates") and "time" not in last_update():
-        run("systemctl", "start", "--no-block", "csis-updates.service")
 
 
 def describe_upkeep(state: State, declaration: Declaration) -> dict[str, Any]:
@@ -53,6 +44,10 @@ def describe_upkeep(state: State, declaration: Declaration) -> dict[str, Any]:
         with state.step("package", name):
             if source == "-" and is_installed(name, source):
                 entries.append(f"package {name} -")
+    with state.step("docker"):
+        # Until its last user has left the group, it counts as being in effect.
+        if state.docker or (declaration.entries("docker") and is_active("docker")):
+            entries.append("docker 1")
     report: dict[str, Any] = {"entries": entries}
     for kind, unit in UNIT_OF_ENTRY.items():
         with state.step(kind):
@@ -60,6 +55,8 @@ def describe_upkeep(state: State, declaration: Declaration) -> dict[str, Any]:
                 entries.append(f"{kind} {declaration.entries(kind)[0][0]}")
                 if kind == "idle":
                     report[kind] = dict(json.loads(read(IDLE + "status") or "{}"), hold=utc(held_until()) if held_until() else "")
+                    if report[kind].get("error"):
+                        raise Problem("a check fails: " + report[kind]["error"])
                 else:
                     report[kind] = dict(last_update(), reboot=needs_reboot())
     return report

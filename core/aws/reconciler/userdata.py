@@ -9,6 +9,7 @@ import subprocess
 import time
 from contextlib import suppress
 
+from .state import State
 from .system import STATE, lock, read, write
 
 
@@ -19,19 +20,16 @@ def wait_for_rpm() -> None:
             fcntl.lockf(file, fcntl.LOCK_EX)
 
 
-def run_userdata(gid: str) -> int | None:
-    """Returns the exit code, or None if the script has been started before."""
+def run_userdata() -> None:
     with suppress(BlockingIOError), lock("userdata", fcntl.LOCK_NB):
         if read(STATE + "userdata.result") != "waiting":
-            return None
+            return
         wait_for_rpm()
         write(STATE + "userdata.result", "started")
-        environment = dict(os.environ, HOME="/root", USER="root", GID=gid)
+        environment = dict(os.environ, HOME="/root", USER="root", GID=State().gid)
         code = subprocess.call(["bash", "-euo", "pipefail", STATE + "userdata"], stdin=subprocess.DEVNULL, env=environment)
         if code:
             write(STATE + "launch-failed", f"csis-launch: FAILED: userdata exited with code {code}\n")
         else:
             write(STATE + "launch-applied", time.strftime("%FT%TZ\n", time.gmtime()))
         write(STATE + "userdata.result", str(code))
-        return code
-    return None

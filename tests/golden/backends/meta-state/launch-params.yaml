@@ -27,4 +27,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: a070c73ea99b3bd6cf773d56711096c4b58013ce1b970944fafd93388433eda2
+    user_data_sha256: 96161327553e69cfd6a3cbcee27f4df993a3a018332192e057a6819dbb9f2ba8

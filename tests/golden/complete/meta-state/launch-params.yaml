@@ -41,7 +41,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 452ffe581af5b40de974f30c26c3558b49a90e4e87b60130d24fd73b0e06999b
+    user_data_sha256: 951ac0a14d49c6fb2540060d71745b71e28b0837fa1c0a6e4294d013e5e5dbd3
     userdata: '# Shell variables are written as in any script.
 
       echo "results at ${HOSTNAME:-here}" > /etc/motd'
@@ -66,7 +66,7 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: null
-    user_data_sha256: 25676bfeda56fe3b71e71b1f0da2efc90ca296f6b2e863cb80e1347c7627302e
+    user_data_sha256: 55dcb6836ff0927ed21ecc399a6194f80c66d229f5d88a0643e7b751f5a8ac47
   kiosk-trial:
     build: unbound
     enrollment: {}
@@ -80,7 +80,7 @@ instances:
     mounts: []
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 9bedae1f0e2000ec2efce46fa677a3054dd831a41a6ccd7333b40b2fa15eb3a1
+    user_data_sha256: a4157224e8a1c961d4903f4de7fc99972f588fc1cfde8fd6724ea19da64e4287
   training:
     build: unbound
     enrollment: {}
@@ -101,4 +101,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: cad233517f9cb7d2dffe4d9d72a0ecf08500efcae686cdc2bc45b0c7e8c70b5d
+    user_data_sha256: 39e991741bd14b6819c3eed43b38af0ece0339067256c31a0fe28e826a2c16c5

@@ -3,6 +3,7 @@ instances:
     build: unbound
     enrollment: {}
     ephemeral: false
+    fetches_program: true
     group: research
     hostname: analysis-001
     identity_type: posix
@@ -27,11 +28,12 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 20ed0d0ebe62234392ed92758a303f92a85eb8b5a9391fd909504530f5e6d73d
+    user_data_sha256: 055043a94a23d548053422d2d758002321a9e0bc6ed68e1774750faa47ab2b2a
   notebook:
     build: unbound
     enrollment: {}
     ephemeral: false
+    fetches_program: true
     group: research
     hostname: notebook-001
     identity_type: posix
@@ -48,5 +50,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: d8c01cf2d8434ebf22cc94485971f8f3e8d7fd83c3735b14477306eefa2c9394
+    user_data_sha256: 980828ec283faea576241fb1891b95eaf62284b37626934152e52f78755e8ef8
     userdata: echo "welcome to $(hostname)" > /etc/motd

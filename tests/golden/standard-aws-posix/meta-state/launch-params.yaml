@@ -3,6 +3,7 @@ instances:
     build: unbound
     enrollment: {}
     ephemeral: false
+    fetches_program: true
     group: analysts
     hostname: analysis-001
     identity_type: posix
@@ -26,12 +27,13 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: af0860dc635689ffa15ca58e60abb961c80f5ec0ec602a78d9498ec7db0b1bf9
+    user_data_sha256: 6cac923d1027a93365b3903e591c56d1e29579b7840255f9cd74b00eff7d153d
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
     enrollment: {}
     ephemeral: false
+    fetches_program: true
     group: engineering
     hostname: app-001
     identity_type: posix
@@ -55,11 +57,12 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 2823d7bb13326fbe91e72e42eb98f9b9ceee3b2080d3baebe8ae5dcc58afe900
+    user_data_sha256: a58091452e5c99cc1c4f34cd23caad9a32d9886ee7944f34b5c40dccd4d36b12
   db:
     build: unbound
     enrollment: {}
     ephemeral: false
+    fetches_program: true
     group: engineering
     hostname: db-001
     identity_type: posix
@@ -84,4 +87,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: e5b180b9119410eadb0ce32fead0706f843fe9dc73258e75937b22cd9d011fd1
+    user_data_sha256: d790cefef639da16596cb67d8d7885d08869c16f00e57bd4032c354fb2023fee

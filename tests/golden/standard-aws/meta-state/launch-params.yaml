@@ -3,6 +3,7 @@ instances:
     build: unbound
     enrollment: {}
     ephemeral: false
+    fetches_program: true
     group: operators
     hostname: app-001
     identity_type: posix
@@ -19,11 +20,12 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 4b24605b3c38bcb1862352f72cd8cdfbef01c55530f0d1b78b93e28b21d52ebd
+    user_data_sha256: 4e53929f8b064cc9122ca6cdeb566fd6dd958a42df674412c09a9909db6c7f6e
   db:
     build: unbound
     enrollment: {}
     ephemeral: false
+    fetches_program: true
     group: operators
     hostname: db-001
     identity_type: posix
@@ -41,4 +43,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 134386bad3ef24ac05fa29f21d05c98194cc64b0901ec927da342041809b0a04
+    user_data_sha256: cd7ac5e3bc58f32ad6738c3aa81efc6cdb3c2768bc5855231f837b01e2fa9988

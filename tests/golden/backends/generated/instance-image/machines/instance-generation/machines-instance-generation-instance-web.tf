@@ -10,7 +10,7 @@ module "instance_web" {
   associate_public_ip_address = false
   vpc_security_group_ids      = [aws_security_group.csis_instances.id]
   subnet_id                   = "subnet-11111111"
-  user_data = templatefile("${path.module}/user-data-web.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-web.sh.tftpl", {
     "ebs" = {
       "data" = {
         "device_name" = "/dev/xvdf"
@@ -24,8 +24,9 @@ module "instance_web" {
       }
     }
     "group_gid"            = 5001
+    "program"              = base64gzip(file("${path.module}/reconciler-ebs-efs-userdata.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   ebs_volumes = {
     "data" = {
       "device_name" = "/dev/xvdf"

@@ -11,7 +11,7 @@ module "instance_far" {
   vpc_security_group_ids      = [aws_security_group.csis_instances.id]
   subnet_id                   = "subnet-0c0c0c0c0c0c00031"
   tags                        = { "csis_config" = "complete" }
-  user_data = templatefile("${path.module}/user-data-far.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-far.sh.tftpl", {
     "ebs" = {
       "oregon-scratch" = {
         "device_name" = "/dev/xvdf"
@@ -20,8 +20,9 @@ module "instance_far" {
     }
     "efs"                  = {}
     "group_gid"            = 5002
+    "program"              = base64gzip(file("${path.module}/reconciler-ebs-userdata.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   ebs_volumes = {
     "oregon-scratch" = {
       "device_name" = "/dev/xvdf"

@@ -12,7 +12,7 @@ module "instance_analysis" {
   subnet_id                   = "subnet-0c0c0c0c0c0c00021"
   iam_instance_profile        = "CompleteSession"
   tags                        = { "Role" = "analysis", "csis_config" = "complete" }
-  user_data = templatefile("${path.module}/user-data-analysis.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-analysis.sh.tftpl", {
     "ebs" = {
       "results" = {
         "device_name" = "/dev/xvdf"
@@ -30,8 +30,9 @@ module "instance_analysis" {
       }
     }
     "group_gid"            = 5002
+    "program"              = base64gzip(file("${path.module}/reconciler-ebs-efs-userdata.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   ebs_volumes = {
     "results" = {
       "device_name" = "/dev/xvdf"

@@ -13,10 +13,11 @@ module "instance_kiosk_trial" {
   subnet_id                   = "subnet-0c0c0c0c0c0c00021"
   iam_instance_profile        = "CompleteSession"
   tags                        = { "csis_config" = "complete" }
-  user_data = templatefile("${path.module}/user-data-kiosk_trial.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-kiosk_trial.sh.tftpl", {
     "ebs"                  = {}
     "efs"                  = {}
     "group_gid"            = 5003
+    "program"              = base64gzip(file("${path.module}/reconciler-userdata.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
 }

@@ -12,7 +12,7 @@ module "instance_training" {
   subnet_id                   = "subnet-0c0c0c0c0c0c00021"
   iam_instance_profile        = "CompleteSession"
   tags                        = { "csis_config" = "complete" }
-  user_data = templatefile("${path.module}/user-data-training.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-training.sh.tftpl", {
     "ebs" = {}
     "efs" = {
       "homes" = {
@@ -21,6 +21,7 @@ module "instance_training" {
       }
     }
     "group_gid"            = 5002
+    "program"              = base64gzip(file("${path.module}/reconciler-efs-userdata.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
 }

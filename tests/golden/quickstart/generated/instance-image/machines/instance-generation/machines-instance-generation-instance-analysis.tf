@@ -11,7 +11,7 @@ module "instance_analysis" {
   subnet_id                   = "subnet-0a1b2c3d4e5f60021"
   iam_instance_profile        = "QuickstartSession"
   tags                        = { "Role" = "analysis", "csis_config" = "quickstart" }
-  user_data = templatefile("${path.module}/user-data-analysis.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-analysis.sh.tftpl", {
     "ebs" = {
       "results" = {
         "device_name" = "/dev/xvdf"
@@ -25,8 +25,9 @@ module "instance_analysis" {
       }
     }
     "group_gid"            = 5002
+    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   ebs_volumes = {
     "results" = {
       "device_name" = "/dev/xvdf"

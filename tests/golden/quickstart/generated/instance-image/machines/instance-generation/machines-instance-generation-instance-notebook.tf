@@ -11,7 +11,7 @@ module "instance_notebook" {
   subnet_id                   = "subnet-0a1b2c3d4e5f60021"
   iam_instance_profile        = "QuickstartSession"
   tags                        = { "csis_config" = "quickstart" }
-  user_data = templatefile("${path.module}/user-data-notebook.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-notebook.sh.tftpl", {
     "ebs" = {}
     "efs" = {
       "homes" = {
@@ -20,8 +20,9 @@ module "instance_notebook" {
       }
     }
     "group_gid"            = 5002
+    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   accounts = [
     "accounts 1",
     "group research 5002",

@@ -11,7 +11,7 @@ module "instance_analysis" {
   subnet_id                   = "subnet-0e2e2e2e2e2e00021"
   iam_instance_profile        = "StandardSession"
   tags                        = { "Role" = "analysis", "csis_config" = "standard-aws-posix" }
-  user_data = templatefile("${path.module}/user-data-analysis.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-analysis.sh.tftpl", {
     "ebs" = {}
     "efs" = {
       "datasets" = {
@@ -24,8 +24,9 @@ module "instance_analysis" {
       }
     }
     "group_gid"            = 5003
+    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   accounts = [
     "accounts 1",
     "group analysts 5003",

@@ -11,7 +11,7 @@ module "instance_app" {
   subnet_id                   = "subnet-0e2e2e2e2e2e00021"
   iam_instance_profile        = "StandardSession"
   tags                        = { "Role" = "app", "csis_config" = "standard-aws-posix" }
-  user_data = templatefile("${path.module}/user-data-app.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-app.sh.tftpl", {
     "ebs" = {}
     "efs" = {
       "homes" = {
@@ -20,8 +20,9 @@ module "instance_app" {
       }
     }
     "group_gid"            = 5002
+    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   accounts = [
     "accounts 1",
     "group engineering 5002",

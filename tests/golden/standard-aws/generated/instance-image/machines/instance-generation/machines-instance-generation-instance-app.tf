@@ -11,12 +11,13 @@ module "instance_app" {
   subnet_id                   = "subnet-0d1d1d1d1d1d00021"
   iam_instance_profile        = "StandardSession"
   tags                        = { "Role" = "app", "csis_config" = "standard-aws" }
-  user_data = templatefile("${path.module}/user-data-app.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-app.sh.tftpl", {
     "ebs"                  = {}
     "efs"                  = {}
     "group_gid"            = 5001
+    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   accounts = [
     "accounts 1",
     "group operators 5001",

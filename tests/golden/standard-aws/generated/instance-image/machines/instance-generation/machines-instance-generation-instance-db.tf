@@ -11,7 +11,7 @@ module "instance_db" {
   subnet_id                   = "subnet-0d1d1d1d1d1d00021"
   iam_instance_profile        = "StandardSession"
   tags                        = { "Role" = "database", "csis_config" = "standard-aws" }
-  user_data = templatefile("${path.module}/user-data-db.sh.tftpl", {
+  user_data = sensitive(templatefile("${path.module}/user-data-db.sh.tftpl", {
     "ebs" = {
       "database" = {
         "device_name" = "/dev/xvdf"
@@ -20,8 +20,9 @@ module "instance_db" {
     }
     "efs"                  = {}
     "group_gid"            = 5001
+    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
     "sft_enrollment_token" = ""
-  })
+  }))
   ebs_volumes = {
     "database" = {
       "device_name" = "/dev/xvdf"

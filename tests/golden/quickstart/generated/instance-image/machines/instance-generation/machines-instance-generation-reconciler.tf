@@ -1,0 +1,26 @@
+# New instances fetch reconciler.py from these parameters, and check its digest.
+locals {
+  reconciler      = base64gzip(file("${path.module}/reconciler.py"))
+  reconciler_part = ceil(length(local.reconciler) / 8)
+}
+resource "aws_ssm_parameter" "csis_reconciler" {
+  provider = aws.machines
+  for_each = {
+    "0" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/0"
+    "1" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/1"
+    "2" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/2"
+    "3" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/3"
+    "4" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/4"
+    "5" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/5"
+    "6" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/6"
+    "7" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/7"
+  }
+  name      = each.value
+  type      = "String"
+  value     = "8 ${sha256(local.reconciler)} ${substr(local.reconciler, basename(each.key) * local.reconciler_part, local.reconciler_part)}"
+  overwrite = true
+  tags      = { "csis_config" = "quickstart" }
+  lifecycle {
+    ignore_changes = [overwrite]
+  }
+}

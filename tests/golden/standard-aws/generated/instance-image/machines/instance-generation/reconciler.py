@@ -1,0 +1,1 @@
+# The reconciler of CSIS Studio. Its commented source is core/aws/reconciler.
