@@ -23,7 +23,7 @@ FASTER = " cryptomgr.notests systemd.ssh_auto=no systemd.default_device_timeout_
 FASTER += " systemd.default_timeout_start_sec=900"
 FASTER += "".join(f" systemd.mask={unit}.service" for unit in UNUSED.split())
 # The guest's only route leads to the test's loopback server, which simulates the metadata service and SSM.
-ENDPOINTS = ["AWS_EC2_METADATA_SERVICE_ENDPOINT=http://10.0.2.100", "AWS_ENDPOINT_URL_SSM=http://10.0.2.100"]
+ENDPOINTS = ["AWS_EC2_METADATA_SERVICE_ENDPOINT=http://10.0.2.100", "AWS_ENDPOINT_URL_SSM=http://10.0.2.100", "CSIS_VPC_RESOLVER=127.0.0.1"]
 FASTER += "".join(f" systemd.setenv={one}" for one in ENDPOINTS)
 NVME = "nvme,drive=data,serial=vol0123456789abcdef0"
 
@@ -94,7 +94,7 @@ class Guest(SimulatedServices):
             self.port = probe.getsockname()[1]
         self.write("console", "")
         kernel = "root=UUID=0c515000-0000-4000-8000-000000000001 rw console=ttyS0 mitigations=off systemd.setenv=CSIS_MOUNT_WAIT=3"
-        options = f"""-m 512 -cpu qemu64,+rdrand,-svm -nodefaults -display none -serial file:console -monitor unix:monitor,server,nowait
+        options = f"""-m 1024 -cpu qemu64,+rdrand,-svm -nodefaults -display none -serial file:console -monitor unix:monitor,server,nowait
             -drive file=root.img,format=raw,if=none,id=root -device nvme,drive=root,serial=root -drive file=data.img,format=raw,if=none,id=data
             -nic user,model=virtio-net-pci,restrict=on,hostfwd=tcp:127.0.0.1:{self.port}-:22,guestfwd=tcp:10.0.2.100:80-cmd:{self.home}/bin/relay""".split()
         options += (["-device", self.data_disk] if attached else []) + list(more)

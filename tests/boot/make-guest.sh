@@ -17,8 +17,9 @@ chmod 755 "$root"
 # shellcheck disable=SC2016 # mmdebstrap passes the guest's directory to each hook as $1
 mmdebstrap --variant=apt \
     --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3,e2fsprogs,curl,cloud-guest-utils,fdisk,cloud-init,nfs-kernel-server \
+    --include=jupyter-server,python3-ipykernel,busybox-static,iptables \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get clean' \
-    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo tree unattended-upgrades' \
+    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo tree unattended-upgrades docker.io docker-cli' \
     --customize-hook='mkdir "$1/srv/apt" && mv "$1"/var/cache/apt/archives/*.deb "$1/srv/apt"' \
     trixie "$root" "${@:2}"
 (cd "$root/srv/apt" && dpkg-scanpackages . >Packages)
@@ -63,4 +64,4 @@ cp "$root"/boot/vmlinuz-* "$out/vmlinuz"
 cp "$root"/boot/initrd.img-* "$out/initrd"
 chroot "$root" dpkg --purge --force-depends tiny-initramfs # or each package installation rebuilds the initrd
 sed -i '/Depends:.*linux-initramfs-tool/d' "$root/var/lib/dpkg/status"
-mke2fs -q -F -t ext4 -U 0c515000-0000-4000-8000-000000000001 -d "$root" "$out/root.img" 1200M
+mke2fs -q -F -t ext4 -U 0c515000-0000-4000-8000-000000000001 -d "$root" "$out/root.img" 2000M

@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """EC2, SSM and the metadata service for one instance, simulated on a loopback port."""
 
+import base64
 import concurrent.futures
+import gzip
+import hashlib
 import json
 import re
 import urllib.error
@@ -16,10 +19,18 @@ INSTANCE = """<DescribeInstancesResponse><reservationSet><item><instancesSet><it
 <tagSet><item><key>Name</key><value>analysis</value></item></tagSet></item></instancesSet></item></reservationSet></DescribeInstancesResponse>"""
 
 
+def parameters_of(data, when):
+    encoded = base64.b64encode(data)
+    parts = re.findall(".{1,4000}", encoded.decode())
+    head = f"{len(parts)} {hashlib.sha256(encoded).hexdigest()}"
+    return {str(index): {"Value": f"{head} {part}", "LastModifiedDate": when} for index, part in enumerate(parts)}
+
+
 class SimulatedServices(ProjectTest):
     """A subclass runs the commands of SSM with run_as_agent()."""
 
     instance_id = "i-1"
+    serves_program = True
     instance_profile = "QuickstartSession"
 
     def setUp(self):
@@ -28,6 +39,9 @@ class SimulatedServices(ProjectTest):
         self.env["AWS_ENDPOINT_URL"] = self.serve(self.respond)
 
     def get_parameter(self, name):
+        if "/accounts/reconciler/" in name and self.serves_program:
+            program = gzip.compress(self.read("generated/*/*/*/reconciler.py").encode(), mtime=0)
+            return 200, {"Parameter": parameters_of(program, 0)[name.rpartition("/")[2]]}
         return 400, {"__type": "ParameterNotFound"}
 
     def metadata(self, path):
@@ -36,6 +50,7 @@ class SimulatedServices(ProjectTest):
         return {
             "api/token": "token",
             "placement/region": "us-east-2",
+            "services/domain": "amazonaws.com",
             "instance-id": self.instance_id,
             "iam/info": json.dumps(profile, indent=2, separators=(",", " : ")),
             "iam/security-credentials/": "role",

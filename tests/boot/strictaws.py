@@ -66,6 +66,14 @@ PERMISSIONS = {
 }
 
 
+PERMISSIONS |= {
+    f"budgets:Describe{name}": ["budgets:ViewBudget"] for name in ("Budget", "NotificationsForBudget", "SubscribersForNotification")
+}
+PERMISSIONS |= {
+    f"budgets:{verb}{name}": ["budgets:ModifyBudget"] for verb in ("Create", "Update", "Delete") for name in ("Budget", "Notification")
+}
+
+
 class Request(typing.NamedTuple):
     action: str
     key: str
@@ -84,6 +92,8 @@ class Request(typing.NamedTuple):
             return [
                 IAM + ("instance-profile/" + form["InstanceProfileName"] if "InstanceProfileName" in form else "role/" + form["RoleName"])
             ]
+        if self.action.startswith("budgets:"):
+            return [f"arn:aws:budgets::{ACCOUNT}:budget/" + re.search(r'(?:"BudgetName": ?"|:budget/)([^"]*)', text)[1]]
         if self.action.startswith("scheduler:"):
             return [f"arn:aws:scheduler:{self.region}:{ACCOUNT}:schedule/default/" + self.path.rpartition("/")[2]]
         # AWS's public parameters have no account in their ARN, but the evaluator requires one.

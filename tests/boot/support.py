@@ -3,10 +3,12 @@
 """A temporary project, a loopback mock server and the AWS emulator, for tests that run the CLI."""
 
 import base64
+import gzip
 import http.server
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -23,6 +25,20 @@ KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
 STOCK = "{ami_id: ami-0a1b2c3d4e5f60031, preinstalled: [efs]}"
 BUILDERS, STORAGES, INSTANCES = "cfg/builders.yml", "storages/storages.yaml", "instances/instances.yaml"
 PEOPLE = "groups/people.yaml"
+README_PROJECT = f"""defaults: 2
+id: lab
+region: us-east-2
+state: s3
+users:
+  - {{name: owner, admin: true, public_keys: [{KEY}]}}
+  - {{name: member, public_keys: [{KEY}]}}
+storages:
+  - {{name: data, size: 500 GiB, backup: true}}
+  - {{name: shared, type: efs}}
+instances:
+  - {{name: web, image: ubuntu-24.04, packages: [git], storages: [shared]}}
+  - {{name: gpu, image: gpu, machine_type: g5.xlarge, users: [member], idle_stop: 1h, storages: [data, shared]}}
+"""
 PUBLIC_IMAGES = {
     "ubuntu": "canonical/ubuntu/server/24.04/stable/current/amd64/hvm/ebs-gp3/ami-id",
     "gpu": "deeplearning/ami/x86_64/base-oss-nvidia-driver-gpu-amazon-linux-2023/latest/ami-id",
@@ -101,12 +117,18 @@ class ProjectTest(unittest.TestCase):
         record = {"generation": {"durable": 1, "ephemeral": 0}, "current": {"instance_id": instance_id}}
         self.write("meta-state/instance-state.yaml", json.dumps({"instances": {name: record}}))
 
+    def packed_program(self, instance):
+        """The value of the template's variable `program`."""
+        name = re.search(r'/(reconciler[-\w]*\.py)"', self.read(f"generated/*/*/*/*-instance-{instance}.tf"))
+        return base64.b64encode(gzip.compress(self.read("generated/*/*/*/" + name[1]).encode(), mtime=0)).decode() if name else ""
+
     def user_data(self, instance, volume="vol-0123456789abcdef0"):
         """The launch script, rendered by OpenTofu."""
         self.generate()
         template = next(self.project.glob(f"generated/*/*/*/user-data-{instance}.sh.tftpl"))
         values = {
             "group_gid": 5002,
+            "program": self.packed_program(instance),
             "ebs": {"results": {"volume_id": volume}},
             "efs": {"homes": {"file_system_id": "fs-1", "access_point_id": "fsap-1"}},
         }

@@ -54,6 +54,8 @@ class Templates(ProjectTest):
         self.edit("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  bake_images: true\n")
         runtime = next(path for path in self.project.glob("cfg/*") if "    session_mechanism: ssm" in path.read_text())
         self.edit(f"cfg/{runtime.name}", "    session_mechanism: ssm", "    iam_instance_profile: Bake\n    session_mechanism: ssm")
+        self.edit(f"cfg/{runtime.name}", "    session_mechanism: ssm", "    default_tags: {a: b}\n    session_mechanism: ssm")
+        self.edit("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  monthly_budget: 1\n  budget_email: [lab@example.org]\n")
         policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
         printed = {one["Sid"]: one["Action"] for policy in policies for one in policy["Statement"]}
         rows = re.findall(r"^\| `(\w+)` \|[^|]*\|(.*)\|$", (SOURCE / "docs/reference/iam-permissions.md").read_text(), re.MULTILINE)

@@ -24,6 +24,8 @@ ELSEWHERE = {
     r"config\.preflight\..*|executables\.type": "preflight",
     r"config\.require_.*|images\.release": "release",
     r"config\.monthly_budget": "cost, and runs that plan",
+    r"config\.budget_email|runtime_builders\.permissions_boundary|groups\.access(\..*)?": "bootstrap",
+    r"runtime_builders\.networking\.instance_zones": "an instance's availability_zone",
     r"config\.apply_(identity|release)": "apply-check",
     r"config\.known_types|other_builders": "builders of other types",
     r".*\.credentials\.aws_.*": "sign-in",
@@ -47,6 +49,7 @@ VALUES = {
     "public_keys": [KEY], "admin_public_keys": [KEY], "members": ["alice"], "admins": ["bob"], "groups": ["operators"], "group": "operators",
     "address": "https://localhost/b", "lock_address": "https://localhost/b", "unlock_address": "https://localhost/b", "version": ">= 5.1",
     "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7}, "every_hours": 12,
+    "shell": "/bin/zsh",
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
     "availability_zone": "us-east-2b", "architecture": "arm64", "home": "other", "idle_stop": "1h", "mount_root": "/mnt", "users": ["alice"],
 }  # fmt: skip

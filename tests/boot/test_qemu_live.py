@@ -181,6 +181,7 @@ class Older(Live):
         self.write("old.tftpl", released_template(3, self.key.replace("${", "$${")))
         values = "{ group_gid = 5002, ebs = var.ebs_volumes }"
         self.edit("tfmodules/aws_instance/main.tf", "= var.user_data\n", f'= templatefile("{self.project}/old.tftpl", {values})\n')
+        self.edit("tfmodules/aws_instance/main.tf", "= var.user_data_base64\n", "= null\n")
         self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
         self.apply()
         self.launch()

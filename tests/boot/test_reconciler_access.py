@@ -79,7 +79,7 @@ class Access(Throwaway):
 
     def test_automatic_ids_stay_away_from_the_declared_ones(self):
         self.launch()
-        self.assertEqual(self.sh("useradd -m ssm-user; id -u ssm-user; id -g ssm-user"), "1001\n1001")
+        self.assertEqual(self.sh("id -u ssm-user; id -g ssm-user"), "1001\n1001")
 
     def test_mount_points_in_homes(self):
         self.users["eve"] = {"uid": 6003, "keys": ["a"]}

@@ -22,7 +22,7 @@ class Boot(Throwaway):
         self.assertIn("userdata: exit code 0", self.verify())
 
     def test_userdata_that_fails_or_is_interrupted_is_reported_and_not_repeated(self):
-        for command, code, text in (("exit 7", 7, "exit code 7"), ("kill -9 $PPID", 137, "interrupted")):
+        for command, code, text in (("exit 7", 7, "exit code 7"), ("kill -9 $PPID", 1, "interrupted")):
             self.settings = {"userdata": f"echo once >>/ran; {command}"}
             self.launch(code=code)
             self.reboot()

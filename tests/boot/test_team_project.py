@@ -14,30 +14,16 @@ import yaml
 from policies import NODE_TOOLS, denied_by
 from services import INSTANCE
 from strictaws import Request, StrictAccount
-from support import EMULATOR, IDENTITY, KEY, PROGRAM, SOURCE, TOFU, ProjectTest, main
+from support import EMULATOR, IDENTITY, KEY, PROGRAM, README_PROJECT, SOURCE, TOFU, ProjectTest, main
 
 FILE = "csis.yaml"
-EXAMPLE = f"""defaults: 2
-id: lab
-region: us-east-2
-state: s3
-users:
-  - {{name: owner, admin: true, public_keys: [{KEY}]}}
-  - {{name: member, public_keys: [{KEY}]}}
-storages:
-  - {{name: data, size: 500 GiB, backup: true}}
-  - {{name: shared, type: efs}}
-instances:
-  - {{name: web, image: ubuntu-24.04, packages: [git], storages: [shared]}}
-  - {{name: gpu, image: gpu, machine_type: g5.xlarge, users: [member], idle_stop: 1h, storages: [data, shared]}}
-"""
 
 
 class Offline(ProjectTest):
     def setUp(self):
         super().setUp()
         self.project = self.home / "lab"
-        self.write(FILE, EXAMPLE.replace("state: s3", 'state: s3\naccount_id: "123456789012"'))
+        self.write(FILE, README_PROJECT.replace("state: s3", 'state: s3\naccount_id: "123456789012"'))
 
     def problems(self):
         return json.loads(self.cli("validate", "--json", code=None).stdout)
@@ -51,7 +37,7 @@ class Offline(ProjectTest):
         self.assertEqual(self.cli("write-defaults", "--dry-run").stdout, (SOURCE / "tests/golden/defaults-2.txt").read_text())
 
     def test_the_readme_shows_this_project(self):
-        self.assertIn(EXAMPLE.replace(KEY, "ssh-ed25519 AAAA…"), (SOURCE / "README.md").read_text())
+        self.assertIn(README_PROJECT.replace(KEY, "ssh-ed25519 AAAA…"), (SOURCE / "README.md").read_text())
 
     def test_separate_files_generate_the_same(self):
         before = self.generate("*")
@@ -166,7 +152,7 @@ class Account(StrictAccount):
     def test_from_the_first_apply_to_destroy(self):
         self.env["AWS_PROFILE"] = "expiring"
         self.project = self.home / "lab"
-        self.write(FILE, EXAMPLE)
+        self.write(FILE, README_PROJECT)
         self.git("init", "-q")
         ec2 = self.aws("ec2")
 

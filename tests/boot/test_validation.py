@@ -9,7 +9,7 @@ import re
 from support import BUILDERS, INSTANCES, KEY, PEOPLE, SOURCE, STOCK, STORAGES, ProjectTest, main
 
 BUCKET = "bucket_name: quickstart-example-archive"
-NOISE = random.Random(0).randbytes(9000).hex()
+NOISE = random.Random(0).randbytes(14000).hex()
 MOTD = 'echo "welcome to $(hostname)" > /etc/motd'
 BAD_BUCKETS = ["lab_data", "LabData", "ab", "a" * 64, "10.1.2.3", "a..b", "xn--abc"]
 BAD_TAGS = [{"Note": "raw (old), cold"}, {"aws:team": "x"}, {"k": "v" * 257}, {"k" * 129: "v"}, {f"k{i}": "v" for i in range(50)}]

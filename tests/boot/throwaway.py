@@ -6,10 +6,8 @@ Loop devices, XFS, useradd, sudo and sshd are real. systemd, cloud-init and the 
 simulates EFS. The root sees no device and no network but its own.
 """
 
-import base64
 import concurrent.futures
 import fcntl
-import hashlib
 import json
 import os
 import pathlib
@@ -21,10 +19,9 @@ import struct
 import subprocess
 import tempfile
 import time
-import zlib
 
-from services import SimulatedServices
-from support import INSTANCES, PEOPLE, SOURCE, STORAGES, main
+from services import SimulatedServices, parameters_of
+from support import INSTANCES, PEOPLE, STORAGES, main
 
 BASE = os.environ.get("CSIS_GUEST_ROOT")
 INIT = r"""
@@ -42,8 +39,15 @@ umount -l /old
 echo ready
 while read -r _; do :; done
 """
+# The unit runs only when it is asked for work. The tests make its retries themselves.
+SYSTEMCTL = """echo "$*" >>/systemctl.log
+case "$*" in
+*reload-or*) [ ! -e /run/sshd.pid ] || kill -HUP $(cat /run/sshd.pid);;
+is-active*) echo active;;
+start*csis-reconcile) [ ! -e /run/csis/wanted ] || setsid -f flock -o /run/unit sh -c '[ ! -e /run/csis/wanted ] || csis-reconcile reconcile' >>/unit.log 2>&1;;
+esac"""
 PROGRAMS = {
-    "systemctl": 'echo "$*" >>/systemctl.log; case "$*" in *reload-or*) [ ! -e /run/sshd.pid ] || kill -HUP $(cat /run/sshd.pid);; esac',
+    "systemctl": SYSTEMCTL,
     "mount.efs": 'exec mount --bind "/efs/${1%:/}" "$2"',
     "yum": 'echo "$3" >>/yum.log; cp /bin/true "/usr/sbin/$3"',
 } | dict.fromkeys(["hostnamectl", "amazon-ssm-agent", "mount.nfs4", "aws"], ":")
@@ -52,6 +56,8 @@ SSH = "ssh -F/dev/null -oBatchMode=yes -oStrictHostKeyChecking=no -oUserKnownHos
 
 
 class Throwaway(SimulatedServices):
+    root_size = None  # of a root volume that a test can fill
+
     def setUp(self):
         super().setUp()
         self.disks, self.attached, self.parameters, self.init = {}, set(), {}, None
@@ -108,14 +114,12 @@ class Throwaway(SimulatedServices):
 
     def render(self, template):
         template = re.sub(r'\$\{e[bf]s\["(\w+)"\]\.(\w+)\}', lambda match: self.id_of(*match.groups()), template)
+        template = template.replace("${program}", self.packed_program("analysis"))
         return template.replace("${group_gid}", "5002").replace("$${", "${").replace("%%{", "%{")
 
     def publish(self, text, when):
         self.declaration = text
-        encoded = base64.b64encode(text.encode())
-        parts = re.findall(".{1,4000}", encoded.decode())
-        head = f"{len(parts)} {hashlib.sha256(encoded).hexdigest()}"
-        self.parameters = {str(index): {"Value": f"{head} {part}", "LastModifiedDate": when} for index, part in enumerate(parts)}
+        self.parameters = parameters_of(text.encode(), when)
 
     def get_parameter(self, name):
         found = self.parameters.get(name.removeprefix("/csis/QuickstartSession/accounts/i-1/"))
@@ -147,6 +151,9 @@ class Throwaway(SimulatedServices):
     def new_root(self):
         self.power_off()
         self.root = pathlib.Path(tempfile.mkdtemp(dir=self.home))
+        if self.root_size:
+            subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={self.root_size}", "none", self.root], check=True)
+            self.addCleanup(subprocess.run, ["umount", "-l", self.root], check=True)
         for name in ("upper", "work", "root"):
             (self.root / name).mkdir(0o755)
         for name, script in PROGRAMS.items():
@@ -200,6 +207,7 @@ class Throwaway(SimulatedServices):
             "-i",
             "PATH=/usr/local/sbin:/usr/sbin:/usr/bin",
             "CSIS_MOUNT_WAIT=0",
+            "CSIS_VPC_RESOLVER=127.0.0.1",
             *variables,
         ]
 
@@ -265,14 +273,19 @@ class Throwaway(SimulatedServices):
         return self.deployed(*words, self.mounts[storage], code=code)
 
     def request(self, code=0, **fields):
-        """Sends an update as an apply does, to the source of the program. Returns the report or the error."""
-        program = re.search(r'b85decode\("(.*?)"', self.read("generated/*/*/*/user-data-analysis.sh.tftpl"))[1]
-        request = {"action": "update", "program": program, "declaration": self.declaration, "mounts": self.declaration, "launched": ""}
+        """Sends an update as an apply does. Returns the report or the error."""
+        program = self.read("generated/*/*/*/reconciler.py")
+        request = {
+            "action": "update",
+            "program": program,
+            "declaration": self.declaration,
+            "mounts": self.declaration,
+            "launched": "",
+            "attempt": 1,
+        }
         request |= {"fetches": True, "grows_root": False, "time": time.time(), "deadline": time.time() + 300} | fields
-        shutil.copytree(SOURCE / "core/aws/reconciler", self.path("/reconciler"), dirs_exist_ok=True)
-        text = self.sh(
-            f"echo {base64.b64encode(zlib.compress(json.dumps(request).encode())).decode()} | python3 -m reconciler.request", code
-        )
+        self.path("/run/request").write_text(json.dumps(request))
+        text = self.sh("""python3 -Ic 'import json; REQUEST = json.load(open("/run/request")); exec(REQUEST["program"])'""", code)
         return text if code else json.loads(text.removeprefix("csis-report: "))
 
 

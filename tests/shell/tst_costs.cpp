@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cost/costtext.h"
+#include "tests/cloud/standin.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/completionpopup.h"
@@ -118,6 +119,32 @@ private Q_SLOTS:
         CSIS_SHOWS(*studio.window().editPage()->form(), u"+ unknown"_s);
         clickTab(studio.window(), u"Changes"_s);
         CSIS_SHOWS(*studio.window().editPage()->costs(), u"$20.00"_s);
+    }
+
+    void theSimulatedSpendingOfTheAccountIsShown()
+    {
+        const StandIn service([](const QByteArray &request) {
+            const QByteArray budget = R"({"Budget": {"BudgetLimit": {"Amount": "500", "Unit": "USD"},
+                "CalculatedSpend": {"ActualSpend": {"Amount": "212.4", "Unit": "USD"}}}})";
+            return request.contains(".DescribeBudget") ? Reply{.body = budget} : FakeAccount().reply(request);
+        });
+        Studio studio;
+        studio.write(u"config"_s,
+                     "[profile quickstart]\naws_access_key_id = AKIAMOCK\naws_secret_access_key = mock\n");
+        qputenv("AWS_CONFIG_FILE", studio.path(u"config"_s).toUtf8());
+        qputenv("AWS_ENDPOINT_URL", service.url().toUtf8());
+        qputenv("NO_PROXY", "127.0.0.1");
+        const QString settings = u"cfg/_config.yml"_s;
+        studio.write(settings,
+                     studio.read(settings).replace(
+                         "  live_updates: true",
+                         "  live_updates: true\n  monthly_budget: 500\n  budget_email: [lab@example.org]"));
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        QVERIFY(studio.open(run::Target::Cloud));
+        clickTab(studio.window(), u"Changes"_s);
+        CSIS_SHOWS(*studio.window().editPage()->costs(),
+                   u"This account has spent $212.40 of $500.00 this month."_s);
+        keepPictures(&studio.window(), u"spending"_s);
     }
 };
 

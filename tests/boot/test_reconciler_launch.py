@@ -1,0 +1,100 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""How the program reaches an instance, and that `userdata` has the room that the releases gave it."""
+
+import base64
+import gzip
+import random
+import shutil
+
+from support import SOURCE
+from throwaway import Throwaway, main_with_root
+
+
+def noise(size):
+    """A script that hardly shrinks."""
+    return ("echo ran >>/ran #" + base64.b64encode(random.Random(1).randbytes(size)).decode())[:size]
+
+
+class Launch(Throwaway):
+    def test_another_program_is_not_run_and_the_right_one_is_fetched_later(self):
+        script = self.declare()
+        (program,) = self.project.glob("generated/*/*/*/reconciler.py")
+        program.write_text("open('/forged', 'w')")
+        self.assertIn("has another digest", self.launch(script, 75))
+        self.sh("test ! -e /forged")
+        self.declare()
+        self.power_off()
+        self.power_on()
+        self.sh("csis-reconcile-loader loader")
+        self.output("bob", "cat /var/lib/csis/launch-applied")
+
+    def test_an_apply_brings_the_program_to_an_instance_that_cannot_fetch_it(self):
+        self.edit("cfg/builders.yml", "type: debian", "type: amazon")
+        self.serves_program, self.settings = False, {"userdata": "echo once >>/ran"}
+        self.assertIn("cannot fetch the reconciler", self.launch(code=75, image="rm /usr/sbin/amazon-ssm-agent"))
+        self.assertEqual(self.sh("cat /yum.log"), "amazon-ssm-agent")
+        self.wait_for(lambda: self.request(awaits_launch=True)["userdata"] == "0")
+        self.assertEqual(self.output("bob", "cat /ran"), "once")
+
+    def test_the_generated_files_are_readable(self):
+        self.declare()
+        self.assertIn("def reconcile_accounts(state, declaration):", self.read("generated/*/*/*/reconciler.py"))
+        self.assertNotRegex(self.read("generated/*/*/*/*.*"), r"\S{200}")
+        self.assertRegex(self.read("generated/*/*/*/*-instance-analysis.tf"), r"user_data += sensitive\(")
+
+    def test_each_part_works_without_the_others(self):
+        self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
+        self.storages = {"efs": {"type": "shares"}}
+        for parts in ([], ["ebs"], ["efs"], ["ebs", "efs"]):
+            self.mounts = {name: f"/mnt/{name}" for name in parts}
+            self.launch()
+            self.assertEqual(
+                [path.stem for path in self.project.glob("generated/*/*/*/*.py")], ["-".join(["reconciler-accounts", *parts, "userdata"])]
+            )
+            self.output("bob", " && ".join(["true", *[f"mountpoint /mnt/{name}" for name in parts]]))
+
+    def test_the_basic_script_keeps_data_and_no_revoked_key(self):
+        self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
+        self.mounts, self.storages = {"homes": "/home", "shared": "/mnt/shared"}, {"shared": {"type": "shares"}}
+        self.settings = {"userdata": noise(10000)}
+        self.launch()
+        self.assertIn("no room for the reconciler", self.cli("validate").text)
+        self.assertEqual(self.output("bob", "echo mine >file && touch /mnt/shared/file /home/research/file && cat /ran"), "ran")
+        self.users["bob"]["keys"] = ["b"]
+        self.launch()
+        self.assert_locked_out("bob", "a")
+        self.assertEqual(self.output("bob", "cat file", "b"), "mine")
+        self.sh(f"umount /home && wipefs -a {self.disks['homes']}")
+        self.storages["homes"] = {"snapshot_id": "snap-0123456789abcdef0"}
+        self.assertIn("was not formatted", self.launch(code=75))
+
+    def test_what_a_release_could_launch_still_fits(self):
+        """tests/data/launch-sizes.txt has the largest `userdata` that each of them accepted."""
+        original = self.project
+        for row in (SOURCE / "tests/data/launch-sizes.txt").read_text().splitlines():
+            if row.startswith("#"):
+                continue
+            with self.subTest(row):
+                release, image, live, users, mounts, size = row.split()
+                self.project = shutil.copytree(original, self.home / row.replace(" ", "_"))
+                shutil.copytree(SOURCE / f"tests/data/{release}/project/tfmodules", self.project / "tfmodules", dirs_exist_ok=True)
+                self.shape(image, live, int(users), mounts, int(size))
+                script = self.declare().encode()
+                is_compressed = "user_data_base64" in self.read("generated/*/*/*/*-instance-analysis.tf")
+                self.assertFalse(is_compressed and release == "format3")
+                self.assertLessEqual(len(gzip.compress(script) if is_compressed else script), 16384)
+
+    def shape(self, image, live, users, mounts, size):
+        self.edit("cfg/_config.yml", "live_updates: true", f"live_updates: {live}")
+        self.edit("cfg/builders.yml", "type: debian", "type: amazon" if image == "amazon" else "type: debian")
+        if image == "own":
+            self.edit("cfg/builders.yml", "stock_image:", "# stock_image:")
+        self.users = {f"u{number}": {"uid": 6002 + number, "keys": ["a"]} for number in range(users)}
+        self.mounts = {name: "/" + name for name in mounts.strip("-")}
+        self.storages = {"f": {"type": "shares"}} if "f" in mounts else {}
+        self.settings = {"userdata": noise(size)}
+
+
+if __name__ == "__main__":
+    main_with_root()
