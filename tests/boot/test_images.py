@@ -69,7 +69,7 @@ class Images(ProjectTest):
 
         before = self.planned("analysis")
         self.edit(BUILDERS, "null", STOCK)
-        self.assertEqual(self.planned("analysis").partition(" accounts = ")[0] + " }", before)
+        self.assertEqual(self.planned("analysis").partition(" accounts = ")[0] + " }", before.replace("ebs-efs-userdata.py", "loader.py"))
         self.cli("upgrade", "instance", "analysis")
         self.assertIn("ami-0a1b2c3d4e5f60031", self.planned("analysis"))
 

@@ -76,6 +76,7 @@ CASES = {
     "remove": [rejected("results")],
     "rename": [rejected("storage results output")],
     "replace": [rejected("web")],
+    "move": [rejected("web --zone us-east-2b --yes")],
     "review": [Case()],
     "rules": [Case()],
     "run": [dry_run("storage --no-dry-run --no-tool")],

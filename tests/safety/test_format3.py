@@ -12,11 +12,20 @@ from project import ProjectTest
 DATA = pathlib.Path(__file__).parent.parent / "data/format3"
 
 
+def without_program(text):
+    """The launch script's argument as the releases wrote it. The module ignores it for an existing instance."""
+    return re.sub(r'(?s)sensitive\((templatefile.*?) +"program" [^\n]*\n(.*?\}\))\)', r"\1\2", text)
+
+
 def root_modules(project):
     """Without the entries that the declaration has gained besides the accounts, and the limit on retries."""
     added = re.compile(r'(?m)^ +("(mounts|owner|package) |join\(" ", \["mount |max_retries ).*\n| +(?= = )')
     patterns = ("generated/**/*.tf", "generated/**/guards.json")
-    return {path.relative_to(project): added.sub("", path.read_text()) for pattern in patterns for path in project.glob(pattern)}
+    return {
+        path.relative_to(project): added.sub("", without_program(path.read_text()))
+        for pattern in patterns
+        for path in project.glob(pattern)
+    }
 
 
 class Format3(ProjectTest):

@@ -9,6 +9,7 @@ import shutil
 
 import boto3
 from project import ProjectTest
+from test_format3 import without_program
 
 DATA = pathlib.Path(__file__).parent.parent / "data/format4"
 
@@ -16,7 +17,7 @@ DATA = pathlib.Path(__file__).parent.parent / "data/format4"
 def root_modules(project):
     """Without the limit on retries, and the alignment that it changes."""
     return {
-        path.relative_to(project): re.sub(r"  max_retries .*\n| +(?= = )", "", path.read_text())
+        path.relative_to(project): re.sub(r"  max_retries .*\n| +(?= = )", "", without_program(path.read_text()))
         for pattern in ("generated/**/*.tf", "generated/**/guards.json")
         for path in project.glob(pattern)
     }

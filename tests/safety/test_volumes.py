@@ -194,7 +194,7 @@ class Instances(ProjectTest):
         instances = self.running()
         entry = self.remove("instances", "analysis")
         program = len(
-            self.client("ssm").describe_parameters(Filters=[{"Key": "Name", "Values": ["/csis/QuickstartSession/accounts/reconciler/"]}])[
+            self.ssm.describe_parameters(Filters=[{"Key": "Name", "Values": ["/csis/QuickstartSession/accounts/reconciler/"]}])[
                 "Parameters"
             ]
         )
