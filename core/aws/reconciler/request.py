@@ -20,7 +20,7 @@ from .rehome import move_homes
 from .report import make_report
 from .revocation import revoke_grants
 from .state import State, locked_state
-from .system import Problem, install_program, lock
+from .system import Problem, digest, install_program, lock, read
 from .units import install_units
 from .unmount import unmount
 from .updates import are_updates_due
@@ -76,7 +76,8 @@ def update_instance() -> State:
 
 def has_launch_begun() -> bool:
     """The agent can answer before cloud-init has started the launch script, or before the loader has the program."""
-    if os.path.exists(LAUNCH_INPUT):
+    waiting = read(LAUNCH_INPUT)
+    if waiting and digest(json.loads(waiting)[0]) != State().launch:
         return bool(REQUEST["action"] == "update")
     return bool(State().launch) or not REQUEST.get("awaits_launch")
 
