@@ -3,6 +3,7 @@
 #include "core/aws/usagehistory.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/volumemoves.h"
 #include "core/base/text.h"
 #include "core/meta/resources.h"
 
@@ -39,10 +40,16 @@ bool UsageHistory::mayFormat(const Scope &scope, const model::Storage &storage,
 {
     const meta::ResourceRecord record = meta::Resources(scope.meta).find(storagesKind, storage.name);
     const QString state = scope.meta.storageState.value(storage.name).state;
-    if (record.retained || !startsEmpty(storage, scope.meta))
+    if (record.retained || state == "archived"_L1)
         return false;
-    if (state.isEmpty() || state == "destroyed"_L1 || scope.recreated.contains(moduleAddress(storage.ref())))
-        return true;
+    if (state.isEmpty() || state == "destroyed"_L1 ||
+        (scope.recreated.contains(moduleAddress(storage.ref())) && !changesZone(storage, scope.meta)))
+        return startsEmpty(storage, scope.meta);
+    // A volume that no instance has had is still new after a move to another zone.
+    if (!startsEmpty(storage, scope.meta) &&
+        (storage.replacesVolume.isEmpty() ||
+         (isRestoredInPlace(storage, scope.meta) && !changesZone(storage, scope.meta))))
+        return false;
     return !record.id.isEmpty() && record.createdEmpty == record.id &&
            (!m_volumes.contains(record.id) ||
             (!instanceId.isEmpty() && m_volumes.value(record.id) == instanceId));

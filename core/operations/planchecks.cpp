@@ -219,7 +219,10 @@ QStringList PlanChecks::emptyVolumes() const
         const model::Storage *storage =
             configuration.storage(declared.value(moduleCallOf(change.address)).name);
         if (storage && change.type == "aws_ebs_volume"_L1 && change.creates() &&
-            aws::startsEmpty(*storage, meta))
+            (aws::startsEmpty(*storage, meta) ||
+             (aws::changesZone(*storage, meta) &&
+              aws::UsageHistory(meta).mayFormat({.configuration = configuration, .meta = meta}, *storage,
+                                                {}))))
             names.append(storage->name);
     }
     return names;

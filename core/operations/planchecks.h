@@ -31,7 +31,7 @@ struct PlanChecks
     QList<gate::Block> startBlocks() const;
     /// Blocks the replacement of an instance whose homes have not moved to their storage yet.
     QList<gate::Block> homeBlocks() const;
-    /// The storages whose volumes the plan creates from no snapshot.
+    /// The storages whose volumes the plan creates from no snapshot, or moves before their first use.
     QStringList emptyVolumes() const;
     /// Blocks attaching a volume that was expected to be new when the files were generated, and is not.
     QList<gate::Block> formatBlocks() const;

@@ -183,6 +183,7 @@ class Account(Managed):
         self.cli("apply", "--yes")
         self.assertRegex(self.cli("review").stdout, "removes the tag BackupPlan, .* from web-home")
         self.assertIn("The root volume does not move", self.cli("review").stdout)
+        self.assertNotIn(" new /", self.read("generated/*/*/*/user-data-gpu*"))
         for name, volume in old.items():
             moved = self.volume(name)
             (source,) = self.ec2.describe_snapshots(SnapshotIds=[moved["SnapshotId"]])["Snapshots"]
@@ -197,6 +198,24 @@ class Account(Managed):
         self.assertNotIn("Changed outside: module.bootstrap.aws_iam_role.service", self.cli("bootstrap", "--yes").text)
         self.assertNotIn(REGISTRY, str(self.iam.list_attached_role_policies(RoleName=ROLE)))
         self.assertEqual(float(self.budgets()[0]["BudgetLimit"]["Amount"]), 900)
+
+
+class NoCapacity(Managed):
+    def test_an_instance_that_never_launched_can_format_its_volume_after_a_move(self):
+        self.write(
+            FILE,
+            README_PROJECT.replace("state: s3\n", KEYS.partition("access:")[0]).partition("storages:")[0] + "instances: [{name: web}]\n",
+        )
+        self.cli("bootstrap", "--yes")
+        with self.refusing("vCPU quota"):  # it ends as a lack of capacity does, without a minute of retries
+            self.cli("apply", "--yes", code=1)
+        self.assertIn("is not a zone of", self.cli("move", "web", "--zone", "b", code=1).text)
+        self.assertIn("Not approved", self.cli("move", "web", "--zone", "us-east-2b", answers="n\n", code=1).text)
+        self.cli("move", "web", "--zone", "us-east-2b", "--yes")
+        self.cli("apply", "--yes")
+        self.assertEqual(self.instance("web")["Placement"]["AvailabilityZone"], "us-east-2b")
+        self.assertIn(" new /home", self.read("generated/*/*/*/user-data-web*"))
+        self.assertEqual(self.changes(), [])
 
 
 class Bootstrap(Managed):
