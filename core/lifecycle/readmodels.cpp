@@ -54,6 +54,7 @@ QList<RecordField> launchFields(const aws::InstanceRootView &root, const aws::In
         {u"build"_s, {instance.key(u"image"_s), instance.key(u"image_policy"_s)}},
         {u"enrollment"_s, group},
         {u"ephemeral"_s, {instance.key(u"ephemeral"_s)}},
+        {u"fetches_program"_s, aws::programSources(instance)},
         {u"group"_s, group},
         {u"identity_type"_s, group},
         {u"image"_s, {instance.key(u"image"_s), {{u"images"_s, instance.image}, u"name"_s}}},

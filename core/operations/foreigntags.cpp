@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/foreigntags.h"
+#include "core/meta/resources.h"
 
 #include <QCoreApplication>
 #include <QJsonObject>
@@ -15,19 +16,27 @@ QStringList tagKeysIn(const QJsonValue &resource)
     return resource["tags_all"_L1].toObject().keys() + resource["tags"_L1].toObject().keys();
 }
 
+// The state cannot tell, because it also has a tag that something added during the last apply.
+bool wasDeclared(const meta::MetaState &meta, const QString &key)
+{
+    const auto hasIt = [&](const QString &kind, const QString &name) {
+        const meta::ResourceRecord record = meta::Resources(meta).find(kind, name);
+        return record.tags.contains(key) && !record.moduleTags.contains(key);
+    };
+    return std::ranges::any_of(meta.storageState.keys(), std::bind_front(hasIt, u"storages"_s)) ||
+           std::ranges::any_of(meta.launchParams.keys(), std::bind_front(hasIt, u"instances"_s));
+}
+
 } // namespace
 
-QStringList foreignTagNotes(const gate::DetailedPlan &plan)
+QStringList foreignTagNotes(const gate::DetailedPlan &plan, const meta::MetaState &meta)
 {
-    QHash<QString, QJsonValue> applied;
-    for (const gate::ResourceChange &change : plan.drift)
-        applied.insert(change.address, change.before);
     QMap<QString, QStringList> owners;
-    const auto compare = [&](const QString &owner, const QJsonValue &inState, const QJsonValue &now,
-                             const QJsonValue &planned) {
-        const QStringList ours = tagKeysIn(inState) + tagKeysIn(planned);
+    const auto compare = [&](const QString &owner, const QJsonValue &now, const QJsonValue &planned) {
+        const QStringList ours = tagKeysIn(planned);
         for (const QString &key : tagKeysIn(now)) {
-            if (!ours.contains(key) && !key.startsWith("csis_"_L1) && !owners[key].contains(owner))
+            if (!ours.contains(key) && !key.startsWith("csis"_L1) && !key.startsWith("tofu-"_L1) &&
+                !owners[key].contains(owner))
                 owners[key].append(owner);
         }
     };
@@ -35,14 +44,14 @@ QStringList foreignTagNotes(const gate::DetailedPlan &plan)
         return QJsonObject{{u"tags"_s, instance["root_block_device"_L1][0]["tags"_L1]}};
     };
     for (const gate::ResourceChange &change : plan.resources) {
-        if (!change.isCurrent() || !change.after.isObject())
+        if (!change.isCurrent() || !change.after.isObject() || change.afterUnknown["tags"_L1] == true)
             continue;
-        const QJsonValue inState = applied.value(change.address, change.before);
         const QString name = change.before["tags"_L1]["Name"_L1].toString(change.priorId());
-        compare(name, inState, change.before, change.after);
-        compare(change.before["root_block_device"_L1][0]["volume_id"_L1].toString(), root(inState),
-                root(change.before), root(change.after));
+        compare(name, change.before, change.after);
+        compare(change.before["root_block_device"_L1][0]["volume_id"_L1].toString(), root(change.before),
+                root(change.after));
     }
+    owners.removeIf([&](const auto &tag) { return wasDeclared(meta, tag.key()); });
     QStringList notes;
     for (const auto &[key, names] : owners.asKeyValueRange())
         notes.append(QCoreApplication::translate("csis::operations",

@@ -81,6 +81,8 @@ struct RoleComparison
             outdated.append(u"`tags`"_s);
         if (!needs.instanceProfiles.contains(role))
             return {};
+        if (!needs.budget && found.tags.contains(aws::budgetMark))
+            outdated.append(u"`budget_email`"_s);
         const model::Access access = needs.access.value(role);
         Result<QStringList> attached = attachedPolicies(client, role);
         const Result<QJsonArray> statements = statementsOf(client, role, u"csis-access"_s);

@@ -76,8 +76,11 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
     return process::aside([&]() -> live::Readiness {
         const auto client = context.clientOf(runtime);
         if (client && !hasChanges) {
-            live::Readiness roles{cloud::policyShortfalls(*client, needs).value_or(QList<live::Shortfall>()),
-                                  {}};
+            const auto compared = cloud::policyShortfalls(*client, needs);
+            live::Readiness roles{compared.value_or(QList<live::Shortfall>()), {}};
+            if (!compared && !(needs.access.isEmpty() && needs.boundary.isEmpty()))
+                roles.unchecked.append(
+                    u"`access`, `permissions_boundary` (%1)"_s.arg(compared.error().message));
             for (live::Shortfall &shortfall : roles.shortfalls)
                 shortfall.isWarning =
                     shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them

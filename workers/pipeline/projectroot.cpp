@@ -145,7 +145,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
                "with an encrypted one; the files on the old one are lost.")
                 .arg(names.join(u", "_s)));
-    for (const QString &note : checks().backupNotes() + operations::foreignTagNotes(m_gatedPlan))
+    for (const QString &note :
+         checks().backupNotes() + operations::foreignTagNotes(m_gatedPlan, m_context.tree.meta))
         m_context.note(note);
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
