@@ -212,10 +212,23 @@ class NoCapacity(Managed):
         self.assertIn("is not a zone of", self.cli("move", "web", "--zone", "b", code=1).text)
         self.assertIn("Not approved", self.cli("move", "web", "--zone", "us-east-2b", answers="n\n", code=1).text)
         self.cli("move", "web", "--zone", "us-east-2b", "--yes")
-        self.cli("apply", "--yes")
+        self.assertIn("Everything is in effect", self.cli("apply", "--yes").text)
         self.assertEqual(self.instance("web")["Placement"]["AvailabilityZone"], "us-east-2b")
         self.assertIn(" new /home", self.read("generated/*/*/*/user-data-web*"))
         self.assertEqual(self.changes(), [])
+        self.warn_without_claiming_success()
+
+    def warn_without_claiming_success(self):
+        applied = self.read(FILE)
+        self.iam.untag_role(RoleName=ROLE, TagKeys=[tag["Key"] for tag in self.iam.list_role_tags(RoleName=ROLE)["Tags"]])
+        for key, warning in (
+            ("config: {monthly_budget: 500, budget_email: [lab@example.org]}", "warning: .*budget"),
+            ("access: {read: [s3://open-data]}", "`access` does not change the role"),
+        ):
+            self.write(FILE, f"{applied}{key}\n")
+            printed = self.cli("apply", "--yes").text
+            self.assertRegex(printed, warning)
+            self.assertNotIn("Everything is in effect", printed)
 
 
 class Bootstrap(Managed):

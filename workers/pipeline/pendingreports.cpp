@@ -44,10 +44,10 @@ void reportRemaining(const RunContext &context)
     progress.hasFailed = !context.error.isEmpty() || context.stopped();
     const events::Remaining remaining = review::remainingOf(pending, context.tree.meta, progress);
     // A plan may have held more than the list, such as the repair of a change made in AWS.
-    const bool isComplete = !progress.hasFailed && scripts.problems.isEmpty() &&
-                            std::ranges::all_of(context.plannedRoots, [&](const QString &root) {
-                                return progress.roots.contains(root);
-                            });
+    const bool isComplete =
+        !progress.hasFailed && !context.hasUnconfirmedSetting && scripts.problems.isEmpty() &&
+        std::ranges::all_of(context.plannedRoots,
+                            [&](const QString &root) { return progress.roots.contains(root); });
     if (remaining.isEmpty() && !isComplete)
         return;
     context.events.send(remaining);

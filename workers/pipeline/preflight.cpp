@@ -165,6 +165,9 @@ StageResult surveyAccount(RunContext &context)
             readinessOf(context, *runtime,
                         std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context))));
         for (const live::Shortfall &shortfall : readiness.shortfalls) {
+            if (shortfall.kind == live::Shortfall::Kind::ForeignRole ||
+                shortfall.kind == live::Shortfall::Kind::Budget)
+                context.hasUnconfirmedSetting = true;
             if (shortfall.stopsEveryPlan() || (launches && !shortfall.isWarning))
                 blocking.append(shortfall);
             else

@@ -52,7 +52,8 @@ struct RunContext : RunSession
     review::ApplyProgress progress;
     std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
     QList<live::Shortfall> shortfalls;                          ///< those that block the run
-    QMap<model::ItemRef, aws::Leftover> leftovers;              ///< those that it takes over
+    bool hasUnconfirmedSetting = false;            ///< a warning has named `access` or the budget
+    QMap<model::ItemRef, aws::Leftover> leftovers; ///< those that it takes over
     bool followsKilledApply = false;
     bool hasRevoked = false;
     bool needsBootstrap = false; ///< that is why the run was blocked
