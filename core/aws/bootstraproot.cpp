@@ -8,6 +8,7 @@
 #include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/config/singlefileloader.h"
+#include "core/identity/accounts.h"
 #include "core/model/singlefile.h"
 #include "core/terraform/backends.h"
 

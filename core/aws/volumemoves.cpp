@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/volumemoves.h"
 
+#include "core/aws/addresses.h"
 #include "core/meta/resources.h"
 #include "core/model/singlefile.h"
 

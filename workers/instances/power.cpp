@@ -7,6 +7,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/runs/say.h"
+#include "workers/runs/target.h"
 #include <QDeadlineTimer>
 
 using namespace Qt::StringLiterals;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/preflight.h"
 
+#include "core/aws/addresses.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
 #include "core/config/runtimes.h"

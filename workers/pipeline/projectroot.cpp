@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/projectroot.h"
 
+#include "core/base/names.h"
 #include "core/base/tofustate.h"
 #include "core/desk/failurecause.h"
 #include "core/events/codec.h"
