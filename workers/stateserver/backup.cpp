@@ -115,7 +115,7 @@ Result<StagedBackup> stageBackup(const statestore::ServerSettings &settings, con
     if (!staged || staged->damage.isEmpty() || options.allowsDamage)
         return staged;
     return failure(u"backup.damaged"_s, u"no backup was made, because the store is damaged (%1). Run 'verify' to list all problems and their "
-                                        "fixes, or pass --allow-damaged"_s.arg(staged->damage.front()));
+                                        "fixes, or pass --allow-damaged to save it as a new backup"_s.arg(staged->damage.front()));
 }
 
 Result<void> checkReplaces(const statestore::ServerSettings &settings, const StagedBackup &staged, const Result<statestore::Manifest> &earlier, const QString &name)
@@ -183,6 +183,8 @@ Result<FinishedBackup> backup(const statestore::ServerSettings &settings, const 
         return std::unexpected(staged.error());
     const QString &file = options.file;
     if (const QFileInfo earlier(file); earlier.isFile() && earlier.size() > 0) {
+        if (!staged->damage.isEmpty())
+            return failure(u"backup.damaged"_s, u"no backup was made, because the store is damaged and %1 may have the only good copy; choose a new file"_s.arg(file));
         if (const Result<void> replaces = checkReplaces(settings, *staged, manifestIn(file), file); !replaces)
             return std::unexpected(replaces.error());
     }
