@@ -110,7 +110,11 @@ Result<Report> check(const ServerSettings &settings)
     const auto [users, problems] = checkServer(settings);
     for (const QString &problem : problems)
         Server::say(problem);
-    return Report{.lines = users,
+    QStringList lines{problems.isEmpty() ? u"The check passed."_s
+                                         : u"The check failed. Problems: %1."_s.arg(problems.size())};
+    if (!users.isEmpty())
+        lines.prepend(u"Users: "_s + users.join(u", "));
+    return Report{.lines = lines,
                   .json = {{u"users"_s, QJsonArray::fromStringList(users)},
                            {u"problems"_s, QJsonArray::fromStringList(problems)}},
                   .exitCode = problems.isEmpty() ? 0 : 1};

@@ -120,8 +120,8 @@ void addBackup(CommandLine &cli)
     const auto file = command.text("file", "The archive (default: standard output)");
     const auto toBucket =
         command.flag("--bucket", "Stream the archive to backup_bucket and delete expired backups");
-    const auto allowsDamage =
-        command.flag("--allow-damaged", "Back up a damaged store as it is, and delete no older backup");
+    const auto allowsDamage = command.flag(
+        "--allow-damaged", "Back up a damaged store as it is, and replace or delete no older backup");
     cli.onAuditedRun(command, [=](const ServerSettings &settings) -> Result<Report> {
         if (*toBucket && !file->isEmpty())
             return failure(u"usage"_s,
@@ -157,17 +157,26 @@ Report restoreReport(const Restored &restored, bool isDryRun)
         for (const QString &path : paths)
             report.lines.insert(report.lines.size() - 1, path + u": "_s + meaning);
     };
-    add(u"reverted"_s, restored.reverted, u"written after the backup, and goes back to it"_s);
-    add(u"kept"_s, restored.kept, u"not in the backup, and is kept"_s);
-    add(u"dropped"_s, restored.dropped, u"not in the backup, and is not kept"_s);
-    add(u"left_out"_s, restored.leftOut, u"not in the backup and cannot be read, so it is not kept"_s);
+    const RestoreChanges &changes = restored.changes;
+    add(u"reverted"_s, changes.reverted, u"goes back to the backup, and its newer versions are kept"_s);
+    add(u"revived"_s, changes.revived, u"was deleted or is not in this store, and comes back"_s);
+    add(u"repaired"_s, changes.repaired, u"is lost or cannot be read, and goes back to the backup"_s);
+    add(u"kept"_s, changes.kept, u"not in the backup, and is kept"_s);
+    add(u"dropped"_s, changes.dropped, u"not in the backup, and is not kept"_s);
+    add(u"kept_locks"_s, changes.keptLocks, u"is locked, and the lock is kept"_s);
+    add(u"damaged_locks"_s, changes.damagedLocks,
+        u"has a lock that cannot be read, and stays locked until you run 'unlock'"_s);
+    add(u"restored_locks"_s, changes.restoredLocks,
+        u"was locked in the backup, and is locked again until you run 'unlock'"_s);
+    add(u"left_out"_s, changes.leftOut, u"cannot be read or decrypted, so it is not kept"_s);
     report.auditNote = report.lines.join(u"; "_s);
     return report;
 }
 
 void addRestore(CommandLine &cli)
 {
-    const Command command = cli.add("restore", "Return all states to those in a backup");
+    const Command command =
+        cli.add("restore", "Return states to those in a backup, and keep their newer versions");
     const auto file = command.required(
         "file", "The archive, or - for standard input; with --bucket, a backup name or 'latest'");
     const auto fromBucket = command.flag("--bucket", "Download the archive from backup_bucket");
@@ -177,14 +186,19 @@ void addRestore(CommandLine &cli)
     const auto unit = command.text("--unit", "A systemd unit to stop before the restore and start after it");
     const auto dropsNewer = command.flag("--drop-newer", "Do not keep the states that the backup lacks");
     const auto isDryRun = command.flag("--dry-run", "Check the backup and name the states that would change");
-    cli.onAuditedRun(command, [=](const ServerSettings &settings) {
+    const auto states = command.list("--state", "Restore only the state at this path; can be repeated", {});
+    cli.onAuditedRun(command, [=](const ServerSettings &settings) -> Result<Report> {
+        if (*dropsNewer && !states->isEmpty())
+            return failure(u"usage"_s,
+                           u"specify either --state or --drop-newer; --state changes no other state"_s);
         return restore(settings, {.archive = *file,
                                   .key = *key,
                                   .identity = *identity,
                                   .unit = *unit,
                                   .fromBucket = *fromBucket,
                                   .dropsNewer = *dropsNewer,
-                                  .isDryRun = *isDryRun})
+                                  .isDryRun = *isDryRun,
+                                  .states = *states})
             .transform([&](const Restored &restored) { return restoreReport(restored, *isDryRun); });
     });
 }

@@ -3,6 +3,7 @@
 #include "core/statestore/states.h"
 
 #include "core/statestore/inventory.h"
+#include "core/statestore/versionname.h"
 
 #include <QCryptographicHash>
 
@@ -195,7 +196,7 @@ Answer States::write(const StateCall &call, const QByteArray &digest, QByteArray
     }
     const StateHeader old = before.value_or(StateHeader());
     const bool hasFile = before || (!isNew && !isLost(before.error()));
-    if (const auto done = install(call, *state, body, !hasFile ? nullptr : &old, m_keys.active()); !done)
+    if (const auto done = install(call, *state, body, !hasFile ? nullptr : &old, m_options.sharedKey ? *m_options.sharedKey : m_keys.active()); !done)
         return trouble(done.error());
     Answer answer{.serial = QByteArray::number(state->serial)};
     if (isAccepted) {
@@ -249,7 +250,7 @@ Result<StateHeader> States::reinstate(const StateCall &call, const QString &name
         body = withSerial(*body, state->serial);
     }
     // A running server does not know a key that was added after it started.
-    const StateKey *key = m_keys.find(newest.key);
+    const StateKey *key = m_options.sharedKey ? m_options.sharedKey : m_keys.find(newest.key);
     return install(call, *state, *body, isDeleted || (!current && isLost(current.error())) ? nullptr : &newest, key ? *key : m_keys.active());
 }
 
@@ -290,12 +291,10 @@ Result<States::KeptVersion> States::keepOld(const QByteArray &id, const StateHea
 {
     if (m_options.versions <= 0)
         return {};
-    // Names keep their order even if the clock was set back or another server's clock is ahead.
     const QStringList older = m_storage.list(folderOfVersions(id));
     if (!older.isEmpty() && isCopyOfCurrent(id, older.back(), before.serial))
         return KeptVersion{older.back(), older.first(older.size() - 1)};
-    const qint64 last = older.isEmpty() ? 0 : older.back().left(16).toLongLong();
-    const QString name = u"%1-%2.tfstate"_s.arg(std::max<qint64>(m_clock.now().sinceEpoch.count(), last + 1), 16, 10, QChar(u'0')).arg(before.serial);
+    const QString name = nextVersionName(older, m_clock.now(), before.serial);
     if (const auto kept = m_storage.keep(fileOf(id), folderOfVersions(id) + u'/' + name); !kept)
         return std::unexpected(kept.error());
     return KeptVersion{name, older};
@@ -322,14 +321,16 @@ void States::prune(const QByteArray &id, const KeptVersion &kept)
 {
     if (kept.name.isEmpty())
         return;
-    for (qsizetype i = 0; i <= kept.older.size() - m_options.versions; ++i)
-        m_storage.discard(folderOfVersions(id) + u'/' + kept.older.at(i));
+    QStringList prunable = kept.older;
+    prunable.removeIf(isPermanentVersion);
+    for (qsizetype i = 0; i <= prunable.size() - m_options.versions; ++i)
+        m_storage.discard(folderOfVersions(id) + u'/' + prunable.at(i));
 }
 
 // The state was not replaced, so what was kept of it is no version. A disk that failed late may have replaced it: then it is.
 void States::forget(const QByteArray &id, const QString &kept)
 {
-    if (kept.isEmpty())
+    if (kept.isEmpty() || isPermanentVersion(kept))
         return;
     const QString name = folderOfVersions(id) + u'/' + kept;
     const Result<QByteArray> stands = m_storage.read(fileOf(id), longestHeader);

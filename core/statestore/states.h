@@ -36,6 +36,7 @@ public:
         int versions = 100;                 ///< how many old versions of a state are kept
         QList<Pattern> writtenWithoutLock;  ///< states that may be written although nobody locked them
         bool writesNeverLocked = false;     ///< so may a state that no client has ever locked
+        const StateKey *sharedKey = nullptr; ///< if set, writes use it instead of the first key
     };
     States(Storage &storage, const KeyRing &keys, Random &random, const Clock &clock, Options options);
 

@@ -152,6 +152,16 @@ class Server:
     def json(self, *arguments, **options):
         return json.loads(self.cli(*arguments, "--json", **options))
 
+    def serials(self, path):
+        return [one["serial"] for one in self.json("versions", path)["versions"]]
+
+    def retire_key(self):
+        """Replaces the key of a running server, as the guide describes."""
+        self.cli("new-key")
+        self.kill().start().cli("rekey")
+        self.key.write_text(self.key.read_text().splitlines()[0])
+        self.kill().start()
+
     def send(self, method, target, body=None, user="cd", password=PASSWORD, headers=None):
         """A target without a leading slash is a state path."""
         login = {"Authorization": "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()}

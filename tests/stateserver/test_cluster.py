@@ -128,6 +128,42 @@ class Cluster(Case):
         self.assertIn("needs the key", Server(self).start().kill().configure(**self.database).cli("serve", code=1))
         self.assertIn("id_secret differs", self.second.kill().configure(id_secret="other").cli("serve", code=1))
 
+    def test_no_server_writes_with_a_retired_key(self):
+        self.first.write("team/web", state(1))
+        self.first.cli("new-key")
+        self.assertIn("only the first key", self.first.kill().start().cli("rekey"))
+        self.second.expect(503, "POST", "team/new", state(1))
+        new, old = self.first.key.read_text().split()
+        self.second.key.touch(0o600)
+        self.second.key.write_text(f"{old}\n{new}\n")
+        self.second.kill().configure(key_file=str(self.second.key)).start().write("team/web", state(2))
+        self.assertIn("was retired", self.second.cli("rekey", code=1))
+        self.first.key.write_text(new)
+        self.assertEqual(self.first.json("verify"), {"files": 2, "problems": []})
+
+    def test_a_server_left_running_during_a_restore(self):
+        identity, recipient = self.identity()
+        archive = self.folder() / "states.tar"
+        self.first.write("team/web", state(1))
+        self.first.configure(backup_recipients=[recipient]).cli("backup", archive)
+        self.first.retire_key()
+        self.second.kill().start()
+        restore = ("restore", archive, "--identity", identity)
+        with ThreadPoolExecutor() as pool:
+            restoring = pool.submit(self.first.kill().cli, *restore)
+            written = []
+            while not restoring.done():
+                written.append(f"team/new{len(written)}")
+                self.second.expect(200, "POST", written[-1], state(1))
+            restoring.result()
+        for path in ("team/web", *written):
+            self.assertEqual(self.second.read(path), state(1))
+
+        stranger = Server(self, **self.database)  # has only the key of the backup
+        self.assertIn("needs the key", stranger.cli(*restore, "--state", "team/web", code=1))
+        self.assertEqual(stranger.json(*restore)["dropped"], sorted(written))
+        self.second.await_health("a key is missing")
+
     def test_migration_in_both_directions(self):
         server = self.first
         server.write("team/web", state(1), state(2))

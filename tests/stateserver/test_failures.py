@@ -37,14 +37,15 @@ class AccessRules(Case):
         server = Server(self, access=[EVERYTHING], upper_case=True).start()
         for path in ("app/web-prod", "team-data/web", "old/db", "new/Web"):
             server.write(path, state(1))
-        server.cli("check")
+        self.assertEqual(server.cli("check"), "Users: cd, operator, workstation-a\nThe check passed.\n")
         for settings, path in [
             ({"access": [EVERYTHING, {"users": ["bob"], "all": ["app-web/<path>"]}]}, "app/web-prod"),
             ({"access": [EVERYTHING, {"users": ["bob"], "all": ["team/<path>"]}]}, "team-data/web"),
             ({"access": [EVERYTHING | {"never": ["old/<path>"]}]}, "old/db"),
             ({"access": [EVERYTHING], "upper_case": False}, "new/Web"),
         ]:
-            [problem] = server.configure(**settings).cli("check", code=1).splitlines()[3:]
+            [result, problem] = server.configure(**settings).cli("check", code=1).splitlines()[1:]
+            self.assertEqual(result, "The check failed. Problems: 1.")
             self.assertIn(f"the state {path} is unreachable", problem)
             self.assertIn(problem, server.kill().start().log.read_text())
 
@@ -146,6 +147,12 @@ class Surroundings(Case):
         server.cli("restore", server.folder / "states.tar")
         server.cli("check")
         self.assertEqual({file.stat().st_uid for file in (server.folder / "data").rglob("*")}, {nobody.pw_uid})
+        (server.folder / "states.tar").chmod(0o644)
+        (server.folder / "data/store/versions").chmod(0)
+        restore = ("restore", server.folder / "states.tar", "--dry-run")
+        as_nobody = {"executable": program, "user": nobody.pw_uid, "group": nobody.pw_gid}
+        self.assertEqual(server.json(*restore, **as_nobody)["left_out"], ["versions"])
+        self.assertIn("cannot be opened", server.cli(*restore, "--state", "team/web", code=1, **as_nobody))
 
     def test_full_disk(self):
         """Case health-stays-green (b)."""

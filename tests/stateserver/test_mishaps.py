@@ -84,6 +84,32 @@ class Recovery(Case):
         self.assertIn("team/later", server.kill().json("restore", archive, "--drop-newer")["dropped"])
         server.start().expect(404, "GET", "team/later")
 
+    def test_a_restore_names_old_and_damaged_locks(self):
+        server = Server(self, backup_recipients=[self.identity()[1]]).start()
+        archive = server.folder / "states.tar"
+        server.expect(200, "LOCK", "team/old", lock("a"))
+        server.cli("backup", archive)
+        server.cli("unlock", "team/old")
+        server.expect(200, "LOCK", "team/web", lock("b"))
+        [file] = server.folder.glob("data/store/locks/*.lock")
+        file.write_text("x")
+        report = server.kill().json("restore", archive)
+        server.start().expect(423, "LOCK", "team/web", lock("c"))
+        self.assertEqual((report["restored_locks"], report["damaged_locks"]), (["team/old"], ["team/web"]))
+
+    def test_a_file_with_a_retired_key_is_put_back(self):
+        server = Server(self).start()
+        server.write("team/web", state(1))
+        [file] = server.folder.glob("data/store/states/*")
+        old = file.read_bytes()
+        server.retire_key()
+        new = file.read_bytes()
+        file.write_bytes(old)
+        server.expect(500, "GET", "team/web")
+        server.await_health("a key is missing")
+        file.write_bytes(new)
+        server.await_health("ok")
+
     def test_a_password_can_be_changed(self):
         """Case password-change-ignored."""
         server = Server(self).start()

@@ -93,6 +93,8 @@ class BucketBackup(Case):
         other.expect(423, "LOCK", "team/held", lock("other"))
         other.kill().cli("restore", "--bucket", names[1], env=keys)
         self.assertEqual(other.start().read("team/web"), state(2))
+        self.assertEqual(other.serials("team/web"), ["2", "3", "1"])
+        self.quota.unlink()  # the large state is still a version
         other.cli("backup", "--bucket", env=keys)
 
     def test_interrupted_and_damaged_backups(self):

@@ -203,6 +203,95 @@ class StoreContract:
         (server.folder / "data/store.id").unlink()
         server.start().expect(404, "GET", "team/web")
 
+    def backed_up(self, *paths, **settings):
+        """Returns a running server with serial 1 of each state, and its backup."""
+        self.identity_file, recipient = self.identity()
+        server = self.server(backup_recipients=[recipient], **settings).start()
+        for path in paths:
+            server.write(path, state(1))
+        server.cli("backup", server.folder / "states.tar")
+        return server, server.folder / "states.tar"
+
+    def test_a_damaged_backup_replaces_nothing(self):
+        """Case damaged-backup-overwrites."""
+        for harm in (self.lose_states, self.damage_states):
+            server, archive = self.backed_up("team/a")
+            saved = archive.read_bytes()
+            harm(server)
+            server.write("team/b", state(1))
+            self.assertIn("--allow-damaged", server.cli("backup", archive, code=1))
+            self.assertIn("choose a new file", server.cli("backup", archive, "--allow-damaged", code=1))
+            self.assertEqual(archive.read_bytes(), saved)
+            damaged = server.folder / "damaged.tar"
+            server.cli("backup", damaged, "--allow-damaged")
+            self.assertEqual(server.kill().json("restore", archive)["repaired"], ["team/a"])
+            self.assertIn("no readable state team/a", server.cli("restore", damaged, "--state", "team/a", code=1))
+            report = server.json("restore", damaged, "--drop-newer")
+            self.assertEqual((report["kept"], len(report["damaged"])), (["team/a"], 1))
+            self.assertEqual(server.start().read("team/a"), state(1))
+
+    def test_a_restore_keeps_newer_versions_and_locks(self):
+        """Case restore-reverts-healthy-states, with a key that was retired after the backup."""
+        server, archive = self.backed_up("team/a", "team/b", "team/gone", versions=2)
+        server.write("team/b", state(2, "two"), state(3, "three"))
+        server.write("team/brief", state(7))
+        for path in ("team/gone", "team/brief"):
+            server.expect(200, "DELETE", path)
+        for path in ("team/a", "team/unwritten"):
+            server.expect(200, "LOCK", path, lock("held"))
+        server.retire_key()
+        key = server.key.read_text()
+        restore = ("restore", archive, "--identity", self.identity_file)
+        preview = server.cli(*restore, "--dry-run").splitlines()
+        report = server.json(*restore, "--dry-run")
+        self.assertEqual(server.kill().cli(*restore).splitlines()[:-1], preview[:-1])
+        self.assertEqual(server.serials("team/b"), ["1", "3", "2"])
+        named = {"reverted": ["team/b"], "revived": ["team/gone"], "kept_locks": ["team/a", "team/unwritten"]}
+        self.assertEqual({name: paths for name, paths in report.items() if paths}, named)
+        self.assertEqual([line.split(":")[0] for line in preview[:-1]], ["team/b", "team/gone", "team/a", "team/unwritten"])
+        server.cli(*restore)
+        server.key.write_text(key)
+        self.assertEqual(server.start().read("team/gone"), state(1))
+        for path in named["kept_locks"]:
+            server.expect(423, "LOCK", path, lock("other"))
+            server.expect(200, "POST", path + "?ID=held", state(2))
+        server.cli("undelete", "team/brief")
+        self.assertEqual(server.read("team/brief"), state(7))
+        server.write("team/b", *(state(serial) for serial in range(11, 16)))
+        wait_for(lambda: server.serials("team/b") == ["15", "14", "13", "3", "2"])
+        server.cli("rollback", "team/b", "3")
+        self.assertEqual(server.read("team/b"), state(16, "three"))
+        server.cli("verify")
+
+    def test_one_state_can_be_restored(self):
+        server, archive = self.backed_up("team/a-x", "team/b", "team/damaged", "team/gone", versions=0)
+        for path in ("team/b", "team/gone"):
+            server.expect(200, "DELETE", path)
+        self.damage_states(server)
+        server.write("team/b", state(3))
+        server.expect(200, "LOCK", "team/b", lock("held"))
+        server.cli("accept", "team/b")
+        for path in ("team/typo", "team-a/x"):
+            self.assertIn(f"no readable state {path}", server.cli("restore", archive, "--state", path, code=1))
+        self.assertIn("not a valid state path", server.cli("restore", archive, "--state", "", code=1))
+        restore = ("restore", archive, "--state", "team/a-x")
+        server.cli(*restore, "--drop-newer", code=2)
+        report = server.kill().json(*restore)
+        self.assertEqual((report["repaired"], report["reverted"], len(report["left_out"])), (["team/a-x"], [], 1))
+        self.assertEqual((server.start().read("team/a-x"), server.read("team/b")), (state(1), state(3)))
+        server.expect(404, "GET", "team/gone")
+        server.expect(500, "GET", "team/damaged")
+        server.expect(200, "POST", "team/b?ID=held", state(2))
+        server.kill().cli("restore", archive, "--state", "team/b", "--state", "team/damaged")
+        self.assertEqual(server.serials("team/b"), ["1", "2"])
+        server.cli("verify")
+        server.start().expect(200, "DELETE", "team/a-x")
+        server.write("team-a/x", state(5))
+        self.assertIn("same ID", server.kill().cli("restore", archive, code=1))
+        self.assertEqual(server.serials("team-a/x"), ["5"])
+        self.lose_store(server)  # the other states would look new
+        self.assertIn("without --state", server.cli(*restore, code=1))
+
     def test_wrong_id_secret(self):
         """Case restore-id-secret."""
         identity, recipient = self.identity()
@@ -387,13 +476,10 @@ class DirectoryStore(StoreContract, Case):
         current = server.folder / f"data/store/states/{first.parent.name}.tfstate"
         first.with_name("9000000000000000-3.tfstate").hardlink_to(current)
 
-        def serials():
-            return [one["serial"] for one in server.json("versions", "team/prod-web")["versions"]]
-
         server.start()
-        self.assertEqual(serials(), ["3", "2", "1"])
+        self.assertEqual(server.serials("team/prod-web"), ["3", "2", "1"])
         server.expect(200, "POST", "team/prod-web?ID=held", state(4))
-        self.assertEqual(serials(), ["4", "3", "2", "1"])
+        self.assertEqual(server.serials("team/prod-web"), ["4", "3", "2", "1"])
         self.assertEqual(len(list(first.parent.iterdir())), 3)
 
 

@@ -5,6 +5,7 @@
 #include "core/statestore/management.h"
 #include "workers/files/system.h"
 #include "workers/files/systemrandom.h"
+#include "workers/stateserver/sharedkey.h"
 #include "workers/stateserver/store.h"
 
 namespace csis::stateserver {
@@ -27,9 +28,12 @@ public:
         const auto withService = [&](statestore::Storage &storage) {
             files::SystemRandom random;
             const files::SystemClock clock;
-            statestore::Service service(storage, session->m_keys, random, clock,
-                                        {.versions = settings.versions}, true);
-            return work(service, session->m_call);
+            const auto shared = access == Access::Write ? sharedKey(settings, storage, session->m_keys) : nullptr;
+            return shared.and_then([&](const statestore::StateKey *key) {
+                statestore::Service service(storage, session->m_keys, random, clock,
+                                            {.versions = settings.versions, .sharedKey = key}, true);
+                return work(service, session->m_call);
+            });
         };
         return access == Access::Read ? session->m_store->query(withService)
                                       : session->m_store->update(withService);

@@ -4,6 +4,7 @@
 
 #include "core/statestore/manifest.h"
 #include "core/statestore/settings.h"
+#include "workers/stateserver/restorechanges.h"
 
 namespace csis::stateserver {
 
@@ -14,7 +15,7 @@ inline constexpr QLatin1StringView sealedKeyName("state.key.age");
 
 struct BackupOptions {
     QString file;              ///< empty for standard output
-    bool allowsDamage = false; ///< back up a damaged store as it is
+    bool allowsDamage = false; ///< back up a damaged store as it is, but never over an existing file
 };
 
 struct FinishedBackup {
@@ -40,18 +41,16 @@ struct RestoreOptions {
     bool fromBucket = false; ///< `archive` is the name of a backup in the bucket, or "latest"
     bool dropsNewer = false; ///< states that the backup lacks are not kept
     bool isDryRun = false;   ///< only report what would change
+    QStringList states = {}; ///< the paths to restore; empty for all
 };
 struct Restored {
     QString before;         ///< the folder that the states of before lie in now; empty when there were none
     QStringList unreadable; ///< files that were damaged before the backup was taken
-    QStringList kept = {};     ///< states that the backup lacks and that stay
-    QStringList dropped = {};  ///< the same, that do not
-    QStringList leftOut = {};  ///< versions and locks of those states that cannot be read
-    QStringList reverted = {}; ///< states that were written after the backup
+    RestoreChanges changes = {};
 };
 /// Puts the states of a backup in the place of those here. All is looked at first: an archive that is damaged, or needs a key
 /// that is nowhere, changes nothing and stops no server. Locks come back with a remark that says so. Errors: "backup.manifest", "backup.damaged", "backup.key", "backup.id-secret", "backup.tar", "backup.unit",
-/// "server.running".
+/// "server.running", "state.path", "state.missing", those of mergeIntoBackup.
 Result<Restored> restore(const statestore::ServerSettings &settings, const RestoreOptions &options);
 
 } // namespace csis::stateserver

@@ -140,11 +140,13 @@ Result<void> DirectoryStore::exportTo(const QString &directory)
     return checkPresent();
 }
 
-Result<QString> DirectoryStore::replaceWith(ArchiveFolder &snapshot)
+Result<QString> DirectoryStore::replaceWith(ArchiveFolder &snapshot, const Merge &merge)
 {
     const auto failed = [this] {
         return failure(u"backup.folder"_s, u"cannot replace %1: %2"_s.arg(m_folder, qt_error_string(errno)));
     };
+    if (const auto merged = merge ? merge(m_storage) : Result<void>(); !merged)
+        return std::unexpected(merged.error());
     if (const auto synced = snapshot.handOver(); !synced)
         return std::unexpected(synced.error());
     bool wasEmpty = true;

@@ -225,7 +225,7 @@ Result<void> PostgresStore::exportTo(const QString &directory)
     });
 }
 
-Result<QString> PostgresStore::replaceWith(ArchiveFolder &snapshot)
+Result<QString> PostgresStore::replaceWith(ArchiveFolder &snapshot, const Merge &merge)
 {
     auto saved = ArchiveFolder::make(m_data);
     if (!saved)
@@ -234,10 +234,10 @@ Result<QString> PostgresStore::replaceWith(ArchiveFolder &snapshot)
     Opening opening = writing({});
     opening.timeout *= restoreTimeoutFactor;
     const auto done = transact(opening, [&](PostgresSession &session) {
-        auto kept =
-            createTable(session).and_then([&] { return exportRows(session, saved->path()); }).and_then([&] {
-                return saved->handOver();
-            });
+        auto kept = createTable(session)
+                        .and_then([&] { return merge ? merge(session) : Result<void>(); })
+                        .and_then([&] { return exportRows(session, saved->path()); })
+                        .and_then([&] { return saved->handOver(); });
         if (!kept)
             return kept;
         if (!QDir(saved->path()).isEmpty())

@@ -23,7 +23,7 @@ public:
     Result<void> read(const Work &work) override;
     Result<void> write(const QByteArray &id, const Work &work) override;
     Result<void> exportTo(const QString &directory) override;
-    Result<QString> replaceWith(ArchiveFolder &snapshot) override;
+    Result<QString> replaceWith(ArchiveFolder &snapshot, const Merge &merge) override;
     FileStamp stampOf(const QByteArray &) const override { return {}; }
     Result<void> probe(const Work &work) override;
     Result<bool> exists() override;

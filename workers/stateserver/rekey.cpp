@@ -7,6 +7,7 @@
 #include "workers/files/systemrandom.h"
 #include "workers/stateserver/asowner.h"
 #include "workers/stateserver/keystore.h"
+#include "workers/stateserver/sharedkey.h"
 #include "workers/stateserver/startup.h"
 #include "workers/stateserver/storefolder.h"
 
@@ -17,7 +18,8 @@ namespace csis::stateserver {
 namespace {
 
 // The oldest version comes last, because a server that starts checks only that one for a missing key.
-Result<void> rekeyState(Storage &storage, const QString &id, const statestore::KeyRing &keys, Rekeyed &done)
+Result<void> rekeyState(Storage &storage, const QString &id, const statestore::KeyRing &keys, bool isShared,
+                        Rekeyed &done)
 {
     QStringList names;
     for (const QString &version : storage.list(u"versions/"_s + id))
@@ -31,14 +33,34 @@ Result<void> rekeyState(Storage &storage, const QString &id, const statestore::K
         const Result<QByteArray> sealed = storage.read(name).and_then([&](const QByteArray &file) {
             return statestore::resealState(file, id.toLatin1(), keys, random);
         });
-        if (!sealed)
+        if (!sealed) {
             done.problems.insert(name, sealed.error().message);
-        else if (Result<void> written = storage.replace(name, *sealed); !written)
+            continue;
+        }
+        Result<void> written = storage.replace(name, *sealed);
+        if (written && isShared && header && !header->isLegacy)
+            written = retireKey(storage, header->key);
+        if (!written)
             return written;
-        else
-            ++done.files;
+        ++done.files;
     }
     return {};
+}
+
+Result<void> checkKeyInUse(const statestore::ServerSettings &settings, const Storage &storage,
+                           const QByteArray &id)
+{
+    if (keyInUse(settings, storage) == id)
+        return {};
+    if (isRetiredKey(storage, id))
+        return failure(
+            u"server.key"_s,
+            u"the first key of %1 was retired; copy the file from the server that ran 'rekey'"_s.arg(
+                settings.keyFile));
+    return failure(
+        u"server.key"_s,
+        u"the server does not use the first key of %1; keep the old keys, and restart it first"_s.arg(
+            settings.keyFile));
 }
 
 } // namespace
@@ -49,24 +71,26 @@ Result<Rekeyed> rekeyStore(const statestore::ServerSettings &settings)
     const auto store = keys.and_then([&](const auto &) { return openStore(settings, StoreUser::Command); });
     if (!store)
         return std::unexpected(store.error());
-    const bool isStopped = settings.store == statestore::StoreKind::Directory && [&settings] {
+    const bool isShared = settings.store == statestore::StoreKind::PostgreSql;
+    const bool isStopped = !isShared && [&settings] {
         const AsOwner owner(settings.data);
         return takeStore(settings).has_value();
     }();
-    const auto states = (*store)->query([&](Storage &storage) -> Result<QList<statestore::StateSummary>> {
-        if (!isStopped && keyInUse(settings, storage) != keys->active().id)
-            return failure(
-                u"server.key"_s,
-                u"nothing was changed, because the server does not use the first key of %1 yet; restart it first"_s
-                    .arg(settings.keyFile));
-        return statestore::listStates(storage);
+    // Repeated for each state, because a server with another first key can start at any time.
+    const auto checkKey = [&](const Storage &storage) {
+        return isStopped ? Result<void>() : checkKeyInUse(settings, storage, keys->active().id);
+    };
+    const auto states = (*store)->query([&](Storage &storage) {
+        return checkKey(storage).transform([&] { return statestore::listStates(storage); });
     });
     if (!states)
         return std::unexpected(states.error());
     Rekeyed done;
     for (const statestore::StateSummary &state : *states) {
-        const Result<void> updated =
-            (*store)->update([&](Storage &storage) { return rekeyState(storage, state.id, *keys, done); });
+        const Result<void> updated = (*store)->update([&](Storage &storage) {
+            return checkKey(storage).and_then(
+                [&] { return rekeyState(storage, state.id, *keys, isShared, done); });
+        });
         if (!updated)
             return std::unexpected(updated.error());
     }

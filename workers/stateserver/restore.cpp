@@ -5,6 +5,7 @@
 #include "core/statestore/catalog.h"
 #include "core/statestore/envelope.h"
 #include "core/statestore/lockrecord.h"
+#include "core/statestore/states.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
@@ -88,20 +89,22 @@ Result<SecretBytes> keysFor(const statestore::Manifest &manifest, const ArchiveF
     return all;
 }
 
-// Files that were damaged before the backup was taken. They keep nobody from getting the others back.
-QStringList unreadableIn(const ArchiveFolder &folder, const statestore::KeyRing &keys)
+// A state that is restored by name must be readable in the backup.
+Result<RestoreScope> scopeOf(const statestore::ServerSettings &settings, const RestoreOptions &options, const DiskStorage &backup, const statestore::KeyRing &keys)
 {
-    QStringList names;
-    QDirIterator files(folder.path(), {u"*.tfstate"_s}, QDir::Files, QDirIterator::Subdirectories);
-    while (files.hasNext()) {
-        const QString path = files.next();
-        const QStringList parts = path.sliced(folder.path().size() + 1).split(u'/');
-        const QString id = parts.front() == "versions"_L1 ? parts.value(1) : parts.back().section(u'.', 0, 0);
-        QFile file(path);
-        if (!file.open(QIODevice::ReadOnly) || !statestore::openState(file.readAll(), id.toLatin1(), keys))
-            names.append(parts.join(u'/'));
+    RestoreScope scope{.dropsNewer = options.dropsNewer};
+    for (const QString &text : options.states) {
+        const auto path = statestore::readPath(text.toUtf8(), settings.upperCase);
+        if (!path)
+            return failure(u"state.path"_s, u"'%1' is not a valid state path; use project/name"_s.arg(text));
+        const QByteArray id = statestore::stateId(*path, settings.idSecret);
+        const auto file = backup.read(statestore::States::fileOf(id));
+        const auto header = file.and_then(statestore::readHeader);
+        if (!header || (!header->path.isEmpty() && header->path != path->text()) || !statestore::openState(*file, id, keys))
+            return failure(u"state.missing"_s, u"nothing was changed, because the backup has no readable state %1; check the path, or use another backup"_s.arg(text));
+        scope.ids.append(QString::fromLatin1(id));
     }
-    return names;
+    return scope;
 }
 
 // Nobody holds a lock of then any more, but who sees it should know where it comes from.
@@ -144,23 +147,13 @@ Result<void> unpack(const statestore::ServerSettings &settings, const RestoreOpt
         .and_then([&] { return extract(archive); });
 }
 
-// Notes what the restore does to the present states, and adds those to the backup's contents that it keeps.
-Result<void> keepNewer(Store &store, const ArchiveFolder &folder, const statestore::KeyRing &keys, const QByteArray &idSecret, bool drops, Restored &done)
+// If only some states were restored into a missing store, clients would take the others for new ones.
+Result<std::unique_ptr<Store>> openDestination(const statestore::ServerSettings &settings, const RestoreScope &scope)
 {
-    if (const Result<bool> exists = store.exists(); exists != true)
-        return exists.transform([](bool) {});
-    return store.query([&](statestore::Storage &storage) -> Result<void> {
-        DiskStorage backup(folder.path());
-        const RestoreChanges changes = compareWithBackup(storage, backup);
-        done.reverted = changes.reverted;
-        for (const auto &[id, path] : changes.absent.asKeyValueRange()) {
-            const Result<bool> isKept = drops ? false : carryOver(storage, id, path, folder, keys, idSecret, done.leftOut);
-            if (!isKept)
-                return std::unexpected(isKept.error());
-            (*isKept ? done.kept : done.dropped).append(path);
-        }
-        return {};
-    });
+    auto store = openStore(settings, scope.ids.isEmpty() ? StoreUser::Migration : StoreUser::Command);
+    if (!store && (store.error().id == "store.lost"_L1 || store.error().id == "store.absent"_L1))
+        store.error().message = u"nothing was changed, because the store is missing or was replaced; put it back, or restore without --state"_s;
+    return store;
 }
 
 } // namespace
@@ -197,18 +190,25 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
         return failure(u"backup.id-secret"_s, u"nothing was changed, because the backup was made with a different id_secret and clients would not "
                                               "find its states; copy id_secret from the configuration of the server that made it"_s);
     }
-    Restored done{.unreadable = unreadableIn(*folder, *ring) + statestore::lostStates(contents).keys()};
+    const auto scope = scopeOf(settings, options, contents, *ring);
+    if (const auto narrowed = scope.and_then([&](const RestoreScope &chosen) { return narrowBackup(*folder, chosen); }); !narrowed)
+        return std::unexpected(narrowed.error());
+    Restored done{.unreadable = statestore::verifyStorage(contents, *ring, settings.idSecret).problems.keys()};
     for (const auto name : {manifestName, keyName, sealedKeyName})
         QFile::remove(folder->file(name));
     markLocks(folder->path(), manifest->at);
     struct stat owner = {};
     ::stat(QFile::encodeName(settings.data).constData(), &owner);
-    const auto store = openStore(settings, StoreUser::Migration);
+    const auto store = openDestination(settings, *scope);
     if (!store)
         return std::unexpected(store.error());
-    const auto compare = [&] { return keepNewer(**store, *folder, *ring, settings.idSecret, options.dropsNewer, done); };
-    if (options.isDryRun)
-        return compare().transform([&done] { return done; });
+    const auto merge = [&](statestore::Storage &present) {
+        return mergeIntoBackup(present, *folder, *scope, settings, *ring).transform([&](const RestoreChanges &changes) { done.changes = changes; });
+    };
+    if (options.isDryRun) {
+        DiskStorage empty(folder->file(u"no-store"_s));
+        return (*store)->exists().and_then([&](bool exists) { return exists ? (*store)->query(merge) : merge(empty); }).transform([&done] { return done; });
+    }
 
     const QStringList units = unitsOf(options.unit);
     const auto systemctl = [&units](const QString &verb) {
@@ -223,14 +223,16 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
         }();
         if (!lock)
             return std::unexpected(lock.error());
-        if (const Result<void> compared = compare(); !compared)
-            return std::unexpected(compared.error());
-        // The keys first: with them both the old states and the new ones can be read.
-        if (const auto written = writeKeys(settings.keyFile, *keys); !written)
-            return std::unexpected(written.error());
-        if (::geteuid() == 0 && settings.keyCredential.isEmpty() && ::chown(QFile::encodeName(settings.keyFile).constData(), owner.st_uid, owner.st_gid) != 0)
-            return failure(u"backup.folder"_s, u"cannot change the owner of %1 to the server's user"_s.arg(settings.keyFile));
-        return replaceStore(settings, **store, *folder, manifest->storeId);
+        // A store that took only some states from a backup must not gain the right to replace that backup.
+        const QByteArray origin = scope->ids.isEmpty() ? manifest->storeId : QByteArray();
+        return replaceStore(settings, **store, *folder, origin, [&](statestore::Storage &present) -> Result<void> {
+            // The keys first: with them both the old states and the new ones can be read.
+            if (const auto written = merge(present).and_then([&] { return writeKeys(settings.keyFile, *keys); }); !written)
+                return std::unexpected(written.error());
+            if (::geteuid() == 0 && settings.keyCredential.isEmpty() && ::chown(QFile::encodeName(settings.keyFile).constData(), owner.st_uid, owner.st_gid) != 0)
+                return failure(u"backup.folder"_s, u"cannot change the owner of %1 to the server's user"_s.arg(settings.keyFile));
+            return {};
+        });
     }();
     const auto started = systemctl(u"start"_s);
     if (!before || !started)

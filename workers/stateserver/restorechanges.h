@@ -3,26 +3,44 @@
 #pragma once
 
 #include "core/statestore/keyring.h"
+#include "core/statestore/settings.h"
 #include "core/statestore/storage.h"
 
 namespace csis::stateserver {
 
 class ArchiveFolder;
 
-/// What a restore does to the states that a store has now. Each is named by its path, or else by its ID.
+/// What a restore does to a store. A state is named by its path, or else by its ID.
 struct RestoreChanges
 {
-    QMap<QString, QString> absent; ///< those that the backup lacks, by ID
-    QStringList reverted;          ///< those that were written after the backup
+    QStringList reverted; ///< differ from the backup, and stay as a version
+    QStringList revived;  ///< were deleted, or never were in this store
+    QStringList repaired; ///< were lost or unreadable
+    QStringList kept;     ///< stay, because the backup has no readable copy
+    QStringList dropped;  ///< are not in the backup and do not stay
+    QStringList keptLocks;
+    QStringList damagedLocks;  ///< are unreadable, and still block their states
+    QStringList restoredLocks; ///< are only in the backup
+    QStringList leftOut;       ///< the names of the store's files that are unreadable
 };
 
-RestoreChanges compareWithBackup(statestore::Storage &store, statestore::Storage &backup);
+/// Which states a restore changes.
+struct RestoreScope
+{
+    QStringList ids;         ///< empty for all states
+    bool dropsNewer = false; ///< states that the backup lacks are removed
 
-/// Copies a state that the backup lacks into its contents, with its versions and its lock. One that `keys`
-/// and `idSecret` cannot serve is recorded as lost, so that no client takes it for a new one; the result is
-/// then false. Its unreadable versions and locks are added to `leftOut`.
-Result<bool> carryOver(const statestore::Storage &store, const QString &id, const QString &path,
-                       const ArchiveFolder &backup, const statestore::KeyRing &keys,
-                       const QByteArray &idSecret, QStringList &leftOut);
+    bool includes(const QString &id) const { return ids.isEmpty() || ids.contains(id); }
+};
+
+/// Removes the files of the states outside `scope` from an unpacked backup. Error: "backup.folder".
+Result<void> narrowBackup(const ArchiveFolder &backup, const RestoreScope &scope);
+
+/// Adds everything to a narrowed backup that must survive when it replaces `store`, and encrypts the states
+/// in `scope` with the key in use. Errors: "backup.conflict", "backup.folder", "backup.unreadable",
+/// "server.key".
+Result<RestoreChanges> mergeIntoBackup(statestore::Storage &store, const ArchiveFolder &backup,
+                                       const RestoreScope &scope, const statestore::ServerSettings &settings,
+                                       const statestore::KeyRing &keys);
 
 } // namespace csis::stateserver

@@ -316,12 +316,19 @@ Server::Outcome Server::execute(const statestore::Admission &admission, QByteArr
             neededBytes = bytes;
             return;
         }
-        statestore::Service service(storage, m_keys, m_random, m_clock, {m_settings.versions, m_settings.writeWithoutLock, m_settings.writesNeverLocked},
+        const auto key = admission.method == statestore::Method::Post ? sharedKey(m_settings, storage, m_keys) : nullptr;
+        if (!key) {
+            answer = {.status = 503, .retryAfter = 5, .note = key.error().message};
+            return;
+        }
+        statestore::Service service(storage, m_keys, m_random, m_clock, {m_settings.versions, m_settings.writeWithoutLock, m_settings.writesNeverLocked, *key},
                                     m_settings.forceUnlock);
         answer = admission.endpoint == statestore::Endpoint::Backend ? service.serve(admission, body)
                                                                      : statestore::Management(service).serve(admission, m_settings.access);
     };
     const auto done = admission.method == statestore::Method::Get ? m_store->read(work) : m_store->write(admission.call.id, work);
+    if (answer.status == 500)
+        m_keyProbe.requestScan();
     if (done)
         return {answer, neededBytes};
     if (done.error().id.startsWith("store."_L1))
@@ -333,7 +340,9 @@ Server::Outcome Server::execute(const statestore::Admission &admission, QByteArr
 Result<void> Server::probe()
 {
     Result<void> shared;
-    const auto usable = m_store->probe([&](statestore::Storage &storage) { shared = checkSharedKey(m_settings, storage, m_keys); });
+    const auto usable = m_store->probe([&](statestore::Storage &storage) { shared = m_keyProbe.check(m_settings, storage, m_keys); });
+    if (!usable && usable.error().id == "store.unavailable"_L1)
+        m_keyProbe.requestScan(); // a scan may have been cut short
     return usable.and_then([&] { return shared; }).and_then([this]() -> Result<void> {
         const auto keys = readKeys(m_settings);
         if (keys && keys->find(m_keys.active().id))

@@ -10,6 +10,7 @@
 #include "workers/files/systemrandom.h"
 #include "workers/stateserver/auditlog.h"
 #include "workers/stateserver/healthmonitor.h"
+#include "workers/stateserver/keyprobe.h"
 #include "workers/stateserver/memorybudget.h"
 #include "workers/stateserver/passwordfiles.h"
 #include "workers/stateserver/store.h"
@@ -119,6 +120,7 @@ private:
     UploadQueue m_uploads;
     MemoryBudget m_memory;
     CommandLogReader m_commandLog;
+    KeyProbe m_keyProbe;
     HealthMonitor m_health;
     QString m_reportedProblem; ///< the ID of the last one
     QCache<QByteArray, ReadState> m_read; ///< by id; what it costs is its bytes

@@ -8,6 +8,7 @@
 #include "workers/files/systemrandom.h"
 #include "workers/stateserver/asowner.h"
 #include "workers/stateserver/keystore.h"
+#include "workers/stateserver/sharedkey.h"
 #include "workers/stateserver/storefolder.h"
 #include "workers/stateserver/storeid.h"
 
@@ -19,34 +20,7 @@ using csis::statestore::Storage;
 namespace csis::stateserver {
 namespace {
 
-// Checks each state and its oldest version. There can be very many versions, and later ones use newer keys.
-Result<void> checkKeysCover(const Storage &storage, const KeyRing &keys, const QString &keyFile)
-{
-    Result<void> result;
-    const auto inspect = [&](const QString &name) {
-        const auto header = statestore::storedHeader(storage, name);
-        if (!header || header->key.isEmpty())
-            return false;
-        if (!keys.find(header->key)) {
-            result = failure(u"server.key"_s, u"%1 (%2) needs the key %3; add that key to %4"_s.arg(
-                                                  QString::fromUtf8(header->path), name.section(u'/', 0, 0),
-                                                  QString::fromLatin1(header->key), keyFile));
-        }
-        return true;
-    };
-    for (const QString &name : storage.list(u"states"_s))
-        inspect(u"states/"_s + name);
-    for (const QString &id : storage.folders(u"versions"_s)) {
-        for (const QString &name : storage.list(u"versions/"_s + id)) {
-            if (inspect(u"versions/%1/%2"_s.arg(id, name)))
-                break;
-        }
-    }
-    return result;
-}
-
 constexpr QLatin1StringView sampleIdName("meta/sample-id");
-constexpr QLatin1StringView activeKeyName("meta/key-id");
 constexpr QLatin1StringView localKeyName("key.id"); // in the data directory
 
 bool isDatabase(const ServerSettings &settings)
@@ -99,7 +73,7 @@ Result<QByteArray> recordMetadata(const ServerSettings &settings, Storage &stora
     if (done && (isDatabase(settings) || statestore::hasStates(storage)))
         done = replaceIfDifferent(storage, sampleIdName, statestore::stateId({}, settings.idSecret));
     if (done && isDatabase(settings))
-        done = replaceIfDifferent(storage, activeKeyName, keys.active().id);
+        done = shareKey(storage, keys.active().id);
     if (id->isEmpty()) {
         id = newStoreId();
         done = done.and_then([&] { return statestore::removeDuplicateVersions(storage); }).and_then([&] {
@@ -113,15 +87,30 @@ Result<QByteArray> recordMetadata(const ServerSettings &settings, Storage &stora
 
 } // namespace
 
-Result<void> checkSharedKey(const ServerSettings &settings, const Storage &storage, const KeyRing &keys)
+// Checks each state and its oldest version. There can be very many versions, and later ones use newer keys.
+Result<void> checkKeysCover(const Storage &storage, const KeyRing &keys, const QString &keyFile)
 {
-    const auto shared = storage.read(activeKeyName);
-    if (!shared)
-        return statestore::isMissing(shared.error()) ? Result<void>() : std::unexpected(shared.error());
-    if (keys.find(*shared))
-        return {};
-    return failure(u"server.key"_s, u"the database needs the key %1; copy %2 from another server"_s.arg(
-                                        QString::fromLatin1(*shared), settings.keyFile));
+    Result<void> result;
+    const auto inspect = [&](const QString &name) {
+        const auto header = statestore::storedHeader(storage, name);
+        if (!header || header->key.isEmpty())
+            return false;
+        if (!keys.find(header->key)) {
+            result = failure(u"server.key"_s, u"%1 (%2) needs the key %3; add that key to %4"_s.arg(
+                                                  QString::fromUtf8(header->path), name.section(u'/', 0, 0),
+                                                  QString::fromLatin1(header->key), keyFile));
+        }
+        return true;
+    };
+    for (const QString &name : storage.list(u"states"_s))
+        inspect(u"states/"_s + name);
+    for (const QString &id : storage.folders(u"versions"_s)) {
+        for (const QString &name : storage.list(u"versions/"_s + id)) {
+            if (inspect(u"versions/%1/%2"_s.arg(id, name)))
+                break;
+        }
+    }
+    return result;
 }
 
 Result<void> checkNewStore(const ServerSettings &settings, const Result<KeyRing> &keys)
@@ -139,7 +128,7 @@ Result<void> checkStore(const ServerSettings &settings, const Storage &storage, 
     if (auto same = checkSampleId(settings, storage); !same)
         return same;
     if (mayGenerateKeys(settings, keys)) {
-        if (!hasStates && !storage.sizeOf(activeKeyName))
+        if (!hasStates && !storage.sizeOf(sharedKeyName))
             return {};
         return failure(u"key.missing"_s,
                        u"%1 is missing, but the store already uses a key; copy the file from another "
@@ -147,8 +136,8 @@ Result<void> checkStore(const ServerSettings &settings, const Storage &storage, 
     }
     if (!keys)
         return std::unexpected(keys.error());
-    return checkSharedKey(settings, storage, *keys)
-        .and_then([&] { return checkKeysCover(storage, *keys, settings.keyFile); })
+    return sharedKey(settings, storage, *keys)
+        .and_then([&](const auto *) { return checkKeysCover(storage, *keys, settings.keyFile); })
         .and_then([&]() -> Result<void> {
             const auto hidden = statestore::statesOfAnotherSecret(storage, *keys, settings.idSecret);
             return hidden.isEmpty() ? Result<void>() : failure(u"server.key"_s, hidden.first());
@@ -205,7 +194,7 @@ Result<void> createStore(const ServerSettings &settings)
 
 QByteArray keyInUse(const ServerSettings &settings, const Storage &storage)
 {
-    return (isDatabase(settings) ? storage.read(activeKeyName)
+    return (isDatabase(settings) ? storage.read(sharedKeyName)
                                  : DiskStorage(settings.data).read(localKeyName))
         .value_or(QByteArray());
 }

@@ -14,9 +14,9 @@ Result<void> checkStore(const statestore::ServerSettings &settings, const states
 /// The same for a store that does not exist yet.
 Result<void> checkNewStore(const statestore::ServerSettings &settings,
                            const Result<statestore::KeyRing> &keys);
-/// Checks that `keys` include the one that the other servers of a database write with. Error: "server.key".
-Result<void> checkSharedKey(const statestore::ServerSettings &settings, const statestore::Storage &storage,
-                            const statestore::KeyRing &keys);
+/// Checks that `keys` include those that the stored states need. Error: "server.key".
+Result<void> checkKeysCover(const statestore::Storage &storage, const statestore::KeyRing &keys,
+                            const QString &keyFile);
 
 /// Runs checkStore(), generates the first key, upgrades a store of an earlier release, and returns the keys.
 Result<statestore::KeyRing> prepareStore(const statestore::ServerSettings &settings, Store &store);
@@ -25,7 +25,7 @@ Result<statestore::KeyRing> prepareStore(const statestore::ServerSettings &setti
 /// Errors: "store.exists", "server.running", those of prepareStore().
 Result<void> createStore(const statestore::ServerSettings &settings);
 
-/// The ID of the key that the server started last writes with. Empty if that is not known.
+/// The ID of the key that servers write with. Empty if that is not known.
 QByteArray keyInUse(const statestore::ServerSettings &settings, const statestore::Storage &storage);
 
 } // namespace csis::stateserver

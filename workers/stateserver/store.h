@@ -16,6 +16,8 @@ class Store
 {
 public:
     using Work = std::function<void(statestore::Storage &)>;
+    /// Completes a snapshot from the contents that it is about to replace. An error cancels the replacement.
+    using Merge = std::function<Result<void>(statestore::Storage &)>;
 
     virtual ~Store() = default;
 
@@ -27,8 +29,9 @@ public:
     /// Copies a consistent snapshot into an empty directory.
     virtual Result<void> exportTo(const QString &directory) = 0;
     /// Atomically replaces the contents with a snapshot. Returns the directory that now holds the previous
-    /// contents, or an empty string if there were none.
-    virtual Result<QString> replaceWith(ArchiveFolder &snapshot) = 0;
+    /// contents, or an empty string if there were none. No server writes between `merge`, if given, and the
+    /// replacement.
+    virtual Result<QString> replaceWith(ArchiveFolder &snapshot, const Merge &merge) = 0;
     /// Identifies the current contents of a state without blocking. A zero `node` means "do not cache".
     virtual FileStamp stampOf(const QByteArray &id) const = 0;
     /// Fails unless the store accepts writes, and runs `work` as read() does. May block.

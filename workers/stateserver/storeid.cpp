@@ -112,7 +112,7 @@ std::unexpected<Error> lostStore(const QString &data)
 }
 
 Result<QString> replaceStore(const ServerSettings &settings, Store &store, ArchiveFolder &snapshot,
-                             const QByteArray &snapshotId)
+                             const QByteArray &snapshotId, const Store::Merge &merge)
 {
     QByteArrayList ids{store.query(&storedStoreId).value_or(QByteArray()),
                        rememberedStoreId(settings).value_or(QByteArray()), snapshotId, newStoreId()};
@@ -123,7 +123,7 @@ Result<QString> replaceStore(const ServerSettings &settings, Store &store, Archi
                        ? Result<void>()
                        : files::replaceFile(snapshot.file(originName), snapshotId, {.mode = 0600});
         })
-        .and_then([&] { return store.replaceWith(snapshot); })
+        .and_then([&] { return store.replaceWith(snapshot, merge); })
         .and_then([&](const QString &previous) {
             return rememberStoreId(settings, ids.front()).transform([&] { return previous; });
         });

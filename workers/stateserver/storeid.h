@@ -31,6 +31,7 @@ std::unexpected<Error> lostStore(const QString &data);
 /// Store::replaceWith() that keeps the ID, so that the other servers of a database accept the new contents.
 /// `snapshotId` is the ID of the store that the snapshot came from, if it is known.
 Result<QString> replaceStore(const statestore::ServerSettings &settings, Store &store,
-                             ArchiveFolder &snapshot, const QByteArray &snapshotId);
+                             ArchiveFolder &snapshot, const QByteArray &snapshotId,
+                             const Store::Merge &merge = {});
 
 } // namespace csis::stateserver
