@@ -12,6 +12,8 @@ from collections.abc import Callable
 from typing import Any
 from urllib.parse import unquote
 
+from managed_policies import load_managed_policies, needs_managed_policies
+
 JSON_HEADERS = {"Content-Type": "application/json"}
 
 
@@ -200,6 +202,12 @@ def fix_iam() -> None:
     responses = moto("iam.responses.IamResponse")
     responses.tag_saml_provider = responses.untag_saml_provider = change_saml_tags
     responses.list_saml_provider_tags = lambda response: action_result({"Tags": saml_tags(response)})
+
+    @wraps("iam.responses.IamResponse")
+    def call_action(original: Any, response: Any) -> Any:
+        if not response.backend.aws_managed_policies and needs_managed_policies(response._get_action(), response.querystring):
+            load_managed_policies(response.backend)
+        return original(response)
 
     @wraps("iam.responses.IamResponse")
     def create_saml_provider(original: Any, response: Any) -> Any:

@@ -152,7 +152,7 @@ class StrictAccount(ProjectTest):
     def setUp(self):
         super().setUp()
         (self.home / "bin/tofu").unlink()
-        self.start_emulator(self.free_plan, MOTO_EC2_LOAD_DEFAULT_AMIS="true", MOTO_IAM_LOAD_MANAGED_POLICIES="true")
+        self.start_emulator(self.free_plan, MOTO_EC2_LOAD_DEFAULT_AMIS="true")
         self.emulator = self.env["AWS_ENDPOINT_URL"]
         self.requests, self.rejected, self.intercept = [], [], lambda request: None
         self.env |= dict.fromkeys(["AWS_ENDPOINT_URL", "HTTP_PROXY"], self.start_proxy())

@@ -51,7 +51,7 @@ class Bootstrap(PipelineTest):
         return [bucket["Name"] for bucket in self.aws("s3").list_buckets()["Buckets"]]
 
     def test_story(self):
-        self.start_emulator(MOTO_IAM_LOAD_MANAGED_POLICIES="true")
+        self.start_emulator()
         self.cli("init-config", "../lab", "--profile", "quickstart")
         self.project = self.home / "lab"
         bootstrap = ["bootstrap", "--no-endpoints"]

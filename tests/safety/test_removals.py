@@ -3,11 +3,9 @@
 """Accidents that must delete nothing, the remedies that their blocks offer, and the end of a project."""
 
 import json
-import os
 import pathlib
 import re
 import shutil
-import sys
 import tempfile
 
 from team import GIT, Checkout, OnS3, kill_with_children, wait_for
@@ -280,15 +278,6 @@ instances:
   - {name: web, storages: [{name: data, mount_point: /data}]}
   - {name: night}
 """
-
-    @classmethod
-    def connect(cls):
-        """`bootstrap` attaches managed policies, which the sandbox does not load."""
-        python = cls.root.with_name("python")
-        python.write_text(f'#!/bin/sh\nMOTO_IAM_LOAD_MANAGED_POLICIES=true exec "{sys.executable}" "$@"\n')
-        python.chmod(0o755)
-        cls.environment = os.environ | {"CSIS_SANDBOX_PYTHON": str(python)}
-        super().connect()
 
     def endpoints(self):
         return [one for one in self.ec2.describe_vpc_endpoints()["VpcEndpoints"] if one["State"] != "deleted"]

@@ -20,8 +20,8 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "modules"))
 from harness import LAUNCHER, SEED, check, check_equal, find_python, main, request, sandbox  # noqa: E402
 
 
-def ec2(endpoint, action, region="us-east-2", expect=200, invocation=None, **parameters):
-    credential = f"AWS4-HMAC-SHA256 Credential=x/20260101/{region}/ec2/aws4_request, SignedHeaders=host, Signature=0"
+def ec2(endpoint, action, region="us-east-2", expect=200, invocation=None, service="ec2", **parameters):
+    credential = f"AWS4-HMAC-SHA256 Credential=x/20260101/{region}/{service}/aws4_request, SignedHeaders=host, Signature=0"
     body = "&".join(f"{key}={value}" for key, value in {"Action": action, "Version": "2016-11-15", **parameters}.items())
     kind = "application/x-www-form-urlencoded; charset=utf-8"
     headers = {"Authorization": credential, "Content-Type": kind} | ({"amz-sdk-invocation-id": invocation} if invocation else {})
@@ -155,6 +155,23 @@ def rejects_like_aws(python, folder):
         check("ms ec2:CreateSecurityGroup" in (folder / "log").read_text(), "the log does not name the action")
 
 
+def has_managed_policies(python, folder):
+    def iam(action, **parameters):
+        return ec2(ready["endpoint"], action, "us-east-1", service="iam", Version="2010-05-08", **parameters)
+
+    arn = "arn:aws:iam::aws:policy/ReadOnlyAccess"
+    with sandbox(python, folder, SEED, ("--data", str(folder / "data"))) as ready:
+        check(found(iam("ListPolicies", Scope="AWS"), "Arn"), "no managed policy is listed")
+        control(ready["endpoint"], "reset")
+        iam("GetPolicy", PolicyArn=arn)
+        role = iam("CreateRole", RoleName="reader", AssumeRolePolicyDocument="{}", PermissionsBoundary=arn)
+        iam("AttachRolePolicy", RoleName="reader", PolicyArn=arn)
+        iam("AttachRolePolicy", RoleName="reader", PolicyArn=arn + "s", expect=404)
+    with sandbox(python, folder, SEED, ("--data", str(folder / "data"))) as ready:
+        check_equal(found(iam("ListAttachedRolePolicies", RoleName="reader"), "PolicyArn"), {arn}, "the policies after a restart")
+        check_equal(found(iam("GetRole", RoleName="reader"), "RoleId"), found(role, "RoleId"), "the role's ID after a restart")
+
+
 def serves_as_proxy(python, folder):
     with sandbox(python, folder) as ready:
 
@@ -220,7 +237,7 @@ def looks_for_no_credentials(python, folder):
 
 def test():
     python = find_python()
-    for part in (serves_as_proxy, rejects_like_aws, seeded, survives_a_crash_and_a_changed_project, ends, refuses, looks_for_no_credentials):
+    for part in (serves_as_proxy, has_managed_policies, rejects_like_aws, seeded, survives_a_crash_and_a_changed_project, ends, refuses, looks_for_no_credentials):
         if sys.argv[1:] and part.__name__ not in sys.argv:
             continue
         with tempfile.TemporaryDirectory(prefix="csis-sandbox-") as folder:

@@ -221,8 +221,6 @@ private Q_SLOTS:
         QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "type: local", "type: s3"));
         QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "path: state",
                      "bucket: team-state\n    key: states\n    region: us-east-2\n    profile: quickstart"));
-        // The sandbox has no AWS managed policies, which a new profile would need.
-        m_aws->query(u"iam.create_instance_profile(InstanceProfileName='QuickstartSession')"_s);
         m_aws->query(u"[ec2.modify_vpc_attribute(VpcId=v['VpcId'], EnableDnsHostnames={'Value': True}) "
                      "for v in ec2.describe_vpcs()['Vpcs']]"_s);
         QVERIFY(m_studio->open(run::Target::Cloud));
