@@ -173,6 +173,7 @@ QList<Rule> statelessRules()
         {u"stateless.provider-place"_s, Severity::Error},
         {u"stateless.provisioner"_s, Severity::Error},
         {u"stateless.records"_s, Severity::Error},
+        {u"stateless.records-exposed"_s, Severity::Error},
         {u"stateless.records-missing"_s, Severity::Error},
         {u"stateless.records-outdated"_s, Severity::Error},
         {u"stateless.region"_s, Severity::Error},
@@ -198,6 +199,7 @@ QList<Rule> statelessRules()
         {u"stateless.untag"_s, Severity::Error},
         {u"stateless.usage"_s, Severity::Error},
         {u"stateless.vanished"_s, Severity::Error},
+        {u"stateless.written-file"_s, Severity::Error},
         {u"stateless.variable"_s, Severity::Error},
         {u"stateless.workspace"_s, Severity::Error},
     };

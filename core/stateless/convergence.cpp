@@ -61,8 +61,8 @@ bool changesOnlyOwnershipTags(const PlannedInstance &instance)
 
 } // namespace
 
-Convergence::Convergence(BindingScope scope, Policy policy, CloudAccess cloud, QHash<QString, BlockFacts> blocks)
-    : m_scope(std::move(scope)), m_policy(std::move(policy)), m_cloud(std::move(cloud)), m_blocks(std::move(blocks))
+Convergence::Convergence(BindingScope scope, Policy policy, CloudAccess cloud, QHash<QString, BlockFacts> blocks, BlockGraph graph)
+    : m_scope(std::move(scope)), m_policy(std::move(policy)), m_cloud(std::move(cloud)), m_blocks(std::move(blocks)), m_graph(std::move(graph))
 {
 }
 
@@ -143,6 +143,10 @@ void Convergence::start(Inventory inventory, const std::optional<Records> &recor
 QList<Seed> Convergence::seeds() const
 {
     QList<Seed> seeds = m_deposed.seeds(m_binding);
+    for (Seed &seed : seeds) {
+        if (seed.record.isEmpty())
+            seed.dependencies += m_graph.dependenciesOf(seed.address.declaration());
+    }
     for (const Entry &entry : m_entries)
         seeds.append(entry.seed);
     for (const Seed &seed : m_vanished) {
@@ -577,10 +581,11 @@ void Convergence::orderDestroys(const PlanView &view, bool destroysAll)
     for (Entry &entry : m_entries) {
         const PlannedInstance *instance = view.find(entry.seed.address.text());
         entry.seed.dependencies.clear();
+        entry.seed.createsBeforeDestroy = false;
         if (destroysAll || entry.isLeftover || (instance && instance->destroys()))
             destroyed.append({&entry.seed, instance && instance->isDeclared(), entry.isLeftover});
     }
-    stateless::orderDestroys(destroyed, view);
+    stateless::orderDestroys(destroyed, view, m_graph);
 }
 
 void Convergence::destroyAll(const PlanView &view)

@@ -27,7 +27,7 @@ inline constexpr char foreignName[] = "foreign";
 class Convergence
 {
 public:
-    Convergence(BindingScope scope, Policy policy, CloudAccess cloud, QHash<QString, BlockFacts> blocks = {});
+    Convergence(BindingScope scope, Policy policy, CloudAccess cloud, QHash<QString, BlockFacts> blocks = {}, BlockGraph graph = {});
 
     /// Call before start(), with the resources that a project's meta-state records. The plan then treats them as a state would:
     /// those that no longer exist show as vanished, and no other rule, route or policy is deleted.
@@ -117,6 +117,7 @@ private:
     Policy m_policy;
     CloudAccess m_cloud;
     QHash<QString, BlockFacts> m_blocks;
+    BlockGraph m_graph;
     std::map<QString, Lister> m_listers;
     Inventory m_inventory;
     bool m_hasRecords = false;

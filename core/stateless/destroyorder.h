@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/stateless/blockgraph.h"
 #include "core/stateless/planview.h"
 #include "core/stateless/projection.h"
 
@@ -11,14 +12,14 @@ namespace csis::stateless {
 struct Destroyed
 {
     Seed *seed = nullptr;
-    bool isDeclared = false; ///< the configuration still shows its dependencies
+    bool isDeclared = false; ///< OpenTofu takes its dependencies from the configuration
     bool isLeftover = false; ///< it never had a block, or has no tags to tell which
 };
 
 /// Higher layers are destroyed first.
 int layerOf(const Address &address);
 
-/// Gives the seeds the dependencies that order their destruction, which a state would have remembered.
-void orderDestroys(const QList<Destroyed> &resources, const PlanView &view);
+/// Gives the seeds the dependencies and the `create_before_destroy` that a state would have remembered.
+void orderDestroys(const QList<Destroyed> &resources, const PlanView &view, const BlockGraph &graph);
 
 } // namespace csis::stateless

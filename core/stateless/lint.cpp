@@ -132,6 +132,8 @@ private:
             readMove(block);
         else if (block.type == "variable" && block.labels == QStringList{QString::fromLatin1(pathVariable)})
             report(u"reserved-name"_s, block.node, tr("The variable name %1 is reserved; rename the variable").arg(QString::fromLatin1(pathVariable)));
+        else if (block.type == "variable" && m_calls.isEmpty() && argumentOf(*m_file, block.body, "ephemeral"))
+            m_run.result.hasEphemeralVariables = true;
         else if (block.type == "terraform" && m_calls.isEmpty())
             readSettings(block);
     }
@@ -409,6 +411,7 @@ Inspection inspect(const QList<hcl::Syntax> &root, const hcl::Constant &variable
     LintRun run{options, load, providerPlaces(root, variables), {}, 0};
     Lint(run, {}, Presence::Some).read(root, variables);
     traceOwners(run);
+    run.result.graph = BlockGraph(run.modules);
     checkOwners(run.untagged, run.result);
     if (run.providers.size() > 1)
         run.result.findings += run.clusterObjects.mid(0, 1);

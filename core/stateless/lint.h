@@ -4,6 +4,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/hcl/evaluate.h"
+#include "core/stateless/blockgraph.h"
 #include "core/stateless/origins.h"
 #include "core/stateless/policy.h"
 
@@ -34,6 +35,8 @@ struct Inspection
     QSet<QString> triggers = {};       ///< "type.name" of the resources in any `replace_triggered_by`
     /// The last name that moved blocks give to a whole resource block, by its earlier declaration.
     QHash<QString, QString> renames = {};
+    BlockGraph graph = {};
+    bool hasEphemeralVariables = false; ///< in the root module
 };
 
 struct LintOptions

@@ -19,6 +19,14 @@ namespace {
 using hcl::NodeId;
 using hcl::NodeKind;
 
+bool archivesModuleDirectory(const hcl::Syntax &file, NodeId node)
+{
+    static const QRegularExpression form(
+        uR"(\A(path\.(module|root)|"(\.|\$\{path\.(module|root)\})/?")\z)"_s);
+    return file.node(node).kind == NodeKind::Attribute && file.nameOf(node) == "source_dir" &&
+           form.match(QString::fromUtf8(file.textOf(file.child(node, 0)))).hasMatch();
+}
+
 /// Puts the text of a file together again, with some of its expressions wrapped.
 class Rewriter
 {
@@ -49,7 +57,7 @@ private:
             return m_file.textOf(node).toByteArray();
         if (kind == NodeKind::Attribute && name == "replace_triggered_by")
             return triggers(node);
-        if (kind == NodeKind::Attribute && name == "source_dir" && isModuleDirectory(m_file.child(node, 0)))
+        if (archivesModuleDirectory(m_file, node))
             return "source_dir = " + originalPath(m_file.textOf(m_file.child(node, 0)).toByteArray());
         const QByteArray text = contents(node, m_file.node(node).begin, m_file.node(node).end);
         if (kind == NodeKind::Call && name == "abspath")
@@ -71,13 +79,6 @@ private:
         return "[for csis_path in [" + argument +
                "] : abspath(can(regex(\"^(/|[.]terraform/)\", csis_path)) ? csis_path : format(\"%s/%s\", " +
                hcl::quoted(m_root) + ", csis_path))][0]";
-    }
-
-    bool isModuleDirectory(NodeId expression) const
-    {
-        static const QRegularExpression form(
-            uR"(\A(path\.(module|root)|"(\.|\$\{path\.(module|root)\})/?")\z)"_s);
-        return form.match(QString::fromUtf8(m_file.textOf(expression))).hasMatch();
     }
 
     static bool isTagsOfResource(const QByteArray &traversal)
@@ -147,6 +148,20 @@ QByteArray withOriginalValues(const hcl::Syntax &file, const QString &root,
     return hasErrors(file.diagnostics())
                ? file.text()
                : Rewriter(file, root, quietTriggers).contents(file.root(), 0, file.text().size());
+}
+
+bool namesOriginalPath(const hcl::Syntax &file, NodeId node)
+{
+    const NodeKind kind = file.node(node).kind;
+    if ((kind == NodeKind::Call && file.nameOf(node) == "basename") ||
+        (kind == NodeKind::Attribute && file.nameOf(node).endsWith("tags")))
+        return false;
+    bool isFound = archivesModuleDirectory(file, node) ||
+                   (kind == NodeKind::Call && file.nameOf(node) == "abspath") ||
+                   (kind == NodeKind::Traversal && file.textOf(node) == "path.cwd");
+    for (const NodeId child : file.children(node))
+        isFound = isFound || namesOriginalPath(file, child);
+    return isFound;
 }
 
 QString triggerName(const hcl::Syntax &file, NodeId reference)

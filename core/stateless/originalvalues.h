@@ -15,6 +15,10 @@ namespace csis::stateless {
 QByteArray withOriginalValues(const hcl::Syntax &file, const QString &root,
                               const QSet<QString> &quietTriggers);
 
+/// True if withOriginalValues() puts a path of the user's directory into `node`, other than as a name or a
+/// tag.
+bool namesOriginalPath(const hcl::Syntax &file, hcl::NodeId node);
+
 /// The "type.name" of an element of `replace_triggered_by`.
 QString triggerName(const hcl::Syntax &file, hcl::NodeId reference);
 

@@ -29,6 +29,8 @@ QJsonObject instanceOf(const Seed &seed)
         instance.insert(u"deposed"_s, seed.deposed);
     if (seed.isTainted)
         instance.insert(u"status"_s, u"tainted"_s);
+    if (seed.createsBeforeDestroy)
+        instance.insert(u"create_before_destroy"_s, true);
     if (!seed.dependencies.isEmpty())
         instance.insert(u"dependencies"_s, QJsonArray::fromStringList(seed.dependencies));
     return instance;

@@ -23,6 +23,7 @@ struct Seed {
     QJsonObject record = {};  ///< from the record store; used instead of the id, attributes and schema version
     QString deposed = {};     ///< the key of an object that an unfinished replacement has left
     bool isTainted = false;
+    bool createsBeforeDestroy = false;
 
     friend bool operator==(const Seed &, const Seed &) = default;
 };

@@ -4,7 +4,9 @@
 
 #include "core/base/jsonnumbers.h"
 #include "core/base/tofustate.h"
+#include "core/stateless/identity.h"
 #include "core/stateless/say.h"
+#include "core/stateless/templates.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -92,6 +94,28 @@ Records mergeRecords(const Records &base, const Records &ours, Records theirs)
             theirs.insert(one.key(), *one);
     }
     return theirs;
+}
+
+QStringList conflictingRecords(const Records &one, const Records &other)
+{
+    QStringList addresses = one.keys();
+    addresses.removeIf([&](const QString &address) {
+        const QJsonObject first = attributesOf(one[address]);
+        const QJsonObject second = attributesOf(other[address]);
+        const TypeRow *row = rowOf(addressOfRecord(address).value_or(Address()).type);
+        const QStringList paths = row && row->finding != Finding::Record ? row->unrecorded.keys() << u"id"_s
+                                                                         : merged(first, second).keys();
+        return !other.contains(address) || std::ranges::all_of(paths, [&](const QString &path) {
+            // A refresh turns some null values into empty ones.
+            const auto values = [&path](const QJsonObject &attributes) {
+                auto found = valuesAt(attributes, path);
+                found.removeIf(std::not_fn(hasValue));
+                return found;
+            };
+            return path == "tags"_L1 || path == "tags_all"_L1 || values(first) == values(second);
+        });
+    });
+    return addresses;
 }
 
 Seed seedOfRecord(const Address &address, const QJsonObject &record)

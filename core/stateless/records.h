@@ -40,6 +40,9 @@ QJsonObject attributesOf(const QJsonObject &record);
 /// Applies the differences between `base` and `ours` to `theirs`.
 Records mergeRecords(const Records &base, const Records &ours, Records theirs);
 
+/// The addresses for which two sets of records disagree about something that a refresh would not correct.
+QStringList conflictingRecords(const Records &one, const Records &other);
+
 Seed seedOfRecord(const Address &address, const QJsonObject &record);
 
 } // namespace csis::stateless

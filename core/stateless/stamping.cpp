@@ -58,17 +58,20 @@ void stampName(const hcl::Syntax &file, const Block &block, const QByteArray &ar
     const hcl::NodeId name = argumentOf(file, block.body, argument);
     const hcl::NodeId prefix = argumentOf(file, block.body, QByteArray(argument + "_prefix"));
     const auto source = [&file](hcl::NodeId node) -> QByteArray { return node ? QByteArray(file.textOf(node).toByteArray() + '\n') : "null"_ba; };
-    const QByteArray suffix = "substr(sha256(" + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + ' ' + estate.toUtf8() + "\"), 0, 26)";
+    const QByteArray address = addressTemplate(file, block, block.labels.join(u'.').toUtf8());
+    const QByteArray suffix = "try(local." + QByteArray(markersLocal) + ".suffixes[" + address + "\"], substr(sha256(" + address + ' ' + estate.toUtf8() + "\"), 0, 26))";
+    const auto unlessKept = [&](hcl::NodeId own, const QByteArray &derived) -> QByteArray { return '(' + suffix + " == \"\" ? (" + source(own) + ") : (" + derived + "))"; };
     QByteArray value = "coalesce(" + source(name) + ", format(\"%s%s\", coalesce(" + source(prefix) + ", \"terraform-\"), " + suffix + "))";
     // A resource that is created before its predecessor is destroyed needs a new name each time, so only its prefix is fixed.
     if (argument == "name_prefix")
         value = '(' + source(argumentOf(file, block.body, "name")) + ") != null ? null : format(\"%s%s-\", coalesce(" + source(name) + ", \"terraform-\"), " + suffix + ')';
+    value = unlessKept(name, value);
     if (name)
         into.append(replacement(file, name, value));
     else
         insertArgument(file, block, argument + " = " + value, into);
     if (prefix)
-        into.append(replacement(file, prefix, "null"));
+        into.append(replacement(file, prefix, unlessKept(prefix, "null")));
 }
 
 void removeEncryption(const hcl::Syntax &file, hcl::NodeId body, QList<Insertion> &into)
@@ -173,6 +176,14 @@ QByteArray stamped(const hcl::Syntax &file, const QString &estate, const QSet<QS
     return edited(file, insertions);
 }
 
+QByteArray withoutImports(const hcl::Syntax &file)
+{
+    QList<Insertion> removals;
+    for (const Block &block : blocksIn(file, file.root(), "import"))
+        removals.append(replacement(file, block.node, QByteArray(file.textOf(block.node).count('\n'), '\n')));
+    return edited(file, removals);
+}
+
 QByteArray withoutEncryption(const QByteArray &configuration)
 {
     if (QJsonObject json = QJsonDocument::fromJson(configuration).object(); !json.isEmpty()) {
@@ -192,8 +203,10 @@ QByteArray stampDeclarations()
         + " = jsondecode(file(\"${path.root}/" + markersFile + "\"))\n}\n";
 }
 
-QByteArray encodeMarkers(const QMap<QString, Tags> &markers)
+QByteArray encodeMarkers(QMap<QString, Tags> markers, const QMap<QString, QString> &suffixes)
 {
+    if (!suffixes.isEmpty())
+        markers.insert(u"suffixes"_s, suffixes);
     QJsonObject all;
     for (auto one = markers.begin(); one != markers.end(); ++one) {
         QJsonObject tags;

@@ -24,13 +24,16 @@ inline constexpr char markersLocal[] = "csis_stateless_markers";
 /// `moreTypes` are tagged although they are not discovered by their tags.
 QByteArray stamped(const hcl::Syntax &file, const QString &estate = {}, const QSet<QString> &moreTypes = {});
 
+/// The text of a file without its `import` blocks. Lines keep their numbers.
+QByteArray withoutImports(const hcl::Syntax &file);
+
 /// The value of TF_ENCRYPTION without state and plan encryption. Keys for reading remote state are kept.
 QByteArray withoutEncryption(const QByteArray &configuration);
 
 /// The text of `stampFile`.
 QByteArray stampDeclarations();
 
-/// The text of `markersFile`: the tags by address.
-QByteArray encodeMarkers(const QMap<QString, Tags> &markers);
+/// The text of `markersFile`: the tags by address, and the NameSuffixes.
+QByteArray encodeMarkers(QMap<QString, Tags> markers, const QMap<QString, QString> &suffixes = {});
 
 } // namespace csis::stateless

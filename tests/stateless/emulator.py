@@ -3,11 +3,13 @@
 """Emulators that the tests of one process use in turn, because a reset is much cheaper than a start."""
 
 import atexit
+import base64
 import contextlib
 import json
 import os
 import subprocess
 import tempfile
+import urllib.parse
 import urllib.request
 from pathlib import Path
 
@@ -53,6 +55,17 @@ class Emulator:
         request = urllib.request.Request(f"{self.endpoint}/_csis/{name}", method=method)
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
             return json.load(response)
+
+    def calls(self):
+        """The parameters of each successful change so far, in order, with its name as `Action`. Leaves out REST APIs."""
+        calls = []
+        for entry in map(json.loads, self.journal.read_text().splitlines()):
+            body, request = base64.b64decode(entry["body"]), entry["environ"]
+            if "HTTP_X_AMZ_TARGET" in request:
+                calls.append(json.loads(body) | {"Action": request["HTTP_X_AMZ_TARGET"].split(".")[-1]})
+            elif "urlencoded" in request.get("CONTENT_TYPE", ""):
+                calls.append(dict(urllib.parse.parse_qsl(body.decode())))
+        return calls
 
     def evaluate(self, expression, folder):
         print(json.dumps([expression, str(folder)]), file=self.evaluator.stdin, flush=True)

@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Takes random histories through OpenTofu with a state and through stateless mode, and compares every plan.
+"""Takes random histories through OpenTofu with a state and through stateless mode.
 
+It compares every plan, the values that reach the emulators, and the order of dependent calls.
 Many histories share one root module. Their resources are independent, so a failure in one does not stop the others.
 """
 
@@ -15,9 +16,10 @@ import subprocess
 
 from emulator import empty_emulator
 from estate import PROVIDER, EstateTest, main
+from traffic import Traffic, out_of_order, required_order
 
 STEPS = 3
-EVENTS = ("failed create", "failed replacement", "replacement", "outside deletion", "rename", "count change", "nothing")
+EVENTS = ("failed create", "failed replacement", "replacement", "outside deletion", "rename", "count change", "new key", "nothing")
 
 POOL = """
 resource "aws_eip" "NAME_address" {
@@ -28,15 +30,20 @@ locals { ID_addresses = aws_eip.NAME_address[*].public_ip }
 resource "aws_iam_user" "NAME_entry" {
   count = COUNT
   name  = "ID-entry-${count.index}"
-  tags  = { Address = local.ID_addresses[count.index], Peer = count.index == 1 ? aws_iam_user.NAME_consumer.name : "-" }
+  tags  = {
+    Name    = "ID-entry-${count.index}"
+    Address = local.ID_addresses[count.index]
+    Peer    = count.index == 1 ? aws_iam_user.NAME_consumer.name : "-"
+  }
 }
 resource "aws_security_group" "NAME_group" {
   name_prefix = "ID-GENERATION-"
+  tags        = { Name = "ID-group-GENERATION" }
   lifecycle { create_before_destroy = true }
 }
 resource "aws_iam_user" "NAME_consumer" {
   name = "ID-consumer"
-  tags = { Group = aws_security_group.NAME_group.id }
+  tags = { Name = "ID-consumer", Group = aws_security_group.NAME_group.id }
   lifecycle {
     precondition {
       condition     = length(aws_security_group.NAME_group.id) > LIMIT
@@ -46,19 +53,37 @@ resource "aws_iam_user" "NAME_consumer" {
 }
 resource "aws_cloudwatch_log_group" "NAME_log" {
   name = "ID"
+  tags = { Name = "ID" }
   lifecycle { replace_triggered_by = [aws_iam_user.NAME_consumer] }
+}
+resource "aws_cloudwatch_log_group" "NAME_release" {
+  for_each = toset(["KEY"])
+  name     = "ID-release-${each.key}"
+  tags     = { Name = "ID-release-${each.key}" }
+  lifecycle { create_before_destroy = true }
+}
+resource "aws_ssm_parameter" "NAME_pointer" {
+  name = "ID-pointer"
+  tags = { Name = "ID-pointer" }
+  VALUE
 }
 resource "aws_ebs_volume" "NAME_disk" {
   count = DISKS
   availability_zone = "us-east-2a"
   size = 1
   encrypted = true
+  tags = { Name = "ID-disk-${count.index}" }
   dynamic "timeouts" {
     for_each = count.index == FAILING ? [1] : []
     content { create = "1s" }
   }
 }
 """
+RELEASE = 'aws_cloudwatch_log_group.NAME_release["KEY"].name'
+PLAIN_VALUE = f'type = "String"\ninsecure_value = {RELEASE}'
+# A plan does not show a write-only value, which needs records.
+SECRET_VALUE = f'type = "SecureString"\nvalue_wo_version = 1KEY\nvalue_wo = join(":", [var.password, {RELEASE}])'
+PASSWORD = 'variable "password" {\nephemeral = true\ndefault = "unset"\n}\n'
 BLOCKS = re.findall(r'resource "(\w+)" "NAME_(\w+)"', POOL)
 
 
@@ -77,7 +102,7 @@ class History:
         self.random = random.Random(self.seed)
         self.id = f"h{self.seed}"
         self.count = self.random.randint(1, 3)
-        self.generation = self.renames = self.disks = 0
+        self.generation = self.renames = self.disks = self.keys = 0
         self.events = set()
         self.log = []
 
@@ -87,6 +112,7 @@ class History:
         self.log.append(sorted(self.events))
         self.disks += "failed create" in self.events
         self.generation += bool(self.events & {"replacement", "failed replacement"})
+        self.keys += "new key" in self.events
         self.renames += "rename" in self.events
         if "count change" in self.events:
             self.count = self.random.choice([one for one in range(4) if one != self.count])
@@ -103,10 +129,11 @@ class History:
             ]
         )
 
-    def source(self):
+    def source(self, records):
         values = {
             "NAME": f"{self.id}_r{self.renames}",
             "ID": self.id,
+            "KEY": self.keys,
             "COUNT": self.count,
             "GENERATION": self.generation,
             "LIMIT": 999 if "failed replacement" in self.events else 0,
@@ -118,7 +145,8 @@ class History:
             for rename in range(self.renames)
             for kind, name in BLOCKS
         ]
-        return re.sub("|".join(values), lambda found: str(values[found[0]]), POOL) + "".join(moves)
+        pool = POOL.replace("VALUE", SECRET_VALUE if records else PLAIN_VALUE)
+        return re.sub("|".join(values), lambda found: str(values[found[0]]), pool) + "".join(moves)
 
 
 def add(actions, address, verbs):
@@ -136,13 +164,15 @@ class Histories(EstateTest):
         return subprocess.run(command, cwd=self.folder / "twin", env=environment, capture_output=True, text=True, check=False)
 
     def apply_with_state(self):
-        planned = self.with_state("plan", "-out=plan", "-parallelism=30")
+        planned = self.with_state("plan", "-out=plan", "-var=password=given", "-parallelism=30")
         self.assertEqual(planned.returncode, 0, planned.stderr)
         actions = collections.defaultdict(collections.Counter)
-        for change in json.loads(self.with_state("show", "-json", "plan").stdout)["resource_changes"]:
+        changes = json.loads(self.with_state("show", "-json", "plan").stdout)["resource_changes"]
+        self.order = required_order(self.with_state("graph", "-plan=plan").stdout, changes)
+        for change in changes:
             add(actions, change["address"], change["change"]["actions"])
         environment = self.environment | self.twin.variables
-        command = ["tofu", "apply", "-parallelism=60", "plan"]
+        command = ["tofu", "apply", "-parallelism=60", "-var=password=given", "plan"]
         return actions, subprocess.run(command, cwd=self.folder / "twin", env=environment, capture_output=True, check=False).returncode
 
     def apply_without_state(self, histories, code, options):
@@ -153,7 +183,7 @@ class Histories(EstateTest):
             for kind, name in BLOCKS
         ]
         actions = collections.defaultdict(collections.Counter)
-        done = self.stateless("apply", "--yes", "--json", "--parallelism=60", *allowed, *options, code=code)
+        done = self.stateless("apply", "--yes", "--json", "--parallelism=60", "--var=password=given", *allowed, *options, code=code)
         self.assertTrue(done.stdout, done.stderr)
         for change in json.loads(done.stdout)["changes"]:
             if change["action"] != "update" or not all(re.match(r"tags(_all)?\.tofu-", one["path"]) for one in change["attributes"]):
@@ -168,6 +198,7 @@ class Histories(EstateTest):
         options = [f"--records={self.folder / 'store'}"] if records else []
         histories = [History(seed) for seed in seeds]
         differences = {}
+        traffic = [Traffic(self.twin), Traffic(self.emulator)]
         # The first step creates the resources, and the last one recovers from the one before it.
         for step in range(steps + 2):
             for history in histories:
@@ -175,18 +206,27 @@ class Histories(EstateTest):
                 if 0 < step <= steps and (deletion := history.advance()):
                     self.aws(deletion)
                     self.twin.evaluate(deletion, self.root)
-            source = PROVIDER + "".join(history.source() for history in histories)
+            source = PROVIDER + PASSWORD + "".join(history.source(records) for history in histories)
             self.write(source)
             (self.folder / "twin/main.tf").write_text(source)
             if step == 0:
                 self.assertEqual(self.with_state("init", "-plugin-dir=" + os.environ["CSIS_PROVIDER_MIRROR"]).returncode, 0)
+            for side in traffic:
+                side.take()  # the deletions from outside
             expected, code = self.apply_with_state()
             found = self.apply_without_state(histories, code, options)
+            twin_calls, calls = (side.take() for side in traffic)
+            self.assertEqual(out_of_order(twin_calls, self.order), [])
+            for actions, sent in ((expected, twin_calls), (found, calls)):
+                for (name, _), text in sent:
+                    actions[name.split("-")[0]][text] += 1
+            for earlier, later in out_of_order(calls, self.order):
+                found[later[0].split("-")[0]][f"{later} before {earlier}"] += 1
             for one in histories:
                 if found[one.id] != expected[one.id]:
                     missing, extra = expected[one.id] - found[one.id], found[one.id] - expected[one.id]
                     differences.setdefault(one.id, f"{one.log}: lacks {list(missing)}, adds {list(extra)}")
-            print(f"step {step}: {sum(one.total() for one in expected.values())} actions, exit {code}, {differences}", flush=True)
+            print(f"step {step}: {len(calls)} calls, {len(self.order)} ordered pairs, exit {code}, {differences}", flush=True)
         self.assertEqual(differences, {})
         self.assertEqual(code, 0)
 

@@ -30,7 +30,12 @@ void RunningStep::start(const QString &logPath, int quietMs, providers::Provider
     m_log.setFileName(logPath);
     if (m_log.open(QIODevice::WriteOnly | QIODevice::Append)) { // each pass repeats the step
         m_log.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-        m_log.write("$ " + m_step.process.line().toUtf8() + "\n");
+        process::Command logged = m_step.process;
+        for (QString &argument : logged.arguments) {
+            if (argument.startsWith("-var="_L1)) // a variable can hold a secret
+                argument = argument.section(u'=', 0, 1) + u"=..."_s;
+        }
+        m_log.write("$ " + logged.line().toUtf8() + "\n");
     }
     connect(&m_process, &process::Process::output, this,
             [this, quietMs](process::Stream stream, const QString &text) {

@@ -9,6 +9,7 @@
 #include "core/stateless/storecheck.h"
 #include "core/stateless/unowned.h"
 #include "workers/process/aside.h"
+#include "workers/stateless/filechecks.h"
 #include "workers/stateless/newrecordstore.h"
 #include "workers/stateless/plannedchange.h"
 #include "workers/stateless/triggers.h"
@@ -91,6 +92,20 @@ QStringList EstatePlanner::variableArguments() const
     return arguments;
 }
 
+// Tools that are too old for ephemeral variables reject these options beside a saved plan.
+QStringList EstatePlanner::applyVariables() const
+{
+    return m_survey.inspection.hasEphemeralVariables ? variableArguments() : QStringList();
+}
+
+void EstatePlanner::pinProviders()
+{
+    if (std::exchange(m_hasPinned, true) || m_request.known)
+        return;
+    if (const Result<void> pinned = m_workspace->pinProviders(); !pinned)
+        m_reporter.say(say("The provider versions are not pinned: %1").arg(pinned.error().message));
+}
+
 Result<void> EstatePlanner::report(const QList<Diagnostic> &diagnostics) const
 {
     std::ranges::for_each(diagnostics, m_reporter.diagnostic);
@@ -127,6 +142,8 @@ Result<void> EstatePlanner::initialize()
     m_workspace = *workspace;
     if (const QList<Diagnostic> &found = workspace->inspection().findings; hasErrors(found))
         return report(found);
+    if (workspace->inspection().graph.usesOriginalPaths()) // an archive of the root module has the lock file
+        pinProviders();
     if (workspace->providerVersion().isEmpty() ||
         workspace->providerVersion().section(u'.', 0, 0) == catalog().providerVersion.section(u'.', 0, 0))
         return {};
@@ -179,7 +196,8 @@ Result<Convergence> EstatePlanner::discover()
         return std::unexpected(records.error());
     const Inspection &inspection = m_workspace->inspection();
     Convergence convergence({m_request.estate, inspection.sets, {}, inspection.renames}, m_request.policy,
-                            m_access.reader().access(m_workspace->folder()), inspection.blocks);
+                            m_access.reader().access(m_workspace->folder()), inspection.blocks,
+                            inspection.graph);
     if (m_request.known)
         convergence.remember(*m_request.known);
     convergence.start(*inventory, *records, m_plan.revision + 1);
@@ -216,9 +234,16 @@ Result<std::optional<Records>> EstatePlanner::loadRecords()
         const Address recorded = addressOfRecord(address).value_or(Address());
         return policy.moved(recorded) != recorded;
     });
-    Records records = recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
-    records.insert(stored->records);
-    return records;
+    const Records imported = recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
+    if (const QStringList conflicts = conflictingRecords(imported, stored->records);
+        !conflicts.isEmpty() && !m_request.prefersState.has_value())
+        return failure(u"stateless.import"_s,
+                       say("The state and the record store have different values for %1. Pass --prefer state "
+                           "if the state is newer, or --prefer records if the store is. The other values are "
+                           "not kept in the store.")
+                           .arg(conflicts.join(u", "_s)));
+    return m_request.prefersState.value_or(true) ? mergeRecords({}, imported, stored->records)
+                                                 : mergeRecords({}, stored->records, imported);
 }
 
 // Adds the resources of an imported state, except those that are tagged already.
@@ -247,8 +272,31 @@ Result<void> EstatePlanner::planOnce(const Convergence &convergence, const QStri
 {
     if (m_isStoreIncomplete)
         m_clusters->completeRecords();
-    if (Result<void> written = m_workspace->write(seedsOf(convergence), convergence.markers()); !written)
-        return written;
+    const QList<Seed> seeds = seedsOf(convergence);
+    // An archive that contains itself is different in every plan.
+    constexpr int mostRepeats = 3;
+    for (int repeat = 0;; ++repeat) {
+        m_suffixes = keptSuffixes(seeds, m_view, m_suffixes);
+        const Result<void> planned =
+            m_workspace->write(seeds, convergence.markers(), m_suffixes).and_then([&] {
+                return runPlan(arguments);
+            });
+        if (!planned && (planned.error().id != "stateless.tool"_L1 || m_tool->isStopped()))
+            return planned;
+        Result<bool> isOutdated =
+            m_workspace->inspection().graph.usesOriginalPaths() ? m_workspace->exchangeFiles() : false;
+        // `tofu destroy` ignores an import whose resource is gone, but the ordinary plans before it do not.
+        if (isOutdated == false && !planned && m_request.destroys)
+            isOutdated = m_workspace->removeImports();
+        if (!isOutdated)
+            return std::unexpected(isOutdated.error());
+        if (repeat == mostRepeats || (!*isOutdated && m_suffixes == keptSuffixes(seeds, m_view, m_suffixes)))
+            return planned;
+    }
+}
+
+Result<void> EstatePlanner::runPlan(const QStringList &arguments)
+{
     m_reporter.say(say("Planning (pass %1)").arg(++m_passes));
     const Tool::Ended ended = m_tool->ask(
         QStringList{u"plan"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s, u"-out="_s + planFile} +
@@ -276,7 +324,11 @@ Result<void> EstatePlanner::planOnce(const Convergence &convergence, const QStri
         if (instance.isDeclared())
             rejected += blocks.take(instance.address.declaration()).ifPlanned;
     }
-    return report(rejected).and_then([this] { return checkProviderPlaces(); });
+    return report(rejected).and_then([this] { return checkProviderPlaces(); }).and_then([this] {
+        return report(m_request.destroys || m_request.onlyReads
+                          ? QList<Error>()
+                          : checkRecordsStayPrivate(m_parsed, m_json, m_request));
+    });
 }
 
 // OpenTofu has the last word on variables. If it works in another place than discovery, no later run would
@@ -426,6 +478,14 @@ Result<void> EstatePlanner::finish(Convergence &convergence)
                 return {};
             convergence.destroyAll(m_view);
             return planOnce(convergence, {u"-destroy"_s});
+        })
+        .and_then([this]() -> Result<void> {
+            if (m_request.onlyReads)
+                return {};
+            const Records imported =
+                recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
+            return report(checkFilesWrittenByApply(m_parsed, m_workspace->inspection().graph) +
+                          (m_access.store() ? QList<Error>() : checkImportedNames(imported, m_view)));
         })
         .and_then([&] { return conclude(convergence); });
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/gate/fingerprint.h"
+#include "core/stateless/derivednames.h"
 #include "workers/stateless/clustersweep.h"
 #include "workers/stateless/estateaccess.h"
 
@@ -37,6 +38,12 @@ public:
     Result<EstatePlan> plan();
     /// An ordinary state of the resources that plan() found. Changes nothing in AWS.
     Result<QByteArray> exportState();
+    /// What plain OpenTofu would change in that state besides the ownership tags.
+    QStringList exportNotes() const { return exportedNameNotes(m_view); }
+    /// The options that the apply needs because a saved plan does not keep ephemeral variables.
+    QStringList applyVariables() const;
+    /// Writes the lock file of the user's root module. A failure is only a warning.
+    void pinProviders();
     /// Call before applying the plan. Errors: those of ClusterSweep::checkUnchanged.
     Result<void> checkClusters() const;
     /// Ends the current work politely; called again, less so.
@@ -59,6 +66,7 @@ private:
     Result<std::optional<Records>> loadRecords();
     Result<void> claimState(QList<LiveObject> &objects) const;
     Result<void> planOnce(const Convergence &convergence, const QStringList &arguments = {});
+    Result<void> runPlan(const QStringList &arguments);
     Result<void> checkProviderPlaces() const;
     bool widenDiscovery();
     Result<bool> reviewForeign(Convergence &convergence);
@@ -81,7 +89,9 @@ private:
     DiscoveryScope m_scope;
     Inventory m_inventory; ///< as listed before the plan
     ForeignReport m_foreign;
+    NameSuffixes m_suffixes;
     int m_passes = 0;
+    bool m_hasPinned = false;
     bool m_isStoreIncomplete = false;
     bool m_hasClusterEvidence = false; ///< the check of the store includes the Kubernetes objects
     PlanView m_view;

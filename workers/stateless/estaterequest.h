@@ -25,10 +25,12 @@ struct EstateRequest : EstateSettings
     QStringList planArguments;
     std::optional<QList<Seed>> known; ///< for a builder's root module: the resources in meta-state
     std::optional<QByteArray> state;  ///< a state whose resources belong to this estate from now on
+    std::optional<bool> prefersState; ///< to the record store, where they differ; no value: stop
     gate::Whitelist whitelist;
     QList<gate::GuardSanction> allowedChanges;
     bool allServices = false;
     bool destroys = false;    ///< plan the destruction of the whole estate
+    bool onlyReads = false;   ///< nobody applies or approves the plan
     bool hasNewStore = false; ///< `records` is a NewRecordStore
     int parallelism = 10;
 

@@ -158,6 +158,8 @@ private:
             m_session.report(say("no resource is tagged as %1").arg(moves.last().first));
             return Status::Failed;
         }
+        if (m_job.applies && !m_job.dryRun)
+            m_planner.pinProviders();
         return Status::Ok;
     }
 
@@ -175,7 +177,9 @@ private:
         if (step.kind != StepKind::Apply)
             return {};
         EstateAccess &access = m_planner.access();
-        step.process = m_planner.workspace().tool().command(step.process.arguments);
+        const QStringList arguments = step.process.arguments;
+        step.process = m_planner.workspace().tool().command(arguments.first(1) + m_planner.applyVariables() +
+                                                            arguments.sliced(1));
         return m_planner.checkClusters()
             .and_then([&] { return access.beforeApply(m_plan.pending); })
             .and_then([this] {

@@ -4,7 +4,9 @@
 
 #include "core/stateless/identity.h"
 #include "core/stateless/originalvalues.h"
+#include "core/stateless/providerlock.h"
 #include "core/terraform/backendstateless.h"
+#include "workers/files/atomic.h"
 #include "workers/runs/planinputs.h"
 #include "workers/stateless/toolsettings.h"
 #include "workers/store/recordstore.h"
@@ -263,6 +265,26 @@ Result<bool> Workspace::setQuietTriggers(const QSet<QString> &triggers)
     return true;
 }
 
+Result<bool> Workspace::removeImports()
+{
+    QList<hcl::Syntax> files = m_modules.value(m_folder);
+    bool hadImports = false;
+    for (hcl::Syntax &file : files) {
+        const QByteArray text = withoutImports(file);
+        hadImports = hadImports || text != file.text();
+        file = hcl::parse(file.file(), text);
+    }
+    return stampModule(files, m_folder).transform([hadImports] { return hadImports; });
+}
+
+Result<void> Workspace::pinProviders() const
+{
+    const QString name = u"/.terraform.lock.hcl"_s;
+    const QByteArray before = runs::contentsOf(m_root + name);
+    const QByteArray after = withNewProviders(before, runs::contentsOf(m_folder + name));
+    return after == before ? Result<void>() : files::replaceFile(m_root + name, after);
+}
+
 // What init found out: which call leads to which folder. Modules that it fetched are stamped where they lie.
 Result<void> Workspace::readModules(const Survey &survey)
 {
@@ -300,7 +322,7 @@ QByteArray Workspace::state() const
     return runs::contentsOf(m_folder + u'/' + stateFile);
 }
 
-Result<void> Workspace::write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers) const
+Result<void> Workspace::write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers, const QMap<QString, QString> &suffixes) const
 {
     if (const auto written = put(stateFile, writeProjection(seeds, m_provider)); !written)
         return written;
@@ -313,7 +335,7 @@ Result<void> Workspace::write(const QList<Seed> &seeds, const QMap<QString, Tags
         if (const Tool::Ended ended = m_tool->ask({u"init"_s, u"-input=false"_s, u"-no-color"_s, u"-get=false"_s}); !ended.ok())
             return failure(u"stateless.tool"_s, say("Cannot install a provider that the records need: %1").arg(lastLines(ended.said + ended.outcome.message)));
     }
-    return put(QString::fromLatin1(markersFile), encodeMarkers(markers));
+    return put(QString::fromLatin1(markersFile), encodeMarkers(markers, suffixes));
 }
 
 } // namespace csis::stateless

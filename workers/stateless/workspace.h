@@ -54,13 +54,19 @@ public:
     /// Has OpenTofu evaluate a provider configuration. Errors: "stateless.copy", "stateless.tool".
     Result<ProviderPlace> evaluate(const ProviderPlace &place, const QStringList &variableArguments) const;
     /// Writes what the next plan is made from. Errors: "stateless.copy", "stateless.tool".
-    Result<void> write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers) const;
+    Result<void> write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers, const QMap<QString, QString> &suffixes) const;
     /// Leaves these resources ("type.name") out of every `replace_triggered_by`. Returns true if that changes the copy.
     Result<bool> setQuietTriggers(const QSet<QString> &triggers);
     /// The state as the tool left it.
     QByteArray state() const;
     /// Gives the original the files that an apply wrote. Errors: "stateless.copy".
     Result<void> copyBack() const { return m_written.copyBack(); }
+    /// See WrittenFiles::exchange().
+    Result<bool> exchangeFiles() { return m_written.exchange(); }
+    /// Adds the providers that init chose to the original's lock file.
+    Result<void> pinProviders() const;
+    /// Removes the `import` blocks from the copy. Returns true if there were any.
+    Result<bool> removeImports();
     /// Writes a file of the copy. Errors: "stateless.copy".
     Result<void> put(const QString &path, const QByteArray &bytes) const;
 

@@ -4,6 +4,7 @@
 
 #include "workers/store/say.h"
 
+#include <QCryptographicHash>
 #include <QDir>
 
 #include <filesystem>
@@ -23,29 +24,57 @@ bool isInternal(const QString &name)
            name == "crash.log"_L1;
 }
 
+// The copy of the configuration has ownership tags added, so neither side may replace the other.
+bool isConfiguration(const QString &path)
+{
+    return path.endsWith(".tf"_L1) || path.endsWith(".tofu"_L1);
+}
+
+// The stamp of each file and link, and an empty one for each directory.
+QMap<QString, QString> stampsIn(const QString &top, const QString &folder)
+{
+    QMap<QString, QString> stamps;
+    for (const QString &name :
+         QDir(top + folder)
+             .entryList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot)) {
+        const QString path = folder + u'/' + name;
+        struct stat status = {};
+        if (isInternal(name) || ::lstat(QFile::encodeName(top + path).constData(), &status) != 0)
+            continue;
+        if (S_ISDIR(status.st_mode))
+            stamps.insert(path, {});
+        else if (S_ISREG(status.st_mode) || S_ISLNK(status.st_mode))
+            stamps.insert(
+                path,
+                u"%1 %2.%3"_s.arg(status.st_ino).arg(status.st_ctim.tv_sec).arg(status.st_ctim.tv_nsec));
+    }
+    return stamps;
+}
+
+QByteArray fileDigest(const QString &path)
+{
+    QFile file(path);
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    return file.open(QIODevice::ReadOnly) && hash.addData(&file) ? hash.result() : QByteArray();
+}
+
 } // namespace
 
 WrittenFiles::WrittenFiles(QString copy, QString original)
     : m_copy(std::move(copy)), m_original(std::move(original))
 {
-    scan({}, m_before);
+    scan({}, m_before, m_originals);
 }
 
-void WrittenFiles::scan(const QString &folder, Snapshot &into) const
+void WrittenFiles::scan(const QString &folder, Snapshot &into, Snapshot &originals) const
 {
-    const QDir directory(m_copy + folder);
-    for (const QString &name :
-         directory.entryList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot)) {
-        const QString path = folder + u'/' + name;
-        struct stat status = {};
-        if (isInternal(name) || ::lstat(QFile::encodeName(m_copy + path).constData(), &status) != 0)
-            continue;
-        if (S_ISDIR(status.st_mode))
-            scan(path, into);
-        else if (S_ISREG(status.st_mode) || S_ISLNK(status.st_mode))
-            into.insert(
-                path,
-                u"%1 %2.%3"_s.arg(status.st_ino).arg(status.st_ctim.tv_sec).arg(status.st_ctim.tv_nsec));
+    originals.insert(stampsIn(m_original, folder));
+    const Snapshot stamps = stampsIn(m_copy, folder);
+    for (const auto &[path, stamp] : stamps.asKeyValueRange()) {
+        if (stamp.isEmpty())
+            scan(path, into, originals);
+        else
+            into.insert(path, stamp);
     }
 }
 
@@ -78,7 +107,8 @@ Result<void> WrittenFiles::copyBack() const
     if (!QFileInfo(m_copy).isDir())
         return {};
     Snapshot now;
-    scan({}, now);
+    Snapshot originals;
+    scan({}, now, originals);
     QStringList failures;
     for (const QString &path : m_before.keys()) {
         // A directory is never deleted: the copy only had a link to it.
@@ -86,10 +116,7 @@ Result<void> WrittenFiles::copyBack() const
             failures.append(say("%1: cannot delete it").arg(m_original + path));
     }
     for (const auto &[path, stamp] : now.asKeyValueRange()) {
-        // The copy of the configuration has ownership tags added, and must never replace the original.
-        const bool isSource =
-            m_before.contains(path) && (path.endsWith(".tf"_L1) || path.endsWith(".tofu"_L1));
-        if (isSource || m_before.value(path) == stamp)
+        if ((m_before.contains(path) && isConfiguration(path)) || m_before.value(path) == stamp)
             continue;
         if (const Result<void> restored = restore(path); !restored)
             failures.append(restored.error().message);
@@ -97,8 +124,35 @@ Result<void> WrittenFiles::copyBack() const
     if (failures.isEmpty())
         return {};
     return failure(u"stateless.copy"_s,
-                   say("Cannot keep the files that the apply wrote. Make these writable and apply again:") +
+                   say("Cannot keep the files that OpenTofu wrote. Make these writable and try again:") +
                        u"\n  "_s + failures.join(u"\n  "_s));
+}
+
+Result<bool> WrittenFiles::exchange()
+{
+    Snapshot now;
+    Snapshot originals;
+    scan({}, now, originals);
+    const auto differs = [this](const QString &path) {
+        return fileDigest(m_copy + path) != fileDigest(m_original + path);
+    };
+    bool hasChanged = std::ranges::any_of(now.keys(), [&](const QString &path) {
+        return !isConfiguration(path) && m_before.value(path) != now.value(path) && differs(path);
+    });
+    if (const Result<void> copied = copyBack(); !copied)
+        return std::unexpected(copied.error());
+    for (const auto &[path, stamp] : originals.asKeyValueRange()) {
+        const bool isUnchanged = m_originals.contains(path) && m_originals.value(path) == stamp;
+        if (isUnchanged || isConfiguration(path) || (QFileInfo::exists(m_copy + path) && !differs(path)))
+            continue;
+        QFile::remove(m_copy + path);
+        if (!QFile::link(m_original + path, m_copy + path))
+            return failure(u"stateless.copy"_s,
+                           say("Cannot copy %1 to %2").arg(m_original + path, m_copy + path));
+        hasChanged = true;
+    }
+    *this = {m_copy, m_original};
+    return hasChanged;
 }
 
 } // namespace csis::stateless

@@ -19,17 +19,22 @@ public:
 
     /// One failure does not stop the other files. Errors: "stateless.copy".
     Result<void> copyBack() const;
+    /// After a plan: copies back, and gives the copy what was written to the original. Returns true if either
+    /// side has other contents now. Errors: "stateless.copy".
+    Result<bool> exchange();
 
 private:
     /// The inode and change time of each file and link, by relative path.
     using Snapshot = QMap<QString, QString>;
 
-    void scan(const QString &folder, Snapshot &into) const;
+    /// `originals` gets the entries of each scanned directory's original.
+    void scan(const QString &folder, Snapshot &into, Snapshot &originals) const;
     Result<void> restore(const QString &path) const;
 
     QString m_copy;
     QString m_original;
     Snapshot m_before;
+    Snapshot m_originals;
 };
 
 } // namespace csis::stateless

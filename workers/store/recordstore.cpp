@@ -226,10 +226,12 @@ Result<std::shared_ptr<FileStore>> RecordStore::open(const QString &location, Pr
     if (url.scheme() != "s3"_L1 || url.host().isEmpty()) {
         // A mistyped path must not look like an estate without records.
         if (!QFileInfo(location).isDir())
-            return failure(
-                u"stateless.records"_s,
-                say("The record store %1 does not exist. Create the directory, or use s3://BUCKET/PREFIX.")
-                    .arg(location));
+            return failure(u"stateless.records"_s,
+                           say("The record store %1 does not exist. If the estate was applied from another "
+                               "clone, its records are there, because git ignores them: copy that directory "
+                               "to s3://BUCKET/PREFIX, and set `records` to that location in both clones. "
+                               "For a new estate, create the directory.")
+                               .arg(location));
         return std::make_shared<DirectoryStore>(location);
     }
     const QUrlQuery query(url);

@@ -50,6 +50,7 @@ struct StatelessOptions {
     QString outputs;
     QString events;
     QString records;
+    QString prefer;
     int parallelism = 10;
     int attempts = 0;
     bool reportForeign = false;
@@ -159,6 +160,7 @@ Result<stateless::EstateRequest> statelessRequest(const StatelessOptions &argume
         request.policy.undeclaredUntagged = Policy::Foreign::Report;
     else if (!followsPolicy)
         request.policy.undeclaredUntagged = Policy::Foreign::Keep;
+    request.onlyReads = arguments.action == "foreign"_L1 || arguments.action == "export-state"_L1;
     request.destroys = arguments.action == "destroy"_L1;
     if (request.destroys) // what the estate does not own yet must not be adopted and then destroyed
         request.policy.declaredUntagged = Policy::Taken::Refuse;
@@ -219,6 +221,8 @@ Result<void> addSubject(const StatelessOptions &arguments, stateless::EstateRequ
         // Otherwise the first ordinary apply would destroy them, without the gate.
         request.policy.undeclaredTagged = stateless::Policy::Undeclared::Keep;
     } else if (arguments.action == "import-state"_L1) {
+        if (!arguments.prefer.isEmpty())
+            request.prefersState = arguments.prefer == "state"_L1;
         request.state = files::readLargeFile(arguments.operands.value(0));
         if (!request.state)
             return failure(u"stateless.file"_s, tr("Cannot read %1").arg(arguments.operands.value(0, tr("the state file"))));
@@ -240,7 +244,7 @@ int readEstate(const stateless::EstateRequest &request, const StatelessOptions &
         arguments.json ? printJson(events::toJson(estate.foreign)) : showForeign(estate.foreign);
         return 0;
     }
-    for (const QString &note : estate.notes)
+    for (const QString &note : estate.notes + planner.exportNotes())
         complain(note);
     const QString file = absolutePath(arguments.operands.first());
     const auto written = planner.exportState().and_then([&](const QByteArray &state) { return files::replaceFile(file, state, {.root = {}, .mode = 0600}); });
@@ -498,6 +502,8 @@ public:
         options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX");
         options.flag("--init-records", m_options.initRecords, "Start the estate's first record store; without --records, in the root module's directory").onlyFor(adopting);
         options.flag("--accept-outdated-records", m_options.acceptOutdated, "Use a record store that is older than the estate's resources").onlyFor(online);
+        options.text("--prefer", m_options.prefer, "Which values to keep where the state and the record store differ", Optional, {u"state"_s, u"records"_s})
+            .onlyFor({"import-state"});
         options.flag("--cloud-control", m_options.cloudControl, "Also discover untested types through Cloud Control");
         options.flag("--allow-unrecorded", m_options.allowUnrecorded, "Run without a record store although plans can miss some edits and removals");
         // A plan takes no lease, but Studio passes the same options to plan and apply.

@@ -368,11 +368,13 @@ aws_iam_role:
   automatic: {"{RoleName}": OrganizationAccountAccessRole|AWSControlTowerExecution|aws-controltower-.*|stacksets-exec-.*}
   untag: {UntagRole: {RoleName: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_role_policy:
+  layer: 2 # services need their permissions while they are deleted
   name: "{role}:{name}"
   generated: name
   parent: role = aws_iam_role.id
   list: {state: inline_policy, inline: inline_policy, where: {"{name}": .+}, set: {name: "{name}"}, blocking: true}
 aws_iam_role_policy_attachment:
+  layer: 2
   name: "{role}/{policy_arn}"
   parent: role = aws_iam_role.id
   list: {state: managed_policy_arns, inline: managed_policy_arns, unless: aws_iam_policy_attachment aws_iam_role_policy_attachments_exclusive, set: {policy_arn: "{value}"}, blocking: true}
@@ -724,10 +726,17 @@ aws_ecr_lifecycle_policy:
 aws_ecs_cluster:
   layer: 1
   name: "arn:{@partition}:ecs:{@region}:{@account}:cluster/{name}"
-  list: {call: ecs.ListClusters, id: "{value}", then: &ecsTags {ListTagsForResource: {resourceArn: "{@id}"}}}
+  list: {call: ecs.ListClusters, id: "{value}", then: {ListTagsForResource: {resourceArn: "{@id}"}}}
 aws_ecs_service:
   layer: 8
-  list: {within: aws_ecs_cluster, call: ecs.ListServices, with: {cluster: "{@outer}"}, id: "{value}", set: {cluster: "{@outer}"}, then: *ecsTags}
+  list:
+    within: aws_ecs_cluster
+    call: ecs.ListServices
+    with: {cluster: "{@outer}"}
+    id: "{value}"
+    set: {cluster: "{@outer}"}
+    where: {"{DescribeServices.services.status}": "(?!INACTIVE|DRAINING).*"}
+    then: {DescribeServices: {cluster: "{@outer}", services: ["{@id}"]}, ListTagsForResource: {resourceArn: "{@id}"}}
   settings: task_definition
 aws_eks_cluster:
   layer: 5
