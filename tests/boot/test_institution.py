@@ -176,6 +176,10 @@ class Account(Managed):
         self.cli(*move, "us-east-2b")
         self.cli("start", "gpu")
         self.assertIn("has run since the snapshot", self.cli("apply", "--yes", code=1).text)
+        earlier, nothing = self.intercept, (200, {}, "<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>")
+        self.intercept = lambda request: nothing if request.action == "ec2:DescribeInstances" else earlier(request)
+        self.assertIn("may have run since the snapshot", self.cli("apply", "storage", "--yes", "--no-state-query", code=1).text)
+        self.intercept = earlier
         self.cli(*move, "us-east-2b")
 
         self.ec2.create_tags(Resources=[self.volume("web-home")["VolumeId"]], Tags=[{"Key": "BackupPlan", "Value": "gold"}])
@@ -229,6 +233,10 @@ class NoCapacity(Managed):
             printed = self.cli("apply", "--yes").text
             self.assertRegex(printed, warning)
             self.assertNotIn("Everything is in effect", printed)
+        self.intercept = lambda request: error("AccessDenied", 403) if request.action == "iam:GetRole" else None
+        printed = self.cli("apply", "--yes").text
+        self.assertIn("`access` may not be in effect", printed)
+        self.assertNotIn("Everything is in effect", printed)
 
 
 class Bootstrap(Managed):

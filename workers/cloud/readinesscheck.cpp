@@ -58,10 +58,13 @@ public:
         else
             note(tr("the state bucket"), checkBuckets());
         note(tr("the roles"), checkRoles());
-        note(tr("the policies of the roles"),
-             policyShortfalls(m_client, m_needs).transform([this](const auto &found) {
-                 m_result.shortfalls += found;
-             }));
+        const Result<QList<live::Shortfall>> policies = policyShortfalls(m_client, m_needs);
+        if (note(tr("the policies of the roles"), policies.transform([](const auto &) {})))
+            m_result.shortfalls += *policies;
+        else if (!m_needs.access.isEmpty())
+            m_result.shortfalls.append(
+                {ShortfallKind::ForeignRole,
+                 tr("The instance role cannot be read, so `access` may not be in effect."), true});
         m_result.shortfalls += budgetShortfalls(m_client, m_needs);
         if (m_needs.instances.isEmpty() || m_needs.subnet.isEmpty() ||
             !note(tr("the instances, their routes and quotas"), readInstances()))

@@ -19,11 +19,15 @@
 #include "workers/project/projectedits.h"
 #include "workers/runs/say.h"
 #include "workers/tools/providers.h"
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
+
+// On a snapshot: the instance that could still write to the volume afterward.
+constexpr auto stoppedInstanceTag = "csis_stopped_instance"_L1;
 
 /// One run of `move`. Nothing that it does loses data.
 class ZoneMove
@@ -158,13 +162,11 @@ private:
         for (const model::Storage *storage : leaving()) {
             const QString name =
                 u"csis-%1-move-%2"_s.arg(hclLabel(storage->name), runId(files::SystemClock().now()));
+            auto tags = snapshotTags(*m_tree.configuration, m_runtime, storage->ref(), name);
+            if (found)
+                tags.insert(stoppedInstanceTag, found->machine.id);
             status =
-                status
-                    .and_then([&] {
-                        return cloud::startSnapshot(
-                            *client, recordOf(*storage).id,
-                            snapshotTags(*m_tree.configuration, m_runtime, storage->ref(), name));
-                    })
+                status.and_then([&] { return cloud::startSnapshot(*client, recordOf(*storage).id, tags); })
                     .transform([&](const QString &id) {
                         m_request.progress(tr("Started snapshot %1 of storage '%2'.").arg(id, storage->name));
                         m_snapshots.insert(storage->name, id);
@@ -244,18 +246,27 @@ CommandAnswer requestMove(const MoveRequest &request)
 Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const LoadedTree &tree,
                                     const QString &builder)
 {
-    for (const model::Storage &storage : tree.configuration->storages) {
-        if (storage.type != builder || !aws::changesZone(storage, tree.meta))
-            continue;
-        const auto machines = client.machinesNamed({});
-        const auto snapshots = client.snapshotsNamed({});
-        if (!machines || !snapshots)
-            return std::unexpected(machines ? snapshots.error() : machines.error());
+    auto moved = tree.configuration->storages | std::views::filter([&](const model::Storage &storage) {
+                     return storage.type == builder && aws::changesZone(storage, tree.meta);
+                 });
+    if (moved.empty())
+        return {};
+    const auto machines = client.machinesNamed({});
+    const auto snapshots = client.snapshotsNamed({});
+    if (!machines || !snapshots)
+        return std::unexpected(machines ? snapshots.error() : machines.error());
+    for (const model::Storage &storage : moved) {
         const QString holder = lifecycle::instancesMounting(tree.meta, storage.name).value(0);
         const auto machine =
             std::ranges::find(*machines, meta::instanceId(tree.meta, holder), &live::Machine::id);
         const auto snapshot = std::ranges::find(*snapshots, storage.snapshotId, &live::Resource::id);
         const auto time = [](const QString &text) { return QDateTime::fromString(text, Qt::ISODate); };
+        if (machine == machines->end() && snapshot != snapshots->end() &&
+            snapshot->tags.contains(stoppedInstanceTag))
+            return failure(u"side-effect.unsafe"_s,
+                           tr("AWS no longer lists instance %1, which may have run since the snapshot of "
+                              "'%2'. Run `move` again, so that no data stays behind.")
+                               .arg(snapshot->tags.value(stoppedInstanceTag), storage.name));
         if (machine == machines->end() ||
             ((machine->state == "stopped"_L1 || !machine->stands()) && snapshot != snapshots->end() &&
              time(machine->started) <= time(snapshot->settings.value(u"started"_s))))
