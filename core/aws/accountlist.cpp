@@ -85,6 +85,13 @@ AccountList AccountList::declared(const config::Configuration &configuration, co
     return list;
 }
 
+bool createsAccounts(const QString &script)
+{
+    return std::ranges::any_of(generatedLinesOf(script), [](const QString &line) {
+        return line == "accounts 1"_L1 || line.startsWith("add_user() {"_L1);
+    });
+}
+
 AccountList AccountList::fromLaunchScript(const QString &script)
 {
     AccountList list;

@@ -52,6 +52,9 @@ struct AccountList
     friend bool operator==(const AccountList &, const AccountList &) = default;
 };
 
+/// Whether a rendered launch script of this or any earlier version sets up accounts.
+bool createsAccounts(const QString &script);
+
 /// A launch script without the instance's own `userdata`.
 QStringList generatedLinesOf(const QString &script);
 

@@ -137,7 +137,7 @@ QList<ScriptPart> basicLaunchCommands(const InstanceView &instance)
     add(types.contains("nfs"_L1), nfsFunction);
     // Accounts come first, so that someone can log in after a failure, unless a mount would hide their homes.
     add(hasAccounts && !mountsHomes, accountCommands(boot.accounts));
-    add(hasAccounts, prerequisiteScript(boot.osType, types, boot.agentRegion));
+    add(hasAccounts && boot.bakedAdmin.isEmpty(), prerequisiteScript(boot.osType, types, boot.agentRegion));
     for (const MountView &mount : std::as_const(mounts))
         parts.append({mountCommand(instance, mount), mountSources(instance, mount) + groupSources(instance)});
     add(hasAccounts && mountsHomes, accountCommands(boot.accounts));

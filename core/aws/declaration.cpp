@@ -3,6 +3,7 @@
 #include "core/aws/declaration.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/pythonmodules.h"
 #include "core/base/names.h"
 #include "core/meta/resources.h"
 
@@ -113,9 +114,12 @@ QList<ScriptPart> settingEntries(const InstanceView &instance)
         types.append(mount.isPlainNfs() ? u"nfs"_s : mount.type);
         why += mountSources(instance, mount);
     }
-    for (const Prerequisite &program :
-         prerequisites(instance.firstBoot->osType, types, instance.firstBoot->agentRegion))
-        entries.append({u"package %1 %2"_s.arg(program.command, program.source).simplified(), why});
+    if (const FirstBoot &boot = *instance.firstBoot; !boot.bakedAdmin.isEmpty()) {
+        entries.append({u"baked %1"_s.arg(boot.bakedAdmin).simplified(), why});
+    } else {
+        for (const Prerequisite &program : prerequisites(boot.osType, types, boot.agentRegion))
+            entries.append({u"package %1 %2"_s.arg(program.command, program.source).simplified(), why});
+    }
     if (const QString &os = instance.firstBoot->osType; instance.docker) {
         why.append(instance.key(u"docker"_s));
         entries.append({usesApt(os) ? u"package dockerd docker.io"_s : u"package dockerd docker"_s, why});
@@ -207,7 +211,9 @@ RecordedMounts recordedMounts(const config::Configuration &configuration, const 
             const QString adopted = variable.part == dataAddress(mount.type)
                                         ? configuration.storage(mount.storage)->fileSystemId
                                         : QString();
-            const QString id = record.parts.value(variable.part, adopted);
+            const QStringList parts = record.parts.keys();
+            const auto part = std::ranges::find(parts, variable.part, ownPartName);
+            const QString id = part == parts.end() ? adopted : record.parts.value(*part);
             ids.append(id.isEmpty() ? u"-"_s : oneLine(id));
         }
         if (ids.contains(u"-"_s))

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/aws/pythonmodules.h"
 #include "core/aws/storagetype.h"
 
 using namespace Qt::StringLiterals;
@@ -32,7 +33,7 @@ public:
 
     bool declaresPart(const StorageView &storage, const QString &part) const override
     {
-        if (part.startsWith("aws_efs_access_point.this["_L1))
+        if (ownPartName(part).startsWith("aws_efs_access_point.this["_L1))
             return storage.allowedGroups.contains(part.section(u'"', 1, -2));
         if (part.startsWith("aws_efs_backup_policy."_L1))
             return storage.backup.has_value();

@@ -97,16 +97,28 @@ QString prerequisiteScript(const QString &osType, const QStringList &storageType
     return lines.join(u'\n');
 }
 
+bool isForeignBake(const meta::BuildRecord &build)
+{
+    return build.raw.has(u"input_fingerprint"_s) && !build.raw.has(u"fingerprint_scheme"_s);
+}
+
 std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image,
                                      const model::AwsRuntime &runtime, const meta::BuildRecord *newest)
 {
     std::optional<StockImage> stock = stockImageOf(configuration, image, runtime.name);
-    if (!stock && newest && newest->raw.has(u"fingerprint_scheme"_s))
+    const bool isForeign = !stock && newest && isForeignBake(*newest);
+    if (isForeign || (!stock && newest && newest->raw.has(u"fingerprint_scheme"_s)))
         stock.emplace();
     const model::OsBuilder *os = stock ? osBuilderOf(configuration, image) : nullptr;
     if (!stock || !os)
         return std::nullopt;
     FirstBoot boot{*stock, os->type, AccountList::declared(configuration, image, *os), {}, stock->sources};
+    if (isForeign && boot.accounts.group.isEmpty()) // another system, such as Okta, creates its accounts
+        return std::nullopt;
+    if (isForeign) {
+        boot.bakedAdmin = os->adminUser;
+        boot.sources.append({os->ref(), u"admin_user"_s});
+    }
     boot.sources += terraform::SourceList{
         {os->ref(), u"type"_s}, {runtime.ref(), u"region"_s}, {runtime.ref(), u"session_mechanism"_s}};
     if (!runtime.sessionMechanism.isEmpty())

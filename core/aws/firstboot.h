@@ -16,10 +16,16 @@ struct FirstBoot
     QString agentRegion;           ///< where the SSM agent is downloaded; empty without a session mechanism
     terraform::SourceList sources; ///< of the OS type and the agent
 
+    /// Set for a build that isForeignBake(). It has its prerequisites, and this administrator with keys.
+    QString bakedAdmin = {};
+
     friend bool operator==(const FirstBoot &, const FirstBoot &) = default;
 };
 
-/// Nothing unless the image has a stock image on this runtime, or a bake of this program made its newest
+/// True for a build that the Python program baked, or that `state import` found by the tags of a bake.
+bool isForeignBake(const meta::BuildRecord &build);
+
+/// Nothing unless the image has a stock image on this runtime, or a bake made its newest
 /// build. Accounts are never baked, and FirstBoot::image is empty without a stock image.
 std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image,
                                      const model::AwsRuntime &runtime,

@@ -399,6 +399,12 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         result.files.append(made->files.userData);
         root.instances.append(std::move(made));
     }
+    // Nothing will launch them, and retention may have deleted their images.
+    const auto hasEphemeral = [&root](bool isLaunched) {
+        return std::ranges::any_of(root.instances, [=](const MadeInstancePtr &made) { return made->view.ephemeral && made->view.launched == isLaunched; });
+    };
+    if (!gated.mayApply && hasEphemeral(false) && !hasEphemeral(true))
+        gated.planArguments.append(u"-var=ephemeral_present=false"_s);
     for (const QString &name : std::as_const(root.decommissioned)) {
         const model::ItemRef item{instancesKind, name};
         if (blocked.contains(item))

@@ -3,6 +3,7 @@
 #include "core/aws/transitions.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/pythonmodules.h"
 #include "core/aws/storagetype.h"
 #include "core/meta/applied.h"
 
@@ -18,7 +19,7 @@ QList<terraform::Sanction> editedParts(const StorageType &type, const StorageVie
     QList<terraform::Sanction> sanctions;
     for (auto part = storage.recorded.parts.keyBegin(); part != storage.recorded.parts.keyEnd(); ++part) {
         if (type.declaresPart(storage, *part) &&
-            !(modeChanged && part->startsWith("aws_efs_access_point.this["_L1)))
+            !(modeChanged && ownPartName(*part).startsWith("aws_efs_access_point.this["_L1)))
             continue;
         sanctions.append({moduleAddress(storage.ref()) + u'.' + *part,
                           u"the settings of storage %1 changed"_s.arg(storage.name),

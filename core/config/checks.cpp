@@ -152,7 +152,7 @@ void checkImageChains(LoadState &state)
                 break;
             at = next;
         }
-        if (chain.size() > 1 && chain.last() == image.name) {
+        if (chain.size() > 1 && chain.last() == image.name && !(chain.size() == 2 && c.builder(BuilderClass::Os, image.name))) {
             state.error(u"image.cycle"_s,
                         u"image '%1' does not chain to a base image (source_image='%2')"_s.arg(image.name, image.sourceImage)
                             + Say::tr(": the images form a cycle, %1").arg(chain.join(u" → "_s)),

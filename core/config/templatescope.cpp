@@ -144,6 +144,11 @@ public:
             outer.enclosing.removeLast();
             return templates::ThingPtr(std::make_shared<ThisThing>(m_world, outer, false));
         }
+        if (isTagsOfOsBuilder() && m_place.enclosing[1].entry(key)) {
+            TemplatePlace builder = m_place;
+            builder.enclosing.resize(2);
+            return ThisThing(m_world, builder, false).find(key);
+        }
         Missing missing = templates::missingKey(key, keys() << u"parent"_s);
         if (m_isLater)
             missing.absence = Absence::Later;
@@ -152,6 +157,13 @@ public:
 
 private:
     const yaml::Node &node() const { return m_place.enclosing.last(); }
+    // The Python program renders these once more, with the builder as `this`.
+    bool isTagsOfOsBuilder() const
+    {
+        const auto &nodes = m_place.enclosing;
+        return nodes.size() > 2 && nodes[nodes.size() - 2].find(u"tags").range() == node().range()
+            && std::ranges::contains(nodes[0].find(u"os_builders").items(), nodes[1].range(), &yaml::Node::range);
+    }
 
     const TemplateWorld &m_world;
     TemplatePlace m_place;

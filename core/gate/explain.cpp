@@ -44,10 +44,11 @@ QString destroyWords(const Change &change)
         return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
             + u"declare a second storage, copy the data, and then retire storage '%1' with `state: destroyed`."_s.arg(storage);
     }
-    static const QStringList accessParts{u"aws_efs_mount_target"_s, u"aws_efs_file_system_policy"_s, u"aws_security_group"_s};
+    static const QStringList accessParts{u"aws_efs_mount_target"_s, u"aws_efs_file_system_policy"_s, u"aws_security_group"_s, u"aws_security_group_rule"_s};
     if (!storage.isEmpty() && accessParts.contains(change.type))
         return u"This part of storage '%1' decides who can reach it, so it is removed only with the storage. Revert the change "
-               "to its `mount_targets`, its `mount_policy` or the network."_s.arg(storage);
+               "to its `mount_targets`, its `mount_policy` or the network. An adopted file system keeps its mount targets only with "
+               "`mount_targets: create`."_s.arg(storage);
     if (!storage.isEmpty())
         return u"To keep storage '%1' and its data, restore its entry. If you renamed it, use `rename storage OLD NEW` or list "
                "the old name under `moved_from`. `state: archived` keeps an EBS volume as a snapshot. To delete the storage, "

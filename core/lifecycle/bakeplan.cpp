@@ -57,6 +57,16 @@ QStringList bakedRuntimes(const config::Configuration &configuration, const mode
     return runtimes;
 }
 
+QMap<QString, QString> dueBuilds(const config::Configuration &configuration, const meta::MetaState &meta, const RunOptions &options)
+{
+    QMap<QString, QString> due;
+    for (const SeriesStatus &status : seriesStatus(configuration, meta, {}, {options.only, options.onlyRuntime.isEmpty() ? options.applyRuntime : options.onlyRuntime})) {
+        if (status.bakes())
+            due.insert(status.key(), status.why);
+    }
+    return due;
+}
+
 QMap<QString, QString> bakePlan(const config::Configuration &configuration, const meta::MetaState &meta, const RunOptions &options)
 {
     QMap<QString, QString> plan;
@@ -66,10 +76,9 @@ QMap<QString, QString> bakePlan(const config::Configuration &configuration, cons
         for (const QString &runtime : bakedRuntimes(configuration, image))
             plan.insert(image.name + u'@' + runtime, decision(configuration, meta, options, image.name, runtime));
     }
-    for (const SeriesStatus &status : seriesStatus(configuration, meta, {}, {options.only, options.onlyRuntime.isEmpty() ? options.applyRuntime : options.onlyRuntime})) {
-        if (status.bakes())
-            plan.insert(status.key(), u"skip: %1; run `bake`"_s.arg(status.why));
-    }
+    const QMap<QString, QString> due = dueBuilds(configuration, meta, options);
+    for (const auto &[series, why] : due.asKeyValueRange())
+        plan.insert(series, u"skip: %1; run `bake`"_s.arg(why));
     return plan;
 }
 

@@ -6,6 +6,7 @@
 #include "core/aws/declaration.h"
 #include "core/aws/grants.h"
 #include "core/aws/reconciler.h"
+#include "core/aws/recordedsettings.h"
 #include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
 #include "core/base/text.h"
@@ -17,6 +18,8 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <array>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -121,9 +124,8 @@ InstanceContents launchedContents(const config::Configuration &configuration, co
             contents.fileSystems.insert(match.captured(1), {});
         contents.hasReconciler |= line.startsWith(u"exec "_s + aws::reconcilerPath);
         contents.fetchesAccounts = contents.fetchesAccounts || line.startsWith("install_accounts <<"_L1);
-        contents.managesAccounts =
-            contents.managesAccounts || line == "accounts 1"_L1 || line.startsWith("add_user() {"_L1);
     }
+    contents.managesAccounts = aws::createsAccounts(script);
     return contents;
 }
 
@@ -167,10 +169,42 @@ bool InstanceUpdates::needsLaunchScript(const model::Instance &instance, const Q
     return view && (view->firstBoot || view->isLive);
 }
 
+bool InstanceUpdates::inheritsAccounts(const aws::InstanceView &view) const
+{
+    const meta::LaunchParameters launch = m_meta.launchParams.value(view.name);
+    return view.firstBoot && !launch.group.isEmpty() && launch.group == view.firstBoot->accounts.group &&
+           std::ranges::any_of(m_meta.lineage, [&](const meta::BuildRecord &build) {
+               return build.series == launch.image && aws::isForeignBake(build);
+           });
+}
+
+// Only the instance knows its accounts. The Python program's identity.yaml has the members that it last saw.
+void InstanceUpdates::describeInheritance(const aws::InstanceView &view, PendingUpdate &update) const
+{
+    QStringList names;
+    for (const aws::Login &login : view.firstBoot->accounts.logins) {
+        names.append(login.name);
+        update.access += accessOfNewAccount(login.name, login.sudo);
+    }
+    update.changes.append(tr("start managing the accounts of %1, and set their undeclared keys aside")
+                              .arg(names.join(u", "_s)));
+    const yaml::Record &group = m_meta.identity[u"groups"_s][view.group];
+    const std::array lists{group[u"members"_s].list(), group[u"admins"_s].list()};
+    for (const yaml::Record &member : std::views::join(lists)) {
+        const QString name = member.text();
+        if (names.contains(name) || update.revoked.contains(name) || aws::hasEncryptedPart(name))
+            continue;
+        update.revoked.append(name);
+        update.access.append({name, AccessChange::Kind::LosesLogin});
+        update.changes.append(tr("remove the access of %1 and end their sessions").arg(name));
+    }
+    update.changes.append(tr("remove the access of any other member of group %1").arg(view.group));
+}
+
 std::optional<aws::AccountList> InstanceUpdates::declaredAccounts(const aws::InstanceView &view,
                                                                   const InstanceContents &known) const
 {
-    if (!known.managesAccounts)
+    if (!known.managesAccounts && !inheritsAccounts(view))
         return std::nullopt;
     if (view.firstBoot)
         return view.firstBoot->accounts;
@@ -211,11 +245,9 @@ meta::FileSystemRecord InstanceUpdates::fileSystem(const aws::InstanceView &view
 
 InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const InstanceContents &known)
 {
-    InstanceContents contents{known.instance,
-                              known.accounts,
-                              {},
-                              known.managesAccounts && view.fetchesAccounts(),
-                              known.managesAccounts};
+    const bool managesAccounts = known.managesAccounts || inheritsAccounts(view);
+    InstanceContents contents{
+        known.instance, known.accounts, {}, managesAccounts && view.fetchesAccounts(), managesAccounts};
     if (const std::optional<aws::AccountList> accounts = declaredAccounts(view, known)) {
         if (!view.users && !m_accountsByImage.contains(view.image))
             m_accountsByImage.insert(view.image, accountRecords(m_configuration, *accounts));
@@ -384,7 +416,10 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
     const InstanceContents wanted = declared(view, known);
     PendingUpdate update{view.name, view.isLive, {}, {}};
     update.isPostponed = !known.postponed.isEmpty() && known.postponed == contentsDigest(wanted);
-    compareAccounts(view, known, wanted, update);
+    if (wanted.managesAccounts && !known.managesAccounts)
+        describeInheritance(view, update);
+    else
+        compareAccounts(view, known, wanted, update);
     if (!view.isLive)
         return update;
     if (known.hasReconciler && known.report.time.isEmpty()) {
@@ -481,7 +516,7 @@ InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, Inst
                 record.details = account.details;
         }
     }
-    if (!wanted.fetchesAccounts)
+    if (!wanted.fetchesAccounts || !known.managesAccounts)
         return known;
     // The instance may fetch this list at any boot, so a later removal must count as pending.
     for (const auto &[name, account] : wanted.accounts.asKeyValueRange()) {

@@ -46,6 +46,8 @@ public:
     /// Whether there is anything to compare, and known() would need the launch script.
     bool needsLaunchScript(const model::Instance &instance, const QString &id);
 
+    /// True if an instance that was launched without accounts got them from the Python program.
+    bool inheritsAccounts(const aws::InstanceView &view) const;
     /// Nothing if the project does not manage the instance's accounts.
     std::optional<aws::AccountList> declaredAccounts(const aws::InstanceView &view,
                                                      const meta::InstanceContents &known) const;
@@ -72,6 +74,7 @@ public:
 private:
     void compareAccounts(const aws::InstanceView &view, meta::InstanceContents known,
                          const meta::InstanceContents &wanted, PendingUpdate &update) const;
+    void describeInheritance(const aws::InstanceView &view, PendingUpdate &update) const;
     static void compareUpkeep(const aws::InstanceView &view, const QStringList &known, PendingUpdate &update);
     static void compareAccount(const QString &name, const meta::AccountRecord &known,
                                const meta::AccountRecord &declared, PendingUpdate &update);

@@ -48,7 +48,7 @@ struct InstanceContents
     QMap<QString, AccountRecord> accounts;
     QMap<QString, FileSystemRecord> fileSystems; ///< by storage name, or `rootVolume`
     bool fetchesAccounts = false;                ///< at boot
-    bool managesAccounts = false;                ///< false if its accounts came with a baked image
+    bool managesAccounts = false; ///< false if its accounts came with its image, or are yet to be inherited
     bool hasReconciler = false;
     InstanceReport report = {};
     QStringList upkeep = {}; ///< the entries for packages, updates and idle stop that are in effect

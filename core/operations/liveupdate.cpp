@@ -45,6 +45,12 @@ LiveUpdate::LiveUpdate(Action action, const config::Configuration &configuration
     if (m_withoutId.isEmpty())
         declaration += aws::textOf(aws::settingEntries(view));
     m_request.insert("declaration"_L1, normalized(declaration + mounts.text));
+    if (accounts && updates.inheritsAccounts(view) && !aws::createsAccounts(launchScript)) {
+        QJsonObject uids;
+        for (const aws::Login &login : accounts->logins)
+            uids.insert(login.name, login.uid);
+        m_request.insert("inherits"_L1, QJsonArray{accounts->group, uids});
+    }
     m_request.insert("fetches"_L1, m_declared.fetchesAccounts);
     m_request.insert("grows_root"_L1, m_expected[root].size > 0);
     m_request.insert("launched"_L1, aws::textOf(aws::AccountList::fromLaunchScript(launchScript).entries()));
@@ -105,8 +111,10 @@ LiveUpdate::Outcome LiveUpdate::simulated(const QDateTime &now) const
 {
     Outcome outcome{
         m_action == Action::Update || m_known.report.time.isEmpty() ? m_declared : m_known, true, {}, {}};
-    if (m_action == Action::Report)
+    if (m_action == Action::Report) {
         outcome.contents.accounts = m_known.accounts;
+        outcome.contents.managesAccounts = m_known.managesAccounts;
+    }
     outcome.contents.hasReconciler = m_known.hasReconciler || m_action == Action::Update;
     outcome.contents.report = {
         .time = now.toUTC().toString(Qt::ISODate), .confirmed = true, .simulated = true};
@@ -165,6 +173,11 @@ void LiveUpdate::readAccounts(const QJsonObject &report, Outcome &outcome) const
     if (!report["sshd"_L1].toBool())
         failed += m_declared.accounts.keys();
     accounts = m_declared.accounts;
+    // Until an update has inherited all accounts, the former members may still have theirs.
+    outcome.contents.managesAccounts |=
+        m_action == Action::Update &&
+        std::ranges::none_of(report["problems"_L1].toArray(),
+                             [](const QJsonValue &one) { return one["kind"_L1] == "accounts"_L1; });
     for (const QString &name : std::as_const(failed))
         accounts.insert(aws::oneLine(name), lifecycle::InstanceUpdates::unconfirmed(
                                                 m_known.accounts.value(name), accounts.value(name)));

@@ -127,6 +127,9 @@ private:
             add(m_node.find(u"source_image"), tr("its parent '%1' is not baked on %2; give the parent that "
                                                  "runtime, and no `stock_image` if it is an image")
                                                   .arg(m_series.parent, m_series.runtime->name));
+        if (m_series.parentKey() == m_series.key())
+            add(m_node.find(u"name"),
+                tr("its builds could not be told from those of its OS builder; rename one of the two"));
         listAt(m_node, u"modifications");
         for (const Modification &modification : modificationsOf(m_configuration, m_series))
             checkModification(modification);
@@ -143,7 +146,7 @@ private:
             return;
         }
         checkKeys(node, u"modifications"_s,
-                  u"name description type config "_s +
+                  u"name description type config tags "_s +
                       (modification.isAnsible() ? u"playbooks"_s : u"scripts ensure script"_s),
                   u"name"_s);
         for (const QStringView key : {u"playbooks", u"scripts", u"script"})

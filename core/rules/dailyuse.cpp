@@ -4,6 +4,7 @@
 #include "core/aws/efsoptions.h"
 #include "core/aws/instanceroot.h"
 #include "core/cost/instancetypes.h"
+#include "core/meta/resources.h"
 #include "core/model/distributions.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -85,6 +86,25 @@ void checkInstanceUsers(const Subject &subject, Findings &findings)
                             .arg(view.name, name, group.name));
             }
         });
+}
+
+void checkUnmanagedAccounts(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &project = subject.configuration;
+    const meta::Resources resources(subject.meta);
+    const auto hasNoManagedAccounts = [&](const model::Instance &instance) {
+        const yaml::Record &record = resources.record()[instance.kind][instance.name];
+        return !record[u"id"_s].text().isEmpty() && !record[u"contents"_s].has(u"accounts"_s);
+    };
+    forEachView(subject, hasNoManagedAccounts, [&](const aws::InstanceView &view, const model::AwsRuntime &) {
+        const model::Group *group = project.group(view.group);
+        if (!view.firstBoot && group && !group->unmanaged && !(group->members + group->admins).isEmpty() &&
+            project.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group->type))
+            findings.add(
+                view.ref(), u"image"_s,
+                u"instance '%1' has only the accounts of its AMI, so changes to group '%2' neither grant nor revoke access there; name the AMI under `stock_image`, and replace the instance"_s
+                    .arg(view.name, view.group));
+    });
 }
 
 void checkAdminKeys(const Subject &subject, Findings &findings)
@@ -228,6 +248,7 @@ QList<Rule> dailyUseRules()
     return {
         {u"instance.needs-live-updates"_s, Severity::Error, checkLiveUpdates},
         {u"instance.users"_s, Severity::Error, checkInstanceUsers},
+        {u"instance.unmanaged-accounts"_s, Severity::Warning, checkUnmanagedAccounts},
         {u"user.admin"_s, Severity::Error, checkAdminKeys},
         {u"user.shell"_s, Severity::Warning, checkShells},
         {u"instance.docker"_s, Severity::Error, checkDocker},

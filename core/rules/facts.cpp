@@ -111,7 +111,7 @@ const model::OsBuilder *Facts::findBase(const model::Image &image) const
         seen.insert(source);
         // As references are resolved: an image hides an OS builder of its name.
         const model::Image *parent = m_configuration.image(source);
-        if (!parent)
+        if (!parent || parent->sourceImage == source)
             return m_configuration.builderAs<model::OsBuilder>(config::BuilderClass::Os, source);
         source = parent->sourceImage;
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copies of the modules that are older than the keys which the project uses.
 #include "core/aws/instanceroot.h"
+#include "core/aws/pythonmodules.h"
 #include "core/aws/settingstable.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
@@ -28,7 +29,7 @@ QList<Row> unsupportedRows(const Subject &subject, const QString &module, QList<
 
 template<typename Call>
 void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Setting<Call>> &rows,
-                   const Call &call)
+                   const Call &call, QStringView fix = u"run `upgrade-modules --write`")
 {
     QStringList keys;
     for (const aws::Setting<Call> &row : rows) {
@@ -38,8 +39,7 @@ void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Settin
     for (const QString &key : std::as_const(keys))
         findings.add(
             call.item.ref(), key,
-            u"%1 '%2': the project's modules do not support `%3`; run `upgrade-modules --write`"_s.arg(
-                noun, call.item.name, key));
+            u"%1 '%2': the project's modules do not support `%3`; %4"_s.arg(noun, call.item.name, key, fix));
 }
 
 void checkModuleCopies(const Subject &subject, Findings &findings)
@@ -56,7 +56,14 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
             continue;
         const aws::StorageRootView root = aws::viewOf(scope, *owner.builder, *runtime);
         for (const model::Storage *storage : owner.storages) {
-            if (const aws::StorageView view = aws::viewOf(scope, *storage, {}); aws::isLive(root, view))
+            const aws::StorageView view = aws::viewOf(scope, *storage, {});
+            if (!aws::isLive(root, view))
+                continue;
+            if (aws::isPythonEfsModule(subject.moduleVariables.value(u"aws_storage_"_s + traits.capability)))
+                reportEmitted(findings, u"storage", rows, {root, view},
+                              u"remove the key, because the Python program's EFS module cannot be upgraded "
+                              u"while it is in use");
+            else
                 reportEmitted(findings, u"storage", rows, {root, view});
         }
     }

@@ -28,7 +28,42 @@ void warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &ma
         findings.add(item, entry->key, u"'%1': `%2` has no effect: %3"_s.arg(item.name, key, reason));
 }
 
-constexpr QStringView needsBaking = u"it is used for baking, which requires `bake_images: true`";
+/// Collects the keys that only a bake reads. A project that does not bake gets one warning for all of them.
+class BakingKeys
+{
+public:
+    explicit BakingKeys(bool bakes) : m_bakes(bakes) {}
+
+    bool areRead() const { return m_bakes; }
+
+    void add(const model::Item &item, const yaml::Entry *entry)
+    {
+        if (!m_bakes && entry && !entry->value.isNull())
+            m_keys.append({&item, entry->key});
+    }
+
+    void report(Findings &findings) const
+    {
+        if (m_keys.isEmpty())
+            return;
+        const auto &[item, key] = m_keys.first();
+        QStringList others;
+        for (const auto &other : m_keys.sliced(1))
+            others.append(u'`' + other.second.text() + u'`');
+        others.removeDuplicates();
+        findings.add(
+            *item, key,
+            u"'%1': `%2` has no effect: it is used for baking, which requires `bake_images: true`"_s.arg(
+                item->name, key.text()) +
+                (others.isEmpty()
+                     ? QString()
+                     : u". The same holds for the other baking keys: %1"_s.arg(others.join(u", "_s))));
+    }
+
+private:
+    bool m_bakes;
+    QList<std::pair<const model::Item *, yaml::Node>> m_keys;
+};
 
 // The loader reports an unknown key where it is rejected, or where it looks like a misspelled one.
 bool isAcceptedSilently(const schema::Kind &kind, const QString &key)
@@ -37,8 +72,8 @@ bool isAcceptedSilently(const schema::Kind &kind, const QString &key)
                               (kind.unknown == schema::UnknownKeys::Warn && kind.keysLike(key).isEmpty()));
 }
 
-/// Reports unknown keys, and the keys of a bake unless the project `bakes`.
-void checkMapping(Findings &findings, bool bakes, const model::Item &item, const schema::Kind &kind,
+/// Reports unknown keys, and collects those of a bake.
+void checkMapping(Findings &findings, BakingKeys &baking, const model::Item &item, const schema::Kind &kind,
                   const yaml::Node &mapping)
 {
     for (const yaml::Entry &entry : mapping.entries()) {
@@ -48,12 +83,12 @@ void checkMapping(Findings &findings, bool bakes, const model::Item &item, const
             warnIfSet(findings, item, mapping, key, u"CSIS Studio does not know this key");
         if (!field || field->name == "post_bake"_L1) // `verify` runs those tests
             continue;
-        if (field->effect == schema::Effect::Build && !bakes) {
-            warnIfSet(findings, item, mapping, key, needsBaking);
+        if (field->effect == schema::Effect::Build && !baking.areRead()) {
+            baking.add(item, &entry);
         } else if (field->object) {
             for (const yaml::Node &nested :
                  entry.value.isSequence() ? entry.value.items() : QList{entry.value})
-                checkMapping(findings, bakes, item, *field->object(), nested);
+                checkMapping(findings, baking, item, *field->object(), nested);
         }
     }
 }
@@ -154,7 +189,7 @@ void checkApplyFlags(const config::Configuration &configuration, Findings &findi
         warn(config.applyRelease, u"apply_release"_s, u"releasing requires `bake_images: true`"_s);
 }
 
-void checkBuilderKeys(Findings &findings, bool bakes, config::BuilderClass builderClass,
+void checkBuilderKeys(Findings &findings, BakingKeys &baking, config::BuilderClass builderClass,
                       const model::Builder &builder)
 {
     using enum config::BuilderClass;
@@ -164,14 +199,14 @@ void checkBuilderKeys(Findings &findings, bool bakes, config::BuilderClass build
     const auto warn = [&](QStringView key, QStringView reason) {
         warnIfSet(findings, builder, builder.node, key, reason);
     };
-    checkMapping(findings, bakes, builder, known->kind(), builder.node);
-    if (builderClass == Image && !bakes)
-        warn(u"executable", needsBaking);
+    checkMapping(findings, baking, builder, known->kind(), builder.node);
+    if (builderClass == Image)
+        baking.add(builder, builder.node.entry(u"executable"));
     if (builderClass != Storage && builderClass != Instance && builderClass != Image)
         warn(u"executable", u"only storage, instance and image builders run a program");
-    if (builderClass == Runtime && bakes)
+    if (builderClass == Runtime && baking.areRead())
         warn(u"default_image_builder", u"an image uses its `image_builder`, or else the default one");
-    if (builderClass == Mod && bakes)
+    if (builderClass == Mod && baking.areRead())
         checkModBuilderKeys(findings, builder);
     if (builderClass == User)
         warn(u"email_as_username", u"a POSIX account is named by the user's `name`");
@@ -201,18 +236,22 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
     const bool bakes = configuration.settings.config.bakeImages;
+    BakingKeys baking(bakes);
     checkApplyFlags(configuration, findings);
     checkBaseImageKeys(configuration, findings);
     for (const auto &[builderClass, builders] : configuration.builders.asKeyValueRange()) {
         for (const config::BuilderPtr &builder : builders)
-            checkBuilderKeys(findings, bakes, builderClass, *builder);
+            checkBuilderKeys(findings, baking, builderClass, *builder);
     }
     for (const model::Image &image : configuration.images) {
-        checkMapping(findings, bakes, image, model::imageKind(), image.node);
+        checkMapping(findings, baking, image, model::imageKind(), image.node);
         for (const model::ImageRuntime &entry : bakes ? image.runtimes : QList<model::ImageRuntime>()) {
             for (const QStringView key : {u"owners", u"query"})
                 warnIfSet(findings, image, entry.node, key, u"an image is baked from its `source_image`");
         }
+        for (const yaml::Node &modification :
+             bakes ? image.node.find(u"modifications").items() : QList<yaml::Node>())
+            warnIfSet(findings, image, modification, u"tags", u"a modification is not an AWS resource");
         const auto hasStockImage = [&](const QString &runtime) {
             return aws::stockImageOf(configuration, image, runtime).has_value();
         };
@@ -221,6 +260,7 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
             warnIfSet(findings, image, image.node, u"primary_disk_size",
                       u"it applies to stock images only; set `root_volume_size` on the instances");
     }
+    baking.report(findings);
     for (const model::Storage &storage : configuration.storages) {
         checkOwnRuntime(configuration, findings, storage, config::BuilderClass::Storage);
         if (const model::StorageTraits *traits = subject.facts->of(storage).traits)

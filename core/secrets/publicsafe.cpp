@@ -51,6 +51,7 @@ const QList<ShapeRule> &shapeRules()
 const QRegularExpression &harmless()
 {
     static const QRegularExpression expression = shape("ENC\\[age:[A-Za-z0-9+/=]+\\]|\\bgit@[A-Za-z0-9.-]+:|\\bage1[a-z0-9]{50,}|\\b(?:h1|zh):[A-Za-z0-9+/=]+"
+                                                       "|:iam::aws:policy/(?:[a-z-]+/)*(?:Amazon|AWS)[A-Za-z0-9]+"
                                                        "|\\b(?:ssh-(?:rsa|dss|ed25519)|ecdsa-sha2-[a-z0-9-]+|sk-[a-z0-9@.-]+) [A-Za-z0-9+/=]+(?: [^\\s\"']+)?");
     return expression;
 }

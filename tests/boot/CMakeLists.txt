@@ -26,6 +26,9 @@ csis_test(institution_offline PYTHON test_institution.py Offline NEEDS cs-image-
 csis_test(institution_account PYTHON test_institution.py Account NEEDS cs-image-system LABELS long TIMEOUT 1800 COST 300)
 csis_test(institution_no_capacity PYTHON test_institution.py NoCapacity NEEDS cs-image-system LABELS long TIMEOUT 1200)
 csis_test(institution_bootstrap PYTHON test_institution.py Bootstrap NEEDS cs-image-system LABELS long TIMEOUT 1200)
+csis_test(switch_offline PYTHON test_switch_offline.py NEEDS cs-image-system TIMEOUT 600 LABELS slow)
+csis_test(switch_deployed PYTHON test_switch.py NEEDS cs-image-system LABELS long TIMEOUT 1800 COST 250)
+csis_test(leaving PYTHON test_leaving.py NEEDS cs-image-system LABELS long TIMEOUT 1200)
 
 foreach(subject disks access boot homes launch work)
   csis_test(reconciler_${subject} PYTHON test_reconciler_${subject}.py NEEDS cs-image-system LABELS e2e TIMEOUT 900)

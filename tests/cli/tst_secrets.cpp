@@ -69,7 +69,7 @@ private Q_SLOTS:
         row("no such field", {u"encrypt"_s, u"--file"_s, u"tree/cfg/state.yml"_s, u"--field"_s, u"nothing"_s}, 1, u"there is no value under nothing"_s);
         row("no object", {u"decrypt"_s, u"--json"_s}, 1, u"decrypt: expected a JSON object of string values on stdin"_s, "[1]");
         row("no texts", {u"decrypt"_s, u"--json"_s}, 1, u"decrypt: expected a JSON object of string values on stdin"_s, "{\"a\": 1}");
-        row("two searches", {u"public-safe"_s, u"--staged"_s, u"--tree"_s, u"x"_s}, 2, u"public-safe: --staged and --tree"_s);
+        row("staged files of no repository", {u"public-safe"_s, u"--staged"_s, u"--tree"_s, u"x"_s}, 2, u"public-safe: --staged needs a git repository"_s);
         row("no repository", {u"public-safe"_s, u"--staged"_s}, 2, u"is not in one; use --tree to scan a directory"_s);
         row("no such folder", {u"public-safe"_s, u"--tree"_s, u"nowhere"_s}, 2, u"public-safe: "_s);
     }

@@ -10,10 +10,58 @@
 #include <QDirIterator>
 
 #include <algorithm>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::files {
+
+namespace {
+
+Result<QStringList> resourceBlocksIn(const QDir &module)
+{
+    static const QRegularExpression header(uR"re(^\s*resource\s+"(\w+)"\s+"([\w-]+)")re"_s,
+                                           QRegularExpression::MultilineOption);
+    QStringList blocks;
+    for (const QString &name : module.entryList({u"main.tf"_s, u"provider.tf"_s}, QDir::Files)) {
+        const Result<QByteArray> text = DiskFiles().read(module.filePath(name));
+        if (!text)
+            return std::unexpected(text.error());
+        for (const QRegularExpressionMatch &match : header.globalMatch(QString::fromUtf8(*text)))
+            blocks.append(match.captured(1) + u'.' + match.captured(2));
+    }
+    return blocks;
+}
+
+// The Python program's modules require their provider in provider.tf, and ours in versions.tf. OpenTofu
+// rejects a module that does both, and would destroy every resource whose block has another name in ours.
+Result<ModuleUpgrade> reviewPythonModules(const QDir &shipped, const QDir &copy)
+{
+    ModuleUpgrade upgrade;
+    for (const QString &module : shipped.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        const QString path = module + u"/provider.tf"_s;
+        const Result<QByteArray> provider =
+            copy.exists(path) ? DiskFiles().read(copy.filePath(path)) : QByteArray();
+        const Result<QStringList> ours =
+            provider.and_then([&](const auto &) { return resourceBlocksIn(shipped.filePath(module)); });
+        Result<QStringList> theirs =
+            ours.and_then([&](const auto &) { return resourceBlocksIn(copy.filePath(module)); });
+        if (!theirs)
+            return std::unexpected(theirs.error());
+        if (!provider->contains("required_providers"))
+            continue;
+        theirs->removeIf([&](const QString &block) { return ours->contains(block); });
+        if (theirs->isEmpty()) {
+            upgrade.fromPython.append(module);
+            upgrade.changes.append({path, *provider, std::nullopt});
+        } else {
+            upgrade.kept.insert(module, *theirs);
+        }
+    }
+    return upgrade;
+}
+
+} // namespace
 
 QString ModuleChange::diff() const
 {
@@ -22,14 +70,18 @@ QString ModuleChange::diff() const
                    ? QStringList()
                    : QString::fromUtf8(bytes.endsWith('\n') ? bytes.chopped(1) : bytes).split(u'\n');
     };
-    return u"--- %1\n+++ b/%2\n"_s.arg(current ? u"a/"_s + path : u"/dev/null"_s, path) +
-           unifiedDiff(lines(current.value_or(QByteArray())), lines(shipped));
+    return u"--- %1\n+++ %2\n"_s.arg(current ? u"a/"_s + path : u"/dev/null"_s,
+                                     shipped ? u"b/"_s + path : u"/dev/null"_s) +
+           unifiedDiff(lines(current.value_or(QByteArray())), lines(shipped.value_or(QByteArray())));
 }
 
-Result<QList<ModuleChange>> compareModules(const QString &shipped, const QString &copy)
+Result<ModuleUpgrade> compareModules(const QString &shipped, const QString &copy)
 {
     const DiskFiles disk;
-    QList<ModuleChange> changes;
+    Result<ModuleUpgrade> upgrade = reviewPythonModules(shipped, copy);
+    if (!upgrade)
+        return upgrade;
+    QList<ModuleChange> &changes = upgrade->changes;
     for (QDirIterator files(shipped, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
         const Result<QByteArray> bytes = disk.read(files.next());
         if (!bytes)
@@ -41,11 +93,11 @@ Result<QList<ModuleChange>> compareModules(const QString &shipped, const QString
                 return std::unexpected(current.error());
             change.current = *current;
         }
-        if (change.current != change.shipped)
+        if (change.current != change.shipped && !upgrade->kept.contains(change.path.section(u'/', 0, 0)))
             changes.append(change);
     }
     std::ranges::sort(changes, {}, &ModuleChange::path);
-    return changes;
+    return upgrade;
 }
 
 Result<void> upgradeModules(const QList<ModuleChange> &changes, const QString &copy, const QString &backup)
@@ -56,8 +108,11 @@ Result<void> upgradeModules(const QList<ModuleChange> &changes, const QString &c
             status = replaceFile(QDir(backup).filePath(change.path), *change.current);
     }
     for (const ModuleChange &change : changes) {
-        if (status)
-            status = replaceFile(QDir(copy).filePath(change.path), change.shipped);
+        QFile file(QDir(copy).filePath(change.path));
+        if (status && change.shipped)
+            status = replaceFile(file.fileName(), *change.shipped);
+        else if (status && !file.remove())
+            status = failure(u"file.write"_s, u"%1: %2"_s.arg(file.fileName(), file.errorString()));
     }
     return status;
 }

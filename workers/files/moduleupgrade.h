@@ -7,6 +7,7 @@
 #include <QList>
 
 #include <optional>
+#include <QMap>
 
 namespace csis::files {
 
@@ -15,13 +16,21 @@ struct ModuleChange
 {
     QString path; ///< relative to the module directory
     std::optional<QByteArray> current;
-    QByteArray shipped;
+    std::optional<QByteArray> shipped; ///< no value: the file is only moved to the backup
 
     QString diff() const;
 };
 
-/// Files that exist only in `copy` are ignored.
-Result<QList<ModuleChange>> compareModules(const QString &shipped, const QString &copy);
+/// What an upgrade of a copy of the modules does.
+struct ModuleUpgrade
+{
+    QList<ModuleChange> changes;
+    QStringList fromPython;          ///< the modules of the Python program that ours replace
+    QMap<QString, QStringList> kept; ///< those that stay, with their resources that ours lack
+};
+
+/// Files that exist only in `copy` are the user's, except for the Python program's provider.tf.
+Result<ModuleUpgrade> compareModules(const QString &shipped, const QString &copy);
 
 /// Saves the current files under `backup`, then writes the shipped ones.
 Result<void> upgradeModules(const QList<ModuleChange> &changes, const QString &copy, const QString &backup);

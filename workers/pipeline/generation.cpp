@@ -78,6 +78,13 @@ StageResult Generation::prepare()
     m_run.summary.bakePlan = lifecycle::bakePlan(*m_run.tree.configuration, m_run.tree.meta, options);
     for (const auto &[series, action] : m_run.summary.bakePlan.asKeyValueRange())
         m_run.console.detail(u"bake plan: %1: %2"_s.arg(series, action));
+    if (m_request.namesBaseImage && !options.dryRun) {
+        if (const QStringList due =
+                lifecycle::dueBuilds(*m_run.tree.configuration, m_run.tree.meta, options).keys();
+            !due.isEmpty())
+            return m_run.fail(tr("base-image does not bake, and these builds are due: %1. Run `bake` first.")
+                                  .arg(due.join(u", "_s)));
+    }
     listSteps();
     return StageResult::Done;
 }

@@ -16,6 +16,7 @@ enum class Renames { Undecided, Confirmed, Denied };
 struct RunRequest : events::RunSettings {
     QString root; ///< the tree, absolute
     QList<lifecycle::Lifecycle> lifecycles;
+    bool namesBaseImage = false; ///< the user asked for that lifecycle by name, which is how the Python program bakes
     bool stateQuery = true;
     Target target = Target::Cloud;
     int recordsTimeoutMs = 60000; ///< how long another program may hold the records before this run fails

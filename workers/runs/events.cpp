@@ -71,7 +71,7 @@ QString diagnosticLine(const Diagnostic &diagnostic)
                     .arg(diagnostic.where.range.begin.line + 1)
                     .arg(diagnostic.where.range.begin.column + 1);
     }
-    if (diagnostic.severity != Severity::Error)
+    if (diagnostic.severity != Severity::Error || wantsPlainMessages())
         line += severityName(diagnostic.severity) + u": "_s;
     return line + forConsole(diagnostic).message;
 }

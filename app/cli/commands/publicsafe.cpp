@@ -43,6 +43,26 @@ Result<files::PublicSearch> searchTracked(const QString &root, const secrets::Pu
     return files::searchFiles(names, [&](const QString &name) { return disk.read(root + u'/' + name); }, rules);
 }
 
+// In a repository or a project, git never publishes the ignored files. Any other directory may be published whole.
+Result<files::PublicSearch> searchTree(const QString &folder, const secrets::PublicSafe &rules)
+{
+    const process::Git git{folder};
+    const auto has = [&folder](const char *name) { return QDir(folder).exists(QLatin1StringView(name)); };
+    const auto list = git.call({u"ls-files"_s, u"-z"_s, u"--cached"_s, u"--others"_s, u"--exclude-standard"_s});
+    if (!list || list->isEmpty() || !(has(".git") || has("cfg") || has("csis.yaml")))
+        return files::searchFolder(folder, rules);
+    QStringList names;
+    for (const QString &name : process::namesIn(*list)) {
+        const QFileInfo entry(folder + u'/' + name);
+        if (entry.isDir() && !entry.isSymLink()) // git does not list the files of a nested repository
+            return files::searchFolder(folder, rules);
+        if (entry.isFile())
+            names.append(name);
+    }
+    complain(tr("Files that git ignores are not scanned."));
+    return files::searchFiles(names, [&](const QString &name) { return files::DiskFiles().read(folder + u'/' + name); }, rules);
+}
+
 class PublicSafeCommand : public Command
 {
 public:
@@ -55,7 +75,7 @@ public:
     void declare(OptionSet &options) override
     {
         options.flag("--staged", m_staged, "Scan the files staged for the next commit");
-        options.text("--tree", m_tree, "Scan every file in this directory");
+        options.text("--tree", m_tree, "Scan this directory; in a repository or project, only what git does not ignore");
         options.text("--config", m_configFile, "Read public_safe.allow from this YAML file");
     }
 
@@ -65,9 +85,7 @@ public:
             complain(u"public-safe: "_s + message);
             return searchRefused;
         };
-        if (m_staged && !m_tree.isEmpty())
-            return refuse(tr("--staged and --tree cannot be combined"));
-        const QString root = treeRoot(global);
+        const QString root = m_staged && !m_tree.isEmpty() ? absolutePath(m_tree) : treeRoot(global);
         QStringList allowed = files::settingsOf(root).publicSafeAllow;
         if (!m_configFile.isEmpty()) {
             const auto listed = files::allowedIn(absolutePath(m_configFile));
@@ -78,7 +96,7 @@ public:
         const secrets::PublicSafe rules(allowed);
         const auto search = m_staged ? searchStaged(root, rules)
             : m_tree.isEmpty()       ? searchTracked(root, rules)
-                                             : files::searchFolder(absolutePath(m_tree), rules);
+                                     : searchTree(absolutePath(m_tree), rules);
         if (!search)
             return refuse(search.error().message);
         QMap<QString, int> byRule;

@@ -206,6 +206,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
     runs::RunRequest request;
     request.root = treeRoot(global);
     request.lifecycles = *lifecycles(arguments); // checked by RunCommand::validate
+    request.namesBaseImage = arguments.lifecycles.contains(u"base-image"_s, Qt::CaseInsensitive);
     request.mode = modeOf(arguments, global);
     request.approval = arguments.ask ? events::Approval::Ask : events::Approval::Unattended;
     request.noTool = arguments.noTool;

@@ -41,6 +41,22 @@ public:
     }
 
 private:
+    static QStringList notesOn(const files::ModuleUpgrade &upgrade)
+    {
+        QStringList notes;
+        for (const auto &[module, blocks] : upgrade.kept.asKeyValueRange())
+            notes.append(
+                tr("The Python program's module %1 stays as it is, because upgrading it would destroy %2. If "
+                   "nothing uses it, delete its directory and run this command again.")
+                    .arg(module, blocks.join(u", "_s)));
+        if (upgrade.fromPython.contains("aws_instance"_L1))
+            notes.append(tr("After the upgrade, an apply makes existing instances require IMDSv2."));
+        if (upgrade.fromPython.contains("aws_storage_s3"_L1))
+            notes.append(tr("After the upgrade, an apply blocks public access to buckets, turns off their "
+                            "ACLs and removes an undeclared Name tag."));
+        return notes;
+    }
+
     runs::CommandAnswer upgradeCopy(const runs::TreeOptions &options) const
     {
         const Clock::Instant now = files::SystemClock().now();
@@ -53,30 +69,40 @@ private:
             return runs::refusal(
                 tr("module_source_base (%1) is not a local directory, so there is no copy to upgrade.")
                     .arg(base));
-        const auto changes = files::dataFolder().and_then(
+        const auto upgrade = files::dataFolder().and_then(
             [&](const QString &data) { return files::compareModules(data + u"/tfmodules"_s, copy); });
-        if (!changes)
-            return runs::refusal(changes.error().message);
-        if (changes->isEmpty())
-            return {0, {}, {tr("The modules are up to date.")}};
+        if (!upgrade)
+            return runs::refusal(upgrade.error().message);
+        const QStringList notes = notesOn(*upgrade);
+        if (upgrade->changes.isEmpty())
+            return {0,
+                    {},
+                    notes + QStringList{notes.isEmpty() ? tr("The modules are up to date.")
+                                                        : tr("The other modules are up to date.")}};
         QString diff;
-        for (const files::ModuleChange &change : *changes)
+        for (const files::ModuleChange &change : upgrade->changes)
             diff += change.diff();
         diff.chop(1);
         if (!m_write)
-            return {0,
-                    {diff},
-                    {tr("Nothing was changed. Use --write to update these files, which also overwrites your "
+            return {
+                0,
+                {diff},
+                notes +
+                    QStringList{tr(
+                        "Nothing was changed. Use --write to update these files, which also overwrites your "
                         "own edits to them.")}};
         const auto backup =
             runs::makePrivateFolder(options.root).transform([&](const QString &folder) -> QString {
                 return folder + u"/module-backups/"_s + runId(now);
             });
         if (const auto written = backup.and_then(
-                [&](const QString &folder) { return files::upgradeModules(*changes, copy, folder); });
+                [&](const QString &folder) { return files::upgradeModules(upgrade->changes, copy, folder); });
             !written)
             return runs::refusal(written.error().message);
-        return {0, {diff}, {tr("The modules were updated. The previous files are in %1.").arg(*backup)}};
+        return {0,
+                {diff},
+                notes +
+                    QStringList{tr("The modules were updated. The previous files are in %1.").arg(*backup)}};
     }
 
     bool m_write = false;

@@ -13,6 +13,7 @@ from typing import Any
 
 from .declaration import Declaration
 from .disks import grow
+from .inherited import inherit_accounts
 from .launch import LAUNCH_INPUT, begin_first_boot
 from .mounttable import mounted_at
 from .reconcile import reconcile
@@ -49,6 +50,9 @@ def update_instance() -> State:
         with first.step("mount", "/"):
             if REQUEST["grows_root"]:
                 grow(first, "/", "/", mounted_at("/")[0])
+        with first.step("accounts"):
+            if "inherits" in REQUEST:
+                inherit_accounts(first, *REQUEST["inherits"])
         with first.step("installation"):
             install_reconciler(first)
         for mount in Declaration(REQUEST["mounts"]).mounts:

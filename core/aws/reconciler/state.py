@@ -23,6 +23,7 @@ class State:
         self.launch = ""  # identifies the launch script; empty if that was of an earlier version
         self.first_boot = False  # until the accounts and mounts have been complete once
         self.from_image: list[str] = []  # the baked administrators, and the mount points of the launch
+        self.has_inherited = False  # the accounts of the Python program
         self.fetches = False
         self.gid = ""  # of a group that is managed elsewhere
         self.sshd = False  # it was told to read the managed keys
