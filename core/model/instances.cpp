@@ -96,7 +96,7 @@ const Kind &instanceKind()
                                       .refersTo = u"runtime_builders"_s, .doc = Say::tr("The runtime of its builder. Only the builder's `runtime` decides where it is launched."),
                                       .form = {Say::tr("Runtime")}})
             .add(&Instance::machineType, {.name = u"machine_type"_s,
-                                          .doc = Say::tr("EC2 instance type; by default the runtime's."),
+                                          .doc = Say::tr("The EC2 instance type. With separate files, the runtime sets the default."),
                                           .synonyms = {u"instance_type"_s, u"instance_size"_s, u"machine_size"_s, u"flavor"_s},
                                           .form = {Say::tr("Machine type"), Section::Size}})
             .add(&Instance::rootVolumeSize,

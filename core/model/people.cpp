@@ -165,7 +165,8 @@ const Kind &userKind()
                                 .doc = Say::tr("E-mail; by default made from the user builder's template."),
                                 .form = {Say::tr("Email")}})
             .custom({.name = u"uid"_s, .type = FieldType::Integer, .effect = Effect::Identity,
-                     .doc = Say::tr("User ID on every instance, at least 1024. Required for a posix user."),
+                     .doc = Say::tr("The user ID on every instance, at least 1024. csis.yaml derives it from the name. "
+                                    "With separate files, a posix user needs one."),
                      .form = {Say::tr("User ID")}},
                     readUid)
             .add(&User::publicKeys, {.name = u"public_keys"_s, .type = FieldType::TextList, .effect = Effect::Identity,

@@ -179,7 +179,7 @@ const Kind &globalSettingsKind()
     static const Kind kind = [] {
         Describe<GlobalSettings> d({.key = u"config"_s, .singular = Say::tr("configuration"), .where = u"cfg"_s,
                                     .doc = Say::tr("Project settings.")});
-        d.add(&GlobalSettings::id, {.name = u"id"_s, .required = true, .doc = Say::tr("Identifier of the configuration.")})
+        d.add(&GlobalSettings::id, {.name = u"id"_s, .required = true, .doc = Say::tr("The project's name, which its tags and roles contain.")})
             .add(&GlobalSettings::generationDirectory, {.name = u"generation_directory"_s, .defaultText = u"generated"_s, .effect = Effect::Tooling,
                                                         .doc = Say::tr("Directory of the generated files, relative to the project.")})
             .add(&GlobalSettings::dateFormat, {.name = u"dateformat"_s, .defaultText = u"%Y%m%d_%H%M%S"_s,

@@ -78,10 +78,9 @@ private:
             QStringList doc{cell(fullDoc(field))};
             if (field.type != FieldType::Choice && !field.choices.isEmpty())
                 doc.append(Say::tr("Usual values: %1").arg(field.choices.join(u", "_s)) + u'.');
-            if (!field.mayBeEncrypted)
-                doc.append(Say::tr("Must not be encrypted") + u'.');
             doc.removeAll(QString());
-            m_text += u"| `%1`%2 | %3 | %4 | %5 |\n"_s.arg(field.name, field.required ? u" *"_s : QString(), cell(typeText(field)),
+            const QString marks = (field.required ? u" *"_s : QString()) + (field.mayBeEncrypted ? QString() : u" †"_s);
+            m_text += u"| `%1`%2 | %3 | %4 | %5 |\n"_s.arg(field.name, marks, cell(typeText(field)),
                                                           cell(code(field.defaultText)), doc.join(u' '));
         }
     }
@@ -113,7 +112,8 @@ QString manualPage(const Kind &document, const QString &title, const TypesOf &ty
 {
     Page page(typesOf);
     page.section(document, title, 1);
-    return u"# %1\n\n%2\n%3"_s.arg(title, Say::tr("Generated from the schema. Keys marked * are required. A list of one word needs no brackets."),
+    return u"# %1\n\n%2\n%3"_s.arg(title, Say::tr("This page is generated from the schema. Keys marked * are required, and keys marked † cannot be encrypted. "
+                                                  "A list of one word needs no brackets."),
                                    page.text());
 }
 

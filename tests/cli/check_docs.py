@@ -13,6 +13,7 @@ program, docs = sys.argv[1], pathlib.Path(sys.argv[2])
 HEADER = "<!-- SPDX-FileCopyrightText: CSIS Studio contributors -->\n<!-- SPDX-License-Identifier: Apache-2.0 -->\n"
 PAGES = {f"reference/{folder}.md": ["schema", folder, "--format", "markdown"]
          for folder in ("cfg", "groups", "storages", "images", "instances")}
+PAGES["reference/csis-yaml.md"] = ["schema", "csis.yaml", "--format", "markdown"]
 PAGES["rules.md"] = ["rules", "--format", "markdown"]
 PAGES["reference/commands.md"] = ["commands", "--format", "markdown"]
 PAGES["man/cs-image-system.1"] = ["commands", "--format", "man"]

@@ -5,6 +5,7 @@
 #include "app/cli/usagecheck.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
+#include "core/rules/singlefilereference.h"
 #include "core/schema/jsonschema.h"
 #include "core/schema/manual.h"
 
@@ -34,6 +35,22 @@ QStringList fileKinds()
 QStringList typesOf(const QString &key)
 {
     return model::builderClassKeys().contains(key) ? model::builderTypes(key) : QStringList();
+}
+
+QString singleFilePage()
+{
+    schema::Kind document = rules::singleFileReference();
+    document.doc = u"The defaults are those of `defaults: %1`. In them, `NAME` is the name of the entry, and `ID`, `ACCOUNT` and `REGION`\n"
+                   "are the project's `id`, `account_id` and `region`. A few [depend on other keys](project.md#defaults-that-depend-on-other-keys).\n"
+                   "`cs-image-system explain NAME` prints the values that are in effect for one of your entries. See also the\n"
+                   "[terms](project.md#terms) that this page uses."_s.arg(model::newestDefaults);
+    return schema::manualPage(document, u"Keys of csis.yaml"_s, typesOf);
+}
+
+QString separateFilesPage(schema::Kind document, const QString &title)
+{
+    document.doc = QString(document.doc + u" This page is for a project in separate files. A project in one file has [other defaults](csis-yaml.md)."_s).trimmed();
+    return schema::manualPage(document, title, typesOf);
 }
 
 class SchemaCommand : public Command
@@ -68,7 +85,7 @@ public:
         const schema::Kind document = m_kind.isEmpty() ? anyDocument() : isSingleFile ? model::singleFileKind() : *model::documentKind(m_kind);
         const QString title = m_kind.isEmpty() ? tr("Configuration files") : isSingleFile ? m_kind : tr("Files in %1/").arg(m_kind);
         if (m_format == "markdown"_L1)
-            print(schema::manualPage(document, title, typesOf));
+            print(isSingleFile ? singleFilePage() : separateFilesPage(document, title));
         else
             printJson(schema::jsonSchema(document, title, typesOf));
         return 0;
