@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Runs every command of docs/tutorials/first-login.md in a shell, against the emulator. The AWS CLI and ssh are simulated."""
+
+import os
+import re
+import shlex
+import subprocess
+
+from strictaws import StrictAccount
+from support import EMULATOR, KEY, PROGRAM, SOURCE, TOFU, main
+
+
+class FirstLogin(StrictAccount):
+    def setUp(self):
+        super().setUp()
+        self.write(".ssh/id_ed25519.pub", KEY)
+        self.program("cs-image-system", f'exec {shlex.quote(PROGRAM)} "$@"')
+        self.program("aws", 'case "$*" in *export-credentials*) exec issue-key ;; *) exit 1 ;; esac')
+        self.program("session-manager-plugin", "exit 1")
+        self.program("ssh", 'echo "ssh $*"')
+
+    def follow(self, block, answers="yes\n" * 3):
+        """Returns the output of the block. Only a line with the comment `# fails` may fail, and it must."""
+        output = ""
+        for line in block.splitlines():
+            if line.startswith("cd "):
+                self.project /= line.removeprefix("cd ")
+                continue
+            print("$", line, flush=True)
+            done = subprocess.run(["bash", "-c", line], cwd=self.project, env=self.env, input=answers, capture_output=True, text=True)
+            output += done.stdout + done.stderr
+            self.assertEqual(done.returncode, 1 if "# fails" in line else 0, output[-5000:])
+        return output
+
+    def volume(self, name):
+        (volume,) = self.aws("ec2").describe_volumes(Filters=[{"Name": "tag:Name", "Values": [name]}])["Volumes"]
+        return volume["VolumeId"], volume["Size"], volume["Encrypted"]
+
+    def snapshots(self):
+        found = self.aws("ec2").describe_snapshots(Filters=[{"Name": "tag:csis_config", "Values": ["lab"]}])["Snapshots"]
+        return {one["SnapshotId"] for one in found}
+
+    def test_tutorial(self):
+        text = (SOURCE / "docs/tutorials/first-login.md").read_text().replace("PROFILE", "expiring").replace("NAME", "first")
+        sign_in, create, rehearse, deploy, log_in, grow, block, destroy, clean_up = re.findall(r"```sh\n(.*?)```", text, re.DOTALL)
+        self.follow(sign_in + create)
+        self.addCleanup(self.cli, "sandbox", "stop", code=None)
+        self.requests.clear()
+        self.follow(rehearse)
+        self.assertRegex(self.read(".csis/sandbox/meta-state/resources.yaml"), r"\bi-\w+")
+        self.assertEqual(self.requests, [])
+        self.assert_account_is_empty()
+
+        self.follow(deploy)
+        web, (data, size, encrypted) = self.instance("web"), self.volume("data")
+        self.assertEqual((web["InstanceType"], len(web["BlockDeviceMappings"]), size, encrypted), ("t3.micro", 3, 20, True))
+        self.assertIn("PublicIpAddress", web)
+        self.assertEqual(len(self.aws("iam").list_roles()["Roles"]), 2)
+        self.assertEqual(len(self.aws("dlm").get_lifecycle_policies()["Policies"]), 1)
+        session = self.follow(log_in)
+        self.assertRegex(session, r"web.*running")
+        self.assertRegex(session, rf"ssh .*AWS-StartSSHSession.*first.*{web['InstanceId']}")
+
+        self.follow(grow)
+        grown = self.read("csis.yaml")
+        self.assertIn("DESTROY NOT WHITELISTED", self.follow(block))
+        self.assertEqual((self.volume("data"), self.read("csis.yaml")), ((data, 30, True), grown))
+
+        listed = set(re.findall(r"snap-\w+", self.follow(destroy, "lab\n")))
+        self.assertEqual((len(listed), listed), (3, self.snapshots()))
+        self.follow(clean_up.replace("SNAPSHOT_IDS", " ".join(listed)))
+        self.assertEqual(self.snapshots(), set())
+        self.assert_account_is_empty()
+        self.assertEqual(self.rejected, [])
+
+
+main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))
