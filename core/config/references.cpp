@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Makes every reference canonical and reports the ones that name nothing.
+#include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
@@ -124,6 +125,9 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
         if (isNone(value))
             message += u" -- `none` names nothing and is not this field's default: leave the field out (or write `default`) for the "
                        "default"_s;
+        if (kind == "images"_L1 && value.startsWith("ami-"_L1))
+            message += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
+                       + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(commandHint({u"write-defaults"_s})) : QString());
     }
     QList<Fix> fixes;
     const Location where = at.isMissing() ? Location{item.file, namePlace(item.node)} : item.placeOf(at);
@@ -377,13 +381,17 @@ void Resolver::attachments(model::Instance &instance)
             QStringList claimants = m_unknownStorages.value(safeName(mapping.storage));
             for (QString &claimant : claimants)
                 claimant = u"'%1'"_s.arg(claimant);
+            const bool isHomeSize = mapping.storage == instance.home && mapping.storage.front().isDigit();
+            const QString advice = isHomeSize ? u". "_s + Say::tr("`home` names a storage. To set its size, add `{name: %1-home, size: %2}` to `storages`, "
+                                                                  "and write `home: %1-home`.").arg(instance.name, mapping.storage)
+                                              : QString();
             const qsizetype known = m_state.diagnostics.size();
             unresolved(instance, u"storages.name"_s, u"storages"_s, mapping.storage, at,
-                       u"storage: instances [%1] attach unknown storage '%2'"_s.arg(claimants.join(u", "_s), safeName(mapping.storage)));
+                       u"storage: instances [%1] attach unknown storage '%2'"_s.arg(claimants.join(u", "_s), safeName(mapping.storage)) + advice);
             if (m_state.diagnostics.size() > known)
                 setPlainMessage(m_state.diagnostics.last(),
                                 Say::tr("Instance '%1' attaches storage '%2', which is not declared").arg(instance.name, mapping.storage)
-                                    + didYouMeanText(m_hints.value(u"storages\n"_s + mapping.storage).second));
+                                    + didYouMeanText(m_hints.value(u"storages\n"_s + mapping.storage).second) + advice);
         }
         const auto before = std::ranges::find(kept, mapping.storage, &model::StorageMapping::storage);
         if (before == kept.end()) {

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/config/singlefileloader.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/config/loadstate.h"
 #include "core/config/say.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
+#include "core/schema/shorthand.h"
 #include "core/yaml/rewrite.h"
 
 using namespace Qt::StringLiterals;
@@ -57,8 +59,10 @@ yaml::Node withWrittenKeys(const yaml::Node &implied, const yaml::Node &written,
     QList<yaml::Entry> entries = implied.entries();
     for (yaml::Entry &entry : entries) {
         const QString key = model::singleFileKeyFor(entry.key.text());
-        const yaml::Entry *own = model::singleFileKeysKind().field(key) ? written.entry(key) : nullptr;
-        if (!own || own->value.text() != entry.value.text()) {
+        const schema::Field *field = model::singleFileKeysKind().field(key);
+        const yaml::Entry *own = field ? written.entry(key) : nullptr;
+        if (!own || (field->shorthand ? schema::longForm(*field, own->value) : own->value).text() !=
+                        entry.value.text()) {
             entry.value = withWrittenKeys(entry.value, written, origins);
             continue;
         }
@@ -80,9 +84,16 @@ void reportForeignKey(LoadState &state, const yaml::Node &written, const yaml::N
     const Location where{model::singleFile, key.range()};
     if (needsDirectories(key.text())) {
         state.error(u"project.implied"_s,
-                    Say::tr("A single-file project cannot declare `%1`. Remove it, run `cs-image-system "
-                            "write-defaults`, and declare it in the files that this creates.")
-                        .arg(key.text()),
+                    Say::tr("A single-file project cannot declare `%1`. Remove it, run `%2`, and declare "
+                            "it in the files that this creates.")
+                        .arg(key.text(), commandHint({u"write-defaults"_s})),
+                    where);
+        return;
+    }
+    if (model::configMapKind().field(key.text())) {
+        state.error(u"schema.unknown-key"_s,
+                    Say::tr("%1 has no key `%2` at the top level. Move it under `config:`.")
+                        .arg(where.file, key.text()),
                     where);
         return;
     }

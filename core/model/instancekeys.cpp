@@ -33,6 +33,27 @@ schema::Expansion expandOff(const yaml::Node &scalar)
     return meansOff(scalar.text()) ? yaml::derivedScalar(scalar, noneWord) : yaml::Node();
 }
 
+schema::Expansion expandHome(const yaml::Node &scalar)
+{
+    if (scalar.style() == yaml::Style::Plain && scalar.tag().isEmpty() &&
+        schema::lookOf(scalar.text()) == schema::Look::Boolean && !meansOff(scalar.text()))
+        return std::unexpected(schema::ShorthandError{
+            Say::tr("the name of a storage (with `defaults: 2`, omit it to get a home volume)")});
+    return expandOff(scalar);
+}
+
+// A package's name has no comma.
+schema::Expansion expandPackages(const yaml::Node &scalar)
+{
+    static const QRegularExpression list(uR"(\A[\w.+-]+( *, *[\w.+-]+)+\z)"_s);
+    if (!list.match(scalar.text()).hasMatch())
+        return {};
+    QList<yaml::Node> names;
+    for (const QString &name : scalar.text().split(u','))
+        names.append(yaml::derivedScalar(scalar, name.trimmed()));
+    return yaml::derivedList(scalar, names);
+}
+
 schema::Expansion expandUpdates(const yaml::Node &scalar)
 {
     return schema::booleanWord(scalar.text()).value_or(false) ? yaml::derivedScalar(scalar, u"security"_s)
@@ -74,6 +95,9 @@ void describeDailyUse(schema::Describe<Instance> &d)
     static const schema::Shorthand off{.expand = expandOff,
                                        .doc = Say::tr("`none` or `false` turns it off."),
                                        .words = {noneWord, u"false"_s}};
+    static const schema::Shorthand home{.expand = expandHome, .doc = off.doc, .words = off.words};
+    static const schema::Shorthand packages{
+        .expand = expandPackages, .doc = Say::tr("Names with commas between them need no brackets.")};
     static const schema::Shorthand updates{.expand = expandUpdates,
                                            .doc = Say::tr("`true` and `false` are accepted too."),
                                            .words = {u"true"_s, u"false"_s}};
@@ -88,7 +112,7 @@ void describeDailyUse(schema::Describe<Instance> &d)
               .refersTo = u"storages"_s,
               .doc = Say::tr("The storage that holds the home directories, so that they survive a "
                              "replacement."),
-              .shorthand = &off,
+              .shorthand = &home,
               .synonyms = {u"homes"_s, u"home_volume"_s},
               .form = {Say::tr("Home directories"), Section::Storage}})
         .custom({.name = u"users"_s,
@@ -115,6 +139,7 @@ void describeDailyUse(schema::Describe<Instance> &d)
               .mayBeEncrypted = false,
               .doc = Say::tr("Packages of the distribution to install. None is ever uninstalled."),
               .check = checkPackage,
+              .shorthand = &packages,
               .synonyms = {u"install"_s, u"software"_s},
               .form = {.label = Say::tr("Packages"),
                        .section = Section::Software,

@@ -5,6 +5,8 @@
 #include "core/model/describecommon.h"
 #include "core/model/registry.h"
 #include "core/model/settings.h"
+#include "core/schema/shorthand.h"
+#include "core/yaml/derived.h"
 
 #include <QRegularExpression>
 
@@ -33,6 +35,21 @@ QString checkRegion(const QString &name, const QString &value)
             tr("'%1' is an availability zone, not a region; write `region: %2` and `availability_zone: %1`")
                 .arg(value, region);
     return looksLike(u"[a-z]+(-[a-z]+)+-\\d+"_s, u"us-east-1"_s)(name, value);
+}
+
+schema::Expansion expandLowercase(const yaml::Node &scalar)
+{
+    static const QRegularExpression word(uR"(\A[a-z0-9-]*[A-Z][A-Za-z0-9-]*\z)"_s);
+    return word.match(scalar.text()).hasMatch() ? yaml::derivedScalar(scalar, scalar.text().toLower())
+                                                : yaml::Node();
+}
+
+schema::Expansion expandAccountId(const yaml::Node &scalar)
+{
+    static const QRegularExpression grouped(uR"(\A\d{4}-\d{4}-\d{4}\z)"_s);
+    return grouped.match(scalar.text()).hasMatch()
+               ? yaml::derivedScalar(scalar, QString(scalar.text()).remove(u'-'), yaml::Style::DoubleQuoted)
+               : yaml::Node();
 }
 
 QString checkDefaultsVersion(const QString &, const QString &value)
@@ -75,6 +92,10 @@ QString regionOfZone(const QString &zone)
 
 const schema::Kind &singleFileKeysKind()
 {
+    static const schema::Shorthand anyCase{.expand = expandLowercase,
+                                           .doc = Say::tr("Case does not matter.")};
+    static const schema::Shorthand grouped{
+        .expand = expandAccountId, .doc = Say::tr("You can write it with dashes, as the AWS console does.")};
     static const schema::Kind kind =
         schema::Describe<SingleFileKeys>({.singular = singleFile, .where = singleFile})
             .add(&SingleFileKeys::defaults,
@@ -85,6 +106,9 @@ const schema::Kind &singleFileKeysKind()
                   .effect = schema::Effect::Load,
                   .doc = Say::tr("The version of the implied values. It keeps them the same in every later "
                                  "release."),
+                  .whenMissing = Say::tr("csis.yaml: `defaults` is missing. In a new project, add `defaults: "
+                                         "%1`; in a deployed one, restore the number that it had.")
+                                     .arg(newestDefaults),
                   .check = checkDefaultsVersion,
                   .form = {Say::tr("Version of the defaults")}})
             .add(&SingleFileKeys::region, {.name = u"region"_s,
@@ -92,6 +116,7 @@ const schema::Kind &singleFileKeysKind()
                                            .mayBeEncrypted = false,
                                            .doc = Say::tr("AWS region."),
                                            .check = checkRegion,
+                                           .shorthand = &anyCase,
                                            .synonyms = {u"aws_region"_s, u"location"_s},
                                            .form = {Say::tr("Region"), Section::General}})
             .add(&SingleFileKeys::profile, {.name = u"profile"_s,
@@ -107,6 +132,7 @@ const schema::Kind &singleFileKeysKind()
                   .effect = schema::Effect::Gate,
                   .doc = Say::tr("AWS account ID. Credentials for any other account are rejected."),
                   .check = looksLike(u"\\d{12}"_s, u"\"123456789012\""_s),
+                  .shorthand = &grouped,
                   .synonyms = {u"account"_s, u"aws_account_id"_s},
                   .form = {Say::tr("Account ID"), Section::General}})
             .add(&SingleFileKeys::availabilityZone,
@@ -115,6 +141,7 @@ const schema::Kind &singleFileKeysKind()
                   .doc = Say::tr("Zone of the instances and volumes. Defaults to the region's zone a, or to "
                                  "the zone of `subnet_id`."),
                   .check = looksLike(u"[a-z0-9-]+"_s, u"us-east-1b"_s),
+                  .shorthand = &anyCase,
                   .synonyms = {u"zone"_s, u"az"_s},
                   .form = {Say::tr("Availability zone")}})
             .add(
@@ -138,6 +165,7 @@ const schema::Kind &singleFileKeysKind()
                   .defaultText = u"local"_s,
                   .choices = {u"local"_s, u"s3"_s},
                   .mayBeEncrypted = false,
+                  .foldCase = true,
                   .doc = Say::tr("Where the state is stored: in the directory `state`, or in a bucket that "
                                  "`bootstrap` creates and a team can share."),
                   .synonyms = {u"backend"_s, u"state_backend"_s},

@@ -121,9 +121,9 @@ Kind withAdoption(Kind kind)
     return kind;
 }
 
-Field unread(const QString &name, FieldType type)
+Field unread(const QString &name, FieldType type, const QString &governedBy = {})
 {
-    return {.name = name, .type = type, .effect = Effect::None, .doc = Say::tr("Accepted; the AWS builders do not read it.")};
+    return {.name = name, .type = type, .effect = Effect::None, .doc = Say::tr("Accepted; the AWS builders do not read it."), .governedBy = governedBy};
 }
 
 } // namespace
@@ -173,7 +173,7 @@ const Kind &storageKind()
                              .doc = Say::tr("A volume, file system or bucket that instances attach.")});
         describeItem(d);
         d.add(&Storage::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                               .refersTo = u"storage_builders"_s, .doc = Say::tr("The storage builder that owns it."),
+                               .refersTo = u"storage_builders"_s, .doc = Say::tr("The kind of storage. With separate files, this names a storage builder."),
                                .form = {Say::tr("Kind"), Section::General}})
             .add(&Storage::runtime, {.name = u"runtime"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                      .refersTo = u"runtime_builders"_s, .effect = Effect::None,
@@ -198,15 +198,15 @@ const Kind &storageKind()
                                    .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s,
                                    .form = {Say::tr("Desired state")}})
             .add(&Storage::availabilityZone, {.name = u"availability_zone"_s,
-                                              .doc = Say::tr("Zone of a volume; by default the runtime's."),
+                                              .doc = Say::tr("The zone of a volume. With separate files, the runtime sets the default."),
                                               .synonyms = {u"zone"_s, u"az"_s},
                                               .form = {Say::tr("Availability zone"), Section::Other, Traits::Ebs}})
             .add(&Storage::size, {.name = u"size"_s, .type = FieldType::Integer,
-                                  .doc = Say::tr("EBS only. Size in GiB; by default the builder's. It can grow, but not shrink."),
+                                  .doc = Say::tr("EBS only. The size in GiB, which can grow but not shrink. With separate files, the builder sets the default."),
                                   .shorthand = sizeShorthand(), .synonyms = {u"size_gb"_s, u"size_gib"_s, u"volume_size"_s, u"disk_size"_s, u"capacity"_s},
                                   .form = {Say::tr("Size"), Section::Size, Traits::Ebs, u"GiB"_s}})
             .add(&Storage::volumeType, {.name = u"volume_type"_s, .choices = volumeTypes,
-                                        .doc = Say::tr("EBS only. Type of volume; by default the builder's."),
+                                        .doc = Say::tr("EBS only. The volume type. With separate files, the builder sets the default."),
                                         .synonyms = {u"disk_type"_s, u"ebs_type"_s},
                                         .form = {Say::tr("Volume type"), Section::Size, Traits::Ebs}})
             .add(&Storage::iops, {.name = u"iops"_s, .type = FieldType::Integer,
@@ -216,7 +216,7 @@ const Kind &storageKind()
                                         .doc = Say::tr("EBS only. Provisioned throughput in MiB/s, for gp3."),
                                         .form = {Say::tr("Throughput"), Section::Other, Traits::Ebs, u"MiB/s"_s}})
             .add(&Storage::encrypted, {.name = u"encrypted"_s, .type = FieldType::Boolean,
-                                       .doc = Say::tr("EBS and EFS. Encrypts at rest; by default as the builder says. It cannot be changed later."),
+                                       .doc = Say::tr("EBS and EFS. Encrypts the data at rest, and cannot be changed later. With separate files, the builder sets the default."),
                                        .form = {Say::tr("Encrypted"), Section::Protection, Traits::Ebs | Traits::Efs}})
             .add(&Storage::snapshotId, {.name = u"snapshot_id"_s, .mayBeEncrypted = false,
                                         .doc = Say::tr("EBS only. The snapshot that a new volume is restored from."),
@@ -230,13 +230,13 @@ const Kind &storageKind()
                                        .form = {Say::tr("Automatic backups"), Section::Backups, 0, {}, Control::Backup}},
                     backupKind)
             .add(&Storage::bucketName, {.name = u"bucket_name"_s,
-                                        .doc = Say::tr("Bucket; by default the builder's, else the storage's name."),
+                                        .doc = Say::tr("S3 only. The bucket's name. With separate files, it defaults to the builder's, or else to the storage's name."),
                                         .form = {Say::tr("Bucket name"), Section::General, Traits::S3}})
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,
                                        .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix."),
                                        .form = {Say::tr("Lifecycle rules"), Section::Other, Traits::Efs | Traits::S3}})
             .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s, u"attached"_s},
-                      .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances' subnet, and only the instances that attach the storage can reach it."),
+                      .doc = Say::tr("EFS only. Whether to create mount targets. With separate files, the default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances' subnet, and only the instances that attach the storage can reach it."),
                       .form = {Say::tr("Mount targets"), Section::Other, Traits::Efs}})
             .add(&Storage::throughputMode, {.name = u"throughput_mode"_s, .type = FieldType::Choice, .choices = {u"bursting"_s, u"elastic"_s}, .mayBeEncrypted = false,
                       .doc = Say::tr("EFS only. Bursting slows down under steady load, and elastic is billed by the data moved. By default it is bursting, or elastic with `archive_days`."),
@@ -244,7 +244,7 @@ const Kind &storageKind()
             .checked({.name = u"mount_policy"_s, .type = FieldType::Choice, .defaultText = u"open"_s, .choices = {u"open"_s, u"access-points"_s},
                       .doc = Say::tr("EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one."),
                       .form = {Say::tr("Mount policy"), Section::Other, Traits::Efs}})
-            .checked(unread(u"mount_point"_s, FieldType::Text))
+            .checked(unread(u"mount_point"_s, FieldType::Text, Say::tr("set it on the instance, as in `storages: [{name: NAME, mount_point: PATH}]`")))
             .checked(unread(u"source"_s, FieldType::Any))
             .checked(unread(u"ephemeral"_s, FieldType::Boolean))
             .checked(unread(u"generative"_s, FieldType::Any))

@@ -181,7 +181,7 @@ void Binder::missingKey(const Kind &kind, const Field &field, const yaml::Node &
     if (!kind.singular.isEmpty() && !m_path.isEmpty())
         message += Say::tr(" (every %1 needs it)").arg(kind.singular);
     if (m_path.isEmpty() && !field.whenMissing.isEmpty())
-        message = field.whenMissing.arg(safeName(m_name)); // the contract's own words
+        message = QString(field.whenMissing).replace("%1"_L1, safeName(m_name)); // the contract's own words
     Diagnostic finding{u"schema.missing-key"_s, Severity::Error, message, {fileOf(node), node.range()}, {}, {}, {{u"key"_s, pathTo(field)}}};
     if (node.isMapping() && !node.entries().isEmpty()) {
         const yaml::Node &first = node.entries().first().key;
@@ -403,6 +403,8 @@ void Binder::read(QMap<QString, QString> &value, const yaml::Node &node, const F
                    Say::tr("%1: `%2` has no value; write a string, or '' for an empty one").arg(subject(), pathTo(named)), entry.key,
                    {replaceFix(Say::tr("Make it an empty text"), fileOf(entry.value), entry.value.range(),
                                entry.value.range().isEmpty() ? u" ''"_s : u"''"_s)});
+        else if (entry.value.isScalar() && lookOf(entry.value.text()) == Look::Boolean) // a tag can only be a string
+            value.insert(named.name, entry.value.text());
         else if (const auto text = textOf(entry.value, named))
             value.insert(named.name, *text);
     }

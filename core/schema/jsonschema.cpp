@@ -74,7 +74,7 @@ QJsonObject scalarDefinitions()
                 QJsonObject{{u"type"_s, u"integer"_s}, {u"minimum"_s, 0}, {u"maximum"_s, 1}}, late})},
         {u"texts"_s, QJsonObject{{u"type"_s, u"array"_s}, {u"items"_s, reference(u"text"_s)}}},
         {u"oneEntry"_s, QJsonObject{{u"type"_s, QJsonArray{u"string"_s, u"number"_s}}, {u"pattern"_s, oneEntryPattern()}}},
-        {u"textMap"_s, QJsonObject{{u"type"_s, u"object"_s}, {u"additionalProperties"_s, reference(u"text"_s)}}},
+        {u"textMap"_s, QJsonObject{{u"type"_s, u"object"_s}, {u"additionalProperties"_s, anyOf({reference(u"text"_s), QJsonObject{{u"type"_s, u"boolean"_s}}})}}},
     };
 }
 

@@ -82,6 +82,9 @@ NodeId ExpressionParser::unexpected()
     if (m_tokens.atTagEnd())
         m_maker.problem(u"template.syntax"_s, Say::tr("something is missing before `%1`").arg(now.text), now.begin,
             now.begin + now.text.size());
+    else if (m_tokens.isSign(u".")) // as in a Go template for `docker --format`
+        m_maker.problem(u"template.syntax"_s, Say::tr("`.` is not expected here; two braces start a template, so write {{ '{{' }} to keep them as text"),
+                        now.begin, now.end);
     else
         m_maker.problem(u"template.syntax"_s, Say::tr("`%1` is not expected here").arg(now.kind == TokenKind::String
             ? u"'%1'"_s.arg(now.text) : now.text),

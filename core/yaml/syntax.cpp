@@ -239,8 +239,14 @@ Diagnostic explain(const Source &source, const CheckedText &text, const Complain
             offerQuotes(line);
         return diagnostic;
     }
-    if (isAt("could not find expected ':'"_L1))
-        place(complaint.contextAt, wordEnd(bytes, complaint.contextAt));
+    if (isAt("could not find expected ':'"_L1)) {
+        const qsizetype end = wordEnd(bytes, complaint.contextAt);
+        place(complaint.contextAt, end);
+        if (const qsizetype colon = bytes.indexOf(':', complaint.contextAt); colon >= 0 && colon + 1 < end) {
+            diagnostic.message = Syntax::tr("a space is missing after the ':' of this key");
+            return diagnostic;
+        }
+    }
     for (const Wording &wording : wordings) {
         if (complaint.problem == wording.problem) {
             diagnostic.message = Syntax::tr(wording.message);

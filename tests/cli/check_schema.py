@@ -43,7 +43,7 @@ MISTAKES = [
 
 # Cases of CSIS_REFERENCE_ERRORS whose mistake a schema can see: keys, types and values of one file.
 SEEN = {
-    "gitignored-fields", "image-missing", "instance-groups", "item-no-name", "no-region", "parameters-retired",
+    "image-missing", "instance-groups", "item-no-name", "no-region", "parameters-retired",
     "policy-values", "share-mode", "tag-null", "type-wrong", "unknown-field-builder", "unknown-field-global",
     "unknown-field-instance", "unknown-field-networking", "unknown-variable", "user-no-first-name", "yaml-list-top",
 }

@@ -159,8 +159,8 @@ private Q_SLOTS:
             "name: '0123'\n");
         row("norway", "name: NO\n", u"schema.boolean-word"_s,
             u"thing 'no': `name` is read as the string 'NO'; other YAML parsers read it as a boolean, so quote it"_s, "name: 'NO'\n");
-        row("boolean for text", "name: a\ntags: {b: true}\n", u"schema.boolean-for-text"_s,
-            u"thing 'a': `tags.b` must be a string, but true without quotes is a boolean; quote it"_s, "name: a\ntags: {b: 'true'}\n");
+        row("boolean for text", "name: true\n", u"schema.boolean-for-text"_s,
+            u"thing 'true': `name` must be a string, but true without quotes is a boolean; quote it"_s, "name: 'true'\n");
         row("tag without value", "name: a\ntags: {b: null}\n", u"schema.type"_s,
             u"thing 'a': `tags.b` has no value; write a string, or '' for an empty one"_s, "name: a\ntags: {b: ''}\n");
         row("text for a list", "name: a\nwords: one, two\n", u"schema.type"_s, u"thing 'a': `words` must be a list, not 'one, two'"_s,

@@ -120,7 +120,7 @@ void SharedStateGuide::declareBucket()
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, id = account->text().trimmed()] {
+        return [verdict, id = account->text().trimmed().remove(u'-')] {
             return EditSheet::Outcome{
                 sharedStateEdits(*verdict, id),
                 tr("share the state"),
