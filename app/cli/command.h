@@ -47,6 +47,8 @@ struct Globals
         Undeclare = 8,
         Json = 16,
         Verbose = 32,
+        /// It also works without a project, so RootDir never defaults to the enclosing one.
+        AnyDirectory = 64,
         Project = RootDir | Target | Overlay | Undeclare, ///< what treeOptions() reads
     };
 

@@ -6,6 +6,9 @@
 #include "app/cli/commandmanual.h"
 #include "app/cli/console.h"
 #include "app/cli/helptext.h"
+#include "app/cli/hintcontext.h"
+#include "app/cli/itemarguments.h"
+#include "app/cli/projectdirectory.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/names.h"
 
@@ -22,7 +25,7 @@ namespace {
 
 CLI::Option *bindValue(CLI::App &app, const Option &option, bool *value)
 {
-    return app.add_flag(option.name, *value, std::string(option.help));
+    return app.add_flag(allNames(option).toStdString(), *value, std::string(option.help));
 }
 
 CLI::Option *bindValue(CLI::App &app, const Option &option, int *value)
@@ -49,9 +52,16 @@ CLI::Option *bindValue(CLI::App &app, const Option &option, QStringList *values)
     return added->allow_extra_args(added->get_positional());
 }
 
-void addOptions(CLI::App &app, const OptionSet &options)
+/// With `itemWords`, the positional arguments only collect their words, for assignItemArguments().
+void addOptions(CLI::App &app, const OptionSet &options, QStringList *itemWords = nullptr)
 {
     for (const Option &option : options.all()) {
+        if (itemWords && option.isPositional()) {
+            app.add_option_function<std::string>(option.name, [itemWords](const std::string &word) {
+                itemWords->append(QString::fromStdString(word));
+            });
+            continue;
+        }
         CLI::Option *added =
             std::visit([&](auto *value) { return bindValue(app, option, value); }, option.value);
         added->required(option.isRequired);
@@ -71,22 +81,6 @@ std::string firstName(const Option &option)
 {
     const std::string names = option.name;
     return names.substr(0, names.find(','));
-}
-
-/// Removes what the action does not use from the parser, which is of no use afterward.
-std::string helpOf(const DeclaredCommand &declared, CLI::App &app)
-{
-    const Action *action = declared.action();
-    for (const Option &option : declared.options.all()) {
-        const bool isAction = std::string_view(option.name) == "action";
-        const bool isTarget = std::string_view(option.name) == "--target";
-        if (action && (isAction || !isUsedBy(option, *action) ||
-                       (isTarget && (action->globals.used & Globals::Target) == 0)))
-            app.remove_option(app.get_option(firstName(option)));
-    }
-    if (action && declared.info.hasActions() && !declared.alias)
-        app.description(action->summary)->name(app.get_name() + ' ' + action->name);
-    return app.footer(helpFooter(declared).toStdString())->help("cs-image-system");
 }
 
 CommandWords wordsOf(const CLI::App &app, const OptionSet &options)
@@ -111,8 +105,34 @@ CommandWords wordsOf(const CLI::App &app, const OptionSet &options)
 
 QString suggestion(const QString &typed, const QStringList &names)
 {
-    const QStringList near = didYouMean(typed, names);
+    // What other tools call it. These are not aliases, because their arguments and effects differ.
+    static const QHash<QString, QString> habits{{u"ssh"_s, u"connect"_s},
+                                                {u"list"_s, u"status"_s},
+                                                {u"ls"_s, u"status"_s},
+                                                {u"ps"_s, u"status"_s},
+                                                {u"delete"_s, u"remove"_s},
+                                                {u"rm"_s, u"remove"_s},
+                                                {u"up"_s, u"apply"_s},
+                                                {u"deploy"_s, u"apply"_s},
+                                                {u"login"_s, u"sign-in"_s},
+                                                {u"logs"_s, u"console-log"_s},
+                                                {u"restart"_s, u"reboot"_s},
+                                                {u"-auto-approve"_s, u"--yes"_s},
+                                                {u"--auto-approve"_s, u"--yes"_s},
+                                                {u"-chdir"_s, u"--root-dir"_s},
+                                                {u"-C"_s, u"--root-dir"_s}};
+    const QString habit = habits.value(typed);
+    const QStringList near = names.contains(habit) ? QStringList{habit} : didYouMean(typed, names);
     return near.isEmpty() ? QString() : u"\nDid you mean '%1'?"_s.arg(near.first());
+}
+
+/// The arguments in reverse, as CLI11 takes them. `help` and `version` become the options of those names.
+std::vector<std::string> reversedArguments(std::span<char *> given)
+{
+    std::vector<std::string> words(given.rbegin(), given.rend());
+    if (!words.empty() && (words.back() == "help" || words.back() == "version"))
+        words.back().insert(0, "--");
+    return words;
 }
 
 class Parser
@@ -131,11 +151,9 @@ public:
     std::expected<Invocation, int> parse(int argc, char **argv)
     {
         try {
-            m_app.parse(argc, argv);
+            m_app.parse(reversedArguments({argv + 1, argv + argc}));
         } catch (const CLI::CallForHelp &) {
-            print(selected() ? QString::fromStdString(helpOf(*selected(), appOf(*selected())))
-                             : shortHelp(m_commands));
-            return std::unexpected(0);
+            return printHelp(std::string_view(argv[1]) == "help");
         } catch (const CLI::CallForAllHelp &) {
             print(fullHelp(m_commands, m_globalOptions));
             return std::unexpected(0);
@@ -143,10 +161,11 @@ public:
             printLine(QString::fromStdString(version.what()));
             return std::unexpected(0);
         } catch (const CLI::ParseError &error) {
-            complain(u"Error: "_s + describe(error) + u"\nTry 'cs-image-system --help'."_s);
-            return std::unexpected(exitUsage);
+            return usageError(describe(error));
         }
-        const DeclaredCommand &declared = *selected();
+        DeclaredCommand &declared = *selected();
+        if (const QString error = takeAction(declared); !error.isEmpty())
+            return usageError(error);
         declared.command->setAction(declared.actionName);
         const auto isGiven = [&](std::string_view name) {
             return std::ranges::any_of(std::array{&m_app, &appOf(declared)}, [name](const CLI::App *app) {
@@ -155,6 +174,10 @@ public:
             });
         };
         QString error = finishGlobalOptions({argv + 1, argv + argc});
+        findProject(*declared.action());
+        installHintContext(m_commands, declared, m_global);
+        if (const QString wrong = assignItemArguments(declared, m_global); !wrong.isEmpty())
+            return usageError(wrong);
         if (error.isEmpty())
             error = checkUsage(*declared.command, *declared.action(), declared.options, m_global, isGiven);
         if (error.isEmpty())
@@ -177,6 +200,36 @@ public:
 private:
     CLI::App &appOf(const DeclaredCommand &declared) const { return *m_app.get_subcommand(declared.name()); }
 
+    std::unexpected<int> printHelp(bool rejectsUnknownCommand)
+    {
+        DeclaredCommand *declared = selected();
+        if (!declared && rejectsUnknownCommand && !m_app.remaining().empty())
+            return usageError(describe(CLI::ExtrasError(m_app.remaining())));
+        if (declared)
+            takeAction(*declared); // without one, the help lists the actions
+        print(declared ? commandHelp(*declared) : shortHelp(m_commands));
+        return std::unexpected(0);
+    }
+
+    std::unexpected<int> usageError(const QString &message)
+    {
+        QString command;
+        if (const DeclaredCommand *declared = selected())
+            command = typedName(*declared) + u' ';
+        complain(u"Error: %1\nTry 'cs-image-system %2--help'."_s.arg(message, command));
+        return std::unexpected(exitUsage);
+    }
+
+    void findProject(const Action &action)
+    {
+        if (!m_global.rootDir.isNull() ||
+            (action.globals.used & (Globals::RootDir | Globals::AnyDirectory)) != Globals::RootDir)
+            return;
+        m_global.rootDir = enclosingProject(treeRoot(m_global));
+        if (!m_global.rootDir.isNull())
+            complain(tr("Using the project in %1.").arg(m_global.rootDir));
+    }
+
     void declareTarget(OptionSet &options)
     {
         options.text("--target", m_target,
@@ -188,7 +241,7 @@ private:
     {
         OptionSet &options = m_globalOptions;
         options.text("--root-dir", m_global.rootDir,
-                     "The project directory (default: the current directory)");
+                     "The project directory (default: the project that you are in)");
         declareTarget(options);
         options.list("--overlay", m_global.overlays, "Apply this overlay file for this command only");
         options.list("--undeclare", m_global.undeclare,
@@ -220,11 +273,14 @@ private:
         // A --target after the command overrides one before it.
         if ((globals & Globals::Target) != 0)
             declareTarget(declared.options);
-        addOptions(*m_app.add_subcommand(declared.name(), declared.summary())->fallthrough(),
-                   declared.options);
+        CLI::App &app = *m_app.add_subcommand(declared.name(), declared.summary())->fallthrough();
+        QStringList *itemWords = itemOption(declared.options) ? &declared.itemWords : nullptr;
+        addOptions(app, declared.options, itemWords);
+        if (itemWords)
+            bindValue(app, {.name = "more"}, itemWords);
     }
 
-    const DeclaredCommand *selected() const
+    DeclaredCommand *selected()
     {
         const auto found = std::ranges::find_if(
             m_commands, [this](const DeclaredCommand &one) { return appOf(one).parsed(); });
@@ -250,7 +306,7 @@ private:
                    : QString();
     }
 
-    QString describe(const CLI::ParseError &error) const
+    QString describe(const CLI::ParseError &error)
     {
         const auto code = static_cast<CLI::ExitCodes>(error.get_exit_code());
         const std::vector<std::string> remaining = m_app.remaining(true);
@@ -258,6 +314,9 @@ private:
             (code != CLI::ExitCodes::ExtrasError && code != CLI::ExitCodes::RequiredError))
             return QString::fromStdString(error.what());
         const QString first = QString::fromStdString(remaining.front());
+        const Option *item = selected() ? itemOption(selected()->options) : nullptr;
+        if (first == "--all"_L1 && item && item->isList())
+            return u"No such option: --all\nList the names, with spaces between them."_s;
         if (first.startsWith(u'-'))
             return u"No such option: "_s + first + suggestion(first.section(u'=', 0, 0), optionNames());
         if (selected())
@@ -268,7 +327,7 @@ private:
         return u"No such command '%1'."_s.arg(first) + suggestion(first, names);
     }
 
-    QStringList optionNames() const
+    QStringList optionNames()
     {
         QList<CommandWords::Option> options = wordsOf(m_app, m_globalOptions).options;
         if (const DeclaredCommand *declared = selected())

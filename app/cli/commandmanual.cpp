@@ -5,6 +5,7 @@
 #include "app/cli/helptext.h"
 #include "app/cli/usagecheck.h"
 
+#include <algorithm>
 #include <span>
 
 using namespace Qt::StringLiterals;
@@ -52,13 +53,8 @@ void writeEntries(ManualWriter &out, const QString &title, std::span<const Manua
 
 QString synopsisOf(const DeclaredCommand &declared)
 {
-    QStringList words{u"cs-image-system"_s, QString::fromLatin1(declared.name())};
-    for (const Option &option : declared.options.all()) {
-        if (option.isRequired)
-            words.append(optionUsage(option));
-        else if (option.name[0] != '-')
-            words.append(u'[' + optionUsage(option) + u']');
-    }
+    const QStringList words =
+        QStringList{u"cs-image-system"_s, typedName(declared)} + synopsisWords(declared);
     return u'`' + words.join(u' ') + u'`';
 }
 
@@ -70,12 +66,40 @@ QString optionText(const Option &option)
 
 QString actionDetails(const Action &action)
 {
-    QStringList sentences;
-    if (action.globals.used != 0)
-        sentences.append(u"Reads `%1`."_s.arg(globalOptionNames(action.globals.used).join(u"`, `"_s)));
-    if (action.dryRun.isRejected || !action.dryRun.text.isEmpty())
-        sentences.append(u"`--dry-run`: "_s + dryRunText(action.dryRun));
-    return sentences.join(u' ');
+    const DryRun &dryRun = action.dryRun;
+    return dryRun.isRejected || dryRun.text.isEmpty() ? QString() : u"`--dry-run`: %1"_s.arg(dryRun.text);
+}
+
+/// Says once, for all commands, which global options they do not take.
+void writeExceptions(ManualWriter &out, const DeclaredCommands &commands)
+{
+    const auto namesWhere = [&](const std::function<bool(const Action &)> &matches, bool withOption = false) {
+        QStringList names;
+        for (const DeclaredCommand &declared : commands) {
+            const bool isWhole = std::ranges::all_of(declared.info.actions, matches);
+            for (const Action &action : declared.info.actions) {
+                const QStringList words{typedName(declared), QString::fromLatin1(isWhole ? "" : action.name),
+                                        QString::fromLatin1(withOption ? action.dryRun.option : "")};
+                if (!declared.alias && matches(action))
+                    names.append(u"`%1`"_s.arg(words.join(u' ').simplified()));
+            }
+        }
+        names.removeDuplicates();
+        return names.join(u", "_s);
+    };
+    out.section(u"Where the global options apply"_s);
+    for (const unsigned flag : {Globals::RootDir, Globals::Target, Globals::Overlay, Globals::Undeclare,
+                                Globals::Json, Globals::Verbose}) {
+        const auto reads = [flag](const Action &action) { return (action.globals.used & flag) != 0; };
+        const QString readers = namesWhere(reads);
+        const QString others = namesWhere(std::not_fn(reads));
+        out.entry(globalOptionNames(flag).first(), readers.size() < others.size()
+                                                       ? u"Only these commands read it: %1."_s.arg(readers)
+                                                       : u"Every command reads it, except %1."_s.arg(others));
+    }
+    out.entry(u"--dry-run"_s,
+              u"These commands do not support it, and their help names an alternative: %1."_s.arg(
+                  namesWhere([](const Action &action) { return action.dryRun.isRejected; }, true)));
 }
 
 void writeCommand(ManualWriter &out, const DeclaredCommand &declared)
@@ -123,6 +147,8 @@ QString commandManual(const DeclaredCommands &commands, const OptionSet &globalO
         "but a run still writes `generated/`. A command that cannot preview its work exits with code "
         "2 and names an alternative. An option that a command does not use causes a warning, or exit "
         "code 2 if ignoring it is unsafe. You can repeat an option that ends in three dots."_s);
+    out.paragraph(
+        u"You can name an entry as `NAME`, `KIND NAME` or `KIND:NAME`, such as `web`, `instance web` or `instance:web`. The kind is needed only if several entries have the name. `help COMMAND` prints the options of a command."_s);
     out.section(u"Global options"_s);
     out.paragraph(u"These can come before or after the command."_s);
     for (const Option &option : globalOptions.all())
@@ -135,6 +161,7 @@ QString commandManual(const DeclaredCommands &commands, const OptionSet &globalO
                 writeCommand(out, declared);
         }
     }
+    writeExceptions(out, commands);
     writeEntries(out, u"Exit status"_s, exitCodeEntries);
     writeEntries(out, u"Environment"_s, variableEntries);
     writeEntries(out, u"Files"_s, fileEntries);

@@ -25,6 +25,7 @@ struct DeclaredCommand
     CommandInfo info = command->info();
     OptionSet options = {};
     QString actionName = QString::fromLatin1(alias ? alias->action : "");
+    QStringList itemWords = {}; ///< the positional arguments of a command that names an item
 
     const char *name() const { return alias ? alias->name : info.name; }
     const char *summary() const { return alias && action() ? action()->summary : info.summary; }

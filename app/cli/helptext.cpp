@@ -26,6 +26,54 @@ QString helpHeader()
            u"\nUsage: cs-image-system [OPTIONS] COMMAND [ARGUMENTS]\n"_s;
 }
 
+QString wrappedRow(const QString &name, const QString &text)
+{
+    constexpr qsizetype indent = 27;
+    constexpr qsizetype width = 80;
+    QStringList lines{u"  %1 "_s.arg(name).leftJustified(indent)};
+    if (lines.last().size() > indent)
+        lines = {u"  "_s + name, QString(indent, u' ')};
+    for (const QString &word : text.split(u' ')) {
+        if (lines.last().size() + word.size() >= width)
+            lines.append(QString(indent, u' '));
+        lines.last() += u' ' + word;
+    }
+    return lines.join(u'\n') + u'\n';
+}
+
+bool isShown(const Option &option, const Action *action)
+{
+    const std::string_view name = option.name;
+    return !action || (name != "action" && isUsedBy(option, *action) &&
+                       (name != "--target" || (action->globals.used & Globals::Target) != 0));
+}
+
+QString helpFooter(const DeclaredCommand &declared)
+{
+    const CommandInfo &info = declared.info;
+    const Action *action = declared.action();
+    QString text;
+    if (!action) {
+        text += u"Actions:\n"_s;
+        for (const Action &one : info.actions)
+            text += wrappedRow(QString::fromLatin1(one.name), QString::fromUtf8(one.summary));
+        text += u"\nRun 'cs-image-system %1 ACTION --help' for the options of an action."_s.arg(
+            QLatin1StringView(info.name));
+    } else {
+        if (declared.alias)
+            text += aliasText(*declared.alias) + u'\n';
+        if (action->globals.used != 0)
+            text += u"Global options: %1\n"_s.arg(globalOptionNames(action->globals.used).join(u", "_s));
+        text += u"--dry-run: "_s + dryRunText(action->dryRun);
+    }
+    QStringList examples = examplesOf(info);
+    if (action && info.hasActions())
+        examples.removeIf([action](const QString &line) {
+            return line.section(u' ', 2, 2) != QLatin1StringView(action->name);
+        });
+    return examples.isEmpty() ? text : text + u"\n\nExamples:\n  "_s + examples.join(u"\n  "_s);
+}
+
 } // namespace
 
 QString shortHelp(const DeclaredCommands &commands)
@@ -40,7 +88,7 @@ Try it in a local AWS emulator, without an account:
   cs-image-system init my-project --from minimal
   cs-image-system --root-dir my-project apply --target sandbox
 
-'cs-image-system COMMAND --help' shows the options of a command.
+'cs-image-system help COMMAND' shows the options of a command.
 'cs-image-system --help-all' lists every command and the global options.
 )"_s;
 }
@@ -64,35 +112,55 @@ QString fullHelp(const DeclaredCommands &commands, const OptionSet &globalOption
     return text + u"\nRun 'cs-image-system COMMAND [ACTION] --help' for the options of a command.\n"_s;
 }
 
-QString helpFooter(const DeclaredCommand &declared)
+QString commandHelp(const DeclaredCommand &declared)
 {
-    const CommandInfo &info = declared.info;
     const Action *action = declared.action();
-    QString text;
-    if (!action) {
-        text += u"Actions:\n"_s;
-        for (const Action &one : info.actions)
-            text += helpRow(QString::fromLatin1(one.name), QString::fromUtf8(one.summary), 26);
-        text += u"\nRun 'cs-image-system %1 ACTION --help' for the options of an action."_s.arg(
-            QLatin1StringView(info.name));
-    } else {
-        if (declared.alias)
-            text += aliasText(*declared.alias) + u'\n';
-        if (action->globals.used != 0)
-            text += u"Global options: %1\n"_s.arg(globalOptionNames(action->globals.used).join(u", "_s));
-        text += u"--dry-run: "_s + dryRunText(action->dryRun);
+    QString arguments;
+    QString options;
+    for (const Option &option : declared.options.all()) {
+        const std::string_view name = option.name;
+        if (name == "action" || !isShown(option, action))
+            continue;
+        const QString row = wrappedRow(optionUsage(option), QString::fromUtf8(option.help));
+        if (name == "--yes")
+            options.prepend(row);
+        else
+            (option.isPositional() ? arguments : options) += row;
     }
-    QStringList examples = examplesOf(info);
-    if (action && info.hasActions())
-        examples.removeIf([action](const QString &line) {
-            return line.section(u' ', 2, 2) != QLatin1StringView(action->name);
-        });
-    return examples.isEmpty() ? text : text + u"\n\nExamples:\n"_s + examples.join(u'\n');
+    const QStringList usage = QStringList{typedName(declared), u"[OPTIONS]"_s} + synopsisWords(declared);
+    QString text = u"%1\nUsage: cs-image-system %2\n"_s.arg(
+        QString::fromUtf8(action ? action->summary : declared.summary()), usage.join(u' '));
+    if (!arguments.isEmpty())
+        text += u"\nArguments:\n"_s + arguments;
+    if (!options.isEmpty())
+        text += u"\nOptions:\n"_s + options;
+    return text + u'\n' + helpFooter(declared) + u'\n';
+}
+
+QString typedName(const DeclaredCommand &declared)
+{
+    return (QString::fromLatin1(declared.name()) + u' ' + (declared.alias ? QString() : declared.actionName))
+        .trimmed();
+}
+
+QStringList synopsisWords(const DeclaredCommand &declared)
+{
+    QStringList words;
+    for (const Option &option : declared.options.all()) {
+        if (isShown(option, declared.action()) && (option.isRequired || option.isPositional()))
+            words.append(option.isRequired ? optionUsage(option) : u"[%1]"_s.arg(optionUsage(option)));
+    }
+    return words;
+}
+
+QString allNames(const Option &option)
+{
+    return std::string_view(option.name) == "--yes" ? u"--yes,-y"_s : QString::fromLatin1(option.name);
 }
 
 QString optionUsage(const Option &option)
 {
-    const QString names = QString::fromLatin1(option.name).remove(u'!').replace(u',', u", "_s);
+    const QString names = allNames(option).remove(u'!').replace(u',', u", "_s);
     if (std::holds_alternative<bool *>(option.value))
         return names;
     const QString repeated = std::holds_alternative<QStringList *>(option.value) ? u"..."_s : QString();

@@ -18,8 +18,15 @@ inline constexpr std::array groupHeadings{"Projects and runs", "Resources and im
 QString shortHelp(const DeclaredCommands &commands);
 /// For `--help-all`.
 QString fullHelp(const DeclaredCommands &commands, const OptionSet &globalOptions);
-/// What follows the options in the help of a command: its actions, or the details of the one given.
-QString helpFooter(const DeclaredCommand &declared);
+/// The help of a command, or of its action if one was given.
+QString commandHelp(const DeclaredCommand &declared);
+
+/// The command or alias, with the action if one was given.
+QString typedName(const DeclaredCommand &declared);
+/// The positional arguments and the required options, as in "[KIND]", "OLD" and "NEW".
+QStringList synopsisWords(const DeclaredCommand &declared);
+/// The declared names of an option, and its short one.
+QString allNames(const Option &option);
 
 /// As in "--format text|json", "--images, --no-images" or "NAME...".
 QString optionUsage(const Option &option);

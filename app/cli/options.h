@@ -31,6 +31,22 @@ struct Option
     IfIgnored ifIgnored = IfIgnored::Warn;
     Names needed;
     Names excluded;
+    QStringList itemKinds;    ///< see namesItem()
+    bool prefersKind = false; ///< in a list of names, a leading kind is one even if an item has that name
+    bool isKind = false;      ///< see OptionSet::kind()
+
+    bool isPositional() const { return name[0] != '-'; }
+    bool isList() const { return std::holds_alternative<QStringList *>(value); }
+
+    /// The argument is NAME, KIND NAME or KIND:NAME, with `kinds` in the plural. The command gets NAME. It
+    /// gets KIND:NAME only if a kind was given, there are several, and it declares no OptionSet::kind().
+    Option &namesItem(QStringList kinds)
+    {
+        itemKinds = std::move(kinds);
+        return *this;
+    }
+
+    Option &namesInstance() { return namesItem({QStringLiteral("instances")}); }
 
     Option &onlyFor(Names users, IfIgnored otherwise = IfIgnored::Warn)
     {
@@ -83,6 +99,12 @@ public:
                  const QStringList &choices = {})
     {
         return add({name, &value, help, presence == Presence::Required, choices});
+    }
+
+    /// The optional word before an argument that names an item. `value` gets the singular, or stays empty.
+    Option &kind(const char *name, QString &value, const char *help, const QStringList &choices = {})
+    {
+        return add({.name = name, .value = &value, .help = help, .choices = choices, .isKind = true});
     }
 
     const std::deque<Option> &all() const { return m_options; }

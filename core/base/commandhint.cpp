@@ -4,28 +4,50 @@
 
 #include "core/base/text.h"
 
+#include <QMutex>
+
 namespace csis {
 namespace {
 
-HintCompleter &hintCompleter()
+/// Studio changes it while other threads validate.
+struct HintSettings
 {
-    static HintCompleter completer;
-    return completer;
+    QMutex mutex;
+    HintCompleter completer;
+    QString directory;
+};
+
+HintSettings &hintSettings()
+{
+    static HintSettings settings;
+    return settings;
 }
 
 } // namespace
 
 QString commandHint(const QStringList &arguments)
 {
+    HintSettings &settings = hintSettings();
+    const QMutexLocker lock(&settings.mutex);
     QString line = QStringLiteral("cs-image-system");
-    for (const QString &argument : hintCompleter() ? hintCompleter()(arguments) : arguments)
+    for (const QString &argument : settings.completer ? settings.completer(arguments) : arguments)
         line += u' ' + shellQuote(argument);
     return line;
 }
 
-void setHintCompleter(HintCompleter completer)
+void setHintCompleter(HintCompleter completer, const QString &directory)
 {
-    hintCompleter() = std::move(completer);
+    HintSettings &settings = hintSettings();
+    const QMutexLocker lock(&settings.mutex);
+    settings.completer = std::move(completer);
+    settings.directory = directory;
+}
+
+QString withoutHintDirectory(QString message)
+{
+    HintSettings &settings = hintSettings();
+    const QMutexLocker lock(&settings.mutex);
+    return message.remove(QStringLiteral(" --root-dir ") + shellQuote(settings.directory));
 }
 
 } // namespace csis

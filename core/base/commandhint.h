@@ -16,7 +16,10 @@ QString commandHint(const QStringList &arguments);
 /// Returns the arguments of a hint with the global options that it needs.
 using HintCompleter = std::function<QStringList(QStringList arguments)>;
 
-/// Call it before any thread starts. Without a completer, as in Studio, hints have only their own arguments.
-void setHintCompleter(HintCompleter completer);
+/// Without a completer, hints have only their own arguments. `directory` is the --root-dir that it adds.
+void setHintCompleter(HintCompleter completer, const QString &directory = {});
+
+/// Removes that --root-dir from a message that goes into the generated files or meta-state.
+QString withoutHintDirectory(QString message);
 
 } // namespace csis

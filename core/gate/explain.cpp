@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/explain.h"
 
+#include "core/base/commandhint.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::gate {
@@ -40,9 +42,11 @@ QString destroyWords(const Change &change)
     const QString storage = labelBehind(change.address, "module.storage_"_L1);
     const QString instance = labelBehind(change.address, "module.instance_"_L1);
     const QString why = because(change);
+    // An address has only a label, which can differ from the name.
+    const QString remove = commandHint({u"remove"_s, u"NAME"_s});
     if (!storage.isEmpty() && change.replaces()) {
         return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
-            + u"declare a second storage, copy the data, and then retire storage '%1' with `state: destroyed`."_s.arg(storage);
+            + u"declare a second storage, copy the data, and then remove storage '%1' with `%2`."_s.arg(storage, remove);
     }
     static const QStringList accessParts{u"aws_efs_mount_target"_s, u"aws_efs_file_system_policy"_s, u"aws_security_group"_s, u"aws_security_group_rule"_s};
     if (!storage.isEmpty() && accessParts.contains(change.type))
@@ -50,18 +54,19 @@ QString destroyWords(const Change &change)
                "to its `mount_targets`, its `mount_policy` or the network. An adopted file system keeps its mount targets only with "
                "`mount_targets: create`."_s.arg(storage);
     if (!storage.isEmpty())
-        return u"To keep storage '%1' and its data, restore its entry. If you renamed it, use `rename storage OLD NEW` or list "
+        return u"To keep storage '%1' and its data, restore its entry. If you renamed it, use `%2` or list "
                "the old name under `moved_from`. `state: archived` keeps an EBS volume as a snapshot. To delete the storage, "
-               "set `state: destroyed`."_s.arg(storage);
+               "run `%3` or set `state: destroyed`."_s.arg(storage, commandHint({u"rename"_s, u"storage"_s, u"OLD"_s, u"NEW"_s}), remove);
     if (!instance.isEmpty() && change.type == "aws_volume_attachment"_L1)
         return attachmentWords(instance, change.address);
     if (!instance.isEmpty() && change.replaces()) {
         return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
-            + u"request the replacement of instance '%1' with `replace`, `upgrade instance` or `image_policy: follow`."_s.arg(instance);
+            + u"request the replacement of instance '%1' with `%2`, `upgrade instance` or `image_policy: follow`."_s
+                .arg(instance, commandHint({u"replace"_s, u"NAME"_s}));
     }
     if (!instance.isEmpty())
-        return u"To keep instance '%1', revert the change. If you renamed it, use `rename instance OLD NEW` or `moved_from`. To"
-               " terminate it, remove its entry from instances/."_s.arg(instance);
+        return u"To keep instance '%1', revert the change. If you renamed it, use `%2` or `moved_from`. To"
+               " terminate it, run `%3`."_s.arg(instance, commandHint({u"rename"_s, u"instance"_s, u"OLD"_s, u"NEW"_s}), remove);
     if (change.address == "aws_security_group.csis_instances"_L1)
         return u"This security group can only be destroyed with the last instance of its root module."_s;
     return u"Nothing in the configuration requests this destroy. Revert the change to keep the resource, or pass "
@@ -73,8 +78,9 @@ QString destroyWords(const Change &change)
 QString explain(const Change &change)
 {
     QStringList words;
+    // No --allow-change would unblock it.
     if (change.sanction == Sanction::Refused)
-        words.append(destroyWords(change));
+        return destroyWords(change);
     for (const Loss &loss : change.losses) {
         if (loss.lossClass >= LossClass::Exposure && loss.sanctionedBy.isEmpty()) {
             words.append(u"Risk of %1: %2. Revert the change, or run again with `--allow-change '%3=%4'`."_s

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // What a verdict with guards adds: what cannot be judged, what loses or exposes something, and a state that was lost.
+#include "core/base/commandhint.h"
 #include "core/gate/guards.h"
 
 #include "core/gate/datalesstypes.h"
@@ -115,8 +116,9 @@ private:
     bool isBehind(const std::optional<Result<PlanState>> &state)
     {
         if (state && *state && (*state)->revision > m_guards.revision) {
-            m_verdict.refuse({u"behind"_s, u"CHECKOUT BEHIND: another checkout has applied this root module since its files were generated; "
-                                           "pull or run `state sync`, and plan again"_s});
+            m_verdict.refuse({u"behind"_s, u"CHECKOUT BEHIND: another checkout has applied this root module since "
+                                           "its files were generated; pull or run `%1`, and plan again"_s
+                                        .arg(commandHint({u"state"_s, u"sync"_s}))});
             return true;
         }
         bool blocks = false;
@@ -152,7 +154,8 @@ private:
         } else if (!*state) {
             notEvaluated(u"serial and lineage of the state: %1"_s.arg(state->error().message));
         } else if (m_isStateless != (m_guards.lineage == projectedLineage)) {
-            lost(u"the root module was switched to or from stateless mode; move it with --migrate-state (in the sandbox, run `sandbox reset`)"_s);
+            lost(u"the root module was switched to or from stateless mode; move it with --migrate-state (in the sandbox, run `%1`)"_s
+                 .arg(commandHint({u"sandbox"_s, u"reset"_s})));
         } else if ((*state)->isAbsent()) {
             lost(u"the plan was made without a state, but meta-state records %1 object(s) of lineage %2 at serial %3; restore the"
                    " state in the backend and plan again"_s.arg(m_guards.addresses).arg(m_guards.lineage).arg(m_guards.serial));

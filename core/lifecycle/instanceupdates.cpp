@@ -9,6 +9,7 @@
 #include "core/aws/recordedsettings.h"
 #include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/meta/fields.h"
@@ -475,9 +476,8 @@ QString InstanceUpdates::uidConflict(const aws::InstanceView &view, const Instan
             const bool isRenamed = login.formerNames.contains(former);
             if (isRenamed && !isRunning && !known.hasReconciler)
                 return tr("Instance '%1' is stopped, and cannot rename '%2' by itself before it has the "
-                          "reconciler. "
-                          "Run `start %1`, and apply again.")
-                    .arg(view.name, former);
+                          "reconciler. Run `%3`, and apply again.")
+                    .arg(view.name, former, commandHint({u"start"_s, view.name}));
             // Version 0.3 recorded the uid only in a digest, together with the group and the shell.
             if (!isRenamed && login.name != former && !login.uid.isEmpty() &&
                 wanted[login.name].settings == account.settings)
@@ -536,8 +536,8 @@ QString InstanceUpdates::describe(const PendingUpdate &update)
     sentences.append(tr("Pending on instance '%1': %2.").arg(update.instance, update.changes.join(u"; "_s)));
     sentences.append(update.isLive ? tr("An apply does this while the instance is running.")
                                    : tr("An apply does this only with `config.live_updates: true` and "
-                                        "`session_mechanism: ssm`. Set them, or run `replace %1`.")
-                                         .arg(update.instance));
+                                        "`session_mechanism: ssm`. Set them, or run `%1`.")
+                                         .arg(commandHint({u"replace"_s, update.instance})));
     return sentences.join(u' ');
 }
 

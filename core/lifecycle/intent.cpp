@@ -6,6 +6,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
@@ -142,10 +143,11 @@ private:
             return;
         m_review.blocks.append(
             {u"snapshot"_s,
-             tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `undelete "
-                "storage %1`, or run again with --restore-volumes for all such volumes. "
-                "To create the volume without that data, run again with --allow-change %3=recreate.")
-                 .arg(item.name, record.snapshot.id, module),
+             tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `%4`, or "
+                "run again with --restore-volumes for all such volumes. To create the volume without that"
+                " data, run again with --allow-change %3=recreate.")
+                 .arg(item.name, record.snapshot.id, module,
+                      commandHint({u"undelete"_s, u"storage"_s, item.name})),
              {item},
              {gate::Remedy::runAgain(tr("Create it without the data"),
                                      {u"--allow-change"_s, module + u"=recreate"_s}),
@@ -505,12 +507,8 @@ IntentReview reviewIntent(const config::Configuration &configuration, const meta
 
 QString commandText(const config::Configuration &configuration, const QStringList &arguments)
 {
-    QStringList words{terraform::systemProgram()};
-    for (const QString &argument : arguments)
-        words.append(shellQuote(argument));
-    if (configuration.settings.generationDirectory.startsWith(sandboxFolder))
-        words.append(u"--target sandbox"_s);
-    return words.join(u' ');
+    const bool isSandbox = configuration.settings.generationDirectory.startsWith(sandboxFolder);
+    return commandHint(isSandbox ? arguments + QStringList{u"--target"_s, u"sandbox"_s} : arguments);
 }
 
 QStringList instancesMounting(const meta::MetaState &meta, const QString &storage)
@@ -537,9 +535,9 @@ QString obstacleToRestore(const config::Configuration &configuration, const meta
         if (aws::changesZone(storage, meta)) {
             if (meta.pins.pendingReplacements.contains(name))
                 continue;
-            return IntentReviewer::tr(
-                       "Storage '%2' would leave the zone without instance '%1'. Run `move %1 --zone %3`.")
-                .arg(name, storage.name, storage.availabilityZone);
+            return IntentReviewer::tr("Storage '%2' would leave the zone without instance '%1'. Run `%3`.")
+                .arg(name, storage.name,
+                     commandHint({u"move"_s, name, u"--zone"_s, storage.availabilityZone}));
         }
         if (!configuration.instance(name) || meta.pins.pendingReplacements.contains(name))
             return IntentReviewer::tr(

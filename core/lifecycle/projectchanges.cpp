@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
@@ -63,11 +64,10 @@ public:
         if (!runtime || !isKnown(region) || runtime->region == plain(region))
             return;
         const QString message = tr("This project was applied in %1, and its resources cannot change their "
-                                   "region. Set `region` back to %1. "
-                                   "To move, copy the directory, run `cs-image-system project new ID` in the "
-                                   "copy and apply it in the new region. "
-                                   "Then copy your data, and run `destroy` here.")
-                                    .arg(region);
+                                   "region. Set `region` back to %1. To move, copy the directory, run "
+                                   "`cs-image-system project new ID` in the copy and apply it in the new "
+                                   "region. Then copy your data, and run `%2` here.")
+                                    .arg(region, commandHint({u"destroy"_s}));
         add(root, {runtime->ref(), u"region"_s, region, {u"region"_s, message, {}, {}}});
     }
 
@@ -133,9 +133,10 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
         return std::nullopt;
     Block block{
         u"shut-down"_s,
-        ProjectComparison::tr("This project was shut down with `destroy`. To create its resources again, run "
-                              "`bootstrap` if you had used it, and run again with --redeploy. Add "
-                              "--restore-volumes to get the data of its volumes back."),
+        ProjectComparison::tr("This project was shut down with `destroy`. To create its resources again, "
+                              "run `%1` if you had used it, and run again with --redeploy. Add "
+                              "--restore-volumes to get the data of its volumes back.")
+            .arg(commandHint({u"bootstrap"_s})),
         {},
         {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
          gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),

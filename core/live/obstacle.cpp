@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/live/obstacle.h"
 
+#include "core/base/commandhint.h"
 #include "core/live/say.h"
 
 using namespace Qt::StringLiterals;
@@ -25,12 +26,10 @@ QString Obstacle::message() const
     case Kind::ReadsAllParameters:
         break;
     }
-    return tr("Every user of an instance with role %1 can read all secrets in Parameter Store, through %2. "
-              "Run "
-              "`cs-image-system bootstrap` in the checkout that created the role, or replace that policy "
-              "with "
+    return tr("Every user of an instance with role %1 can read all secrets in Parameter Store, through "
+              "%2. Run `%3` in the checkout that created the role, or replace that policy with "
               "AmazonSSMManagedEC2InstanceDefaultPolicy.")
-        .arg(resource, detail.section(u'/', -1));
+        .arg(resource, detail.section(u'/', -1), withoutHintDirectory(commandHint({u"bootstrap"_s})));
 }
 
 } // namespace csis::live

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/commandhint.h"
 #include "core/meta/fields.h"
 #include "core/meta/records.h"
 #include "core/meta/reread.h"
@@ -120,7 +121,8 @@ Examined examine(const QString &path, const QString &name, const QByteArray &byt
     };
     if (bytes.startsWith("<<<<<<< ") || bytes.contains("\n<<<<<<< "))
         return only(u"meta.syntax"_s, Places(path, bytes).broken(),
-                    Meta::tr("meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `cs-image-system state sync`").arg(path));
+                    Meta::tr("meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `%2`")
+                             .arg(path, commandHint({u"state"_s, u"sync"_s})));
     const Result<yaml::Record> record = yaml::readRecord(bytes);
     if (!record)
         return only(u"meta.syntax"_s, Places(path, bytes).broken(),

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/storagetype.h"
+#include "core/base/commandhint.h"
 #include "core/base/jsontext.h"
 #include "core/meta/resources.h"
 #include "core/operations/say.h"
@@ -38,7 +39,7 @@ QJsonObject tagsObject(const live::AwsTags &tags)
 
 QJsonObject driftObject(const Drift &one)
 {
-    return {{u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"drift"_s, one.drift}, {u"detail"_s, one.detail}, {u"hard"_s, one.hard}};
+    return {{u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"drift"_s, one.drift}, {u"detail"_s, withoutHintDirectory(one.detail)}, {u"hard"_s, one.hard}};
 }
 
 /// One comparison, a kind of record after the other.
@@ -182,7 +183,8 @@ private:
                 const bool isWanted = declared && declared->state != "destroyed"_L1 && !isArchiving;
                 QString detail = u"recorded %1 but not found in reality"_s.arg(record->state);
                 if (const QString snapshot = m_reality.newestSnapshots.value(name); isWanted && !snapshot.isEmpty())
-                    detail += u"; `undelete storage %1` restores it from its newest snapshot, %2"_s.arg(name, snapshot);
+                    detail += u"; `%2` restores it from its newest snapshot, %1"_s
+                              .arg(snapshot, commandHint({u"undelete"_s, u"storage"_s, name}));
                 add(u"storage"_s, name, missing, detail, isWanted);
             }
             told.insert(name, entry);
@@ -268,7 +270,8 @@ private:
                 m_report.unavailable.append(u"instances/%1: %2"_s.arg(name, answer.error().message));
             } else if (!*answer) {
                 add(u"instance"_s, name, missing, u"recorded as launched but not found in the account"_s
-                    + (isToBeReplaced(name) ? QString() : u"; `replace %1` launches it again with its storages, and `remove %1` removes it"_s.arg(name)), !isToBeReplaced(name));
+                    + (isToBeReplaced(name) ? QString() : u"; `%1` launches it again with its storages, and `%2` removes it"_s
+                                        .arg(commandHint({u"replace"_s, name}), commandHint({u"remove"_s, u"instance"_s, name}))), !isToBeReplaced(name));
             } else {
                 told.insert(name, QJsonObject{{u"instance_id"_s, (*answer)->id}, {u"provider_hostname"_s, (*answer)->hostname}});
                 compareInstance(name, **answer);
@@ -342,6 +345,9 @@ QJsonObject StateReport::counts() const
 
 QByteArray StateReport::encode() const
 {
+    QJsonArray reasons;
+    for (const QString &reason : unavailable)
+        reasons.append(withoutHintDirectory(reason));
     QJsonArray list;
     for (const Drift &one : drift)
         list.append(driftObject(one));
@@ -351,7 +357,7 @@ QByteArray StateReport::encode() const
     return prettyJson({{u"run"_s, run},
                        {u"reality"_s, reality},
                        {u"drift"_s, list},
-                       {u"unavailable"_s, QJsonArray::fromStringList(unavailable)},
+                       {u"unavailable"_s, reasons},
                        {u"notes"_s, QJsonArray::fromStringList(notes)},
                        {u"not_compared"_s, QJsonArray::fromStringList(notCompared)},
                        {u"summary"_s, summary}});

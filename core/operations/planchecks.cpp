@@ -7,6 +7,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/aws/usagehistory.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/gate/datalesstypes.h"
 #include "core/lifecycle/revocations.h"
@@ -58,10 +59,10 @@ gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
         isInstance ? tr("To keep it, run again with --adopt %1. To terminate it and launch another, use "
                         "--discard %1.")
                          .arg(existing.id)
-        : isVolume ? tr("To replace it after a snapshot, run again with --discard %1. If it holds data, run "
-                        "`cs-image-system state import` to keep it.")
-                         .arg(existing.id)
-                   : tr("Run `cs-image-system state import` to keep it.");
+        : isVolume ? tr("To replace it after a snapshot, run again with --discard %1. If it holds data, "
+                        "run `%2` to keep it.")
+                         .arg(existing.id, commandHint({u"state"_s, u"import"_s}))
+                   : tr("Run `%1` to keep it.").arg(commandHint({u"state"_s, u"import"_s}));
     gate::Block block = gate::allowableBlock(
         gate::duplicateRule,
         tr("DUPLICATE: %1 already has the tags of %2 '%3' but is in no state, probably after an "
@@ -203,9 +204,10 @@ QList<gate::Block> PlanChecks::homeBlocks() const
         if (!hasMoved)
             blocks.append(gate::allowableBlock(
                 u"loss"_s,
-                tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. Run "
-                   "`replace %1 --cancel` and apply first. To go on without them, pass --allow-change %3=%4.")
-                    .arg(instance->name, home->storage, change.address, rule),
+                tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. "
+                   "Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.")
+                    .arg(instance->name, home->storage, change.address, rule,
+                         commandHint({u"replace"_s, instance->name, u"--cancel"_s})),
                 change.address, rule));
     }
     return blocks;
@@ -270,19 +272,20 @@ QStringList PlanChecks::backupNotes() const
         if (change.before["state"_L1] == "ERROR"_L1)
             notes.append(
                 tr("warning: the backup policy of storage '%1' is in error, so it takes and deletes no "
-                   "snapshots. `status --all` shows the cause. Snapshots that came due meanwhile "
-                   "stay until you delete them.")
-                    .arg(storage));
+                   "snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you "
+                   "delete them.")
+                    .arg(storage, commandHint({u"status"_s, u"--all"_s})));
         const auto keptDays = [](const QJsonValue &policy) {
             return policy["policy_details"_L1][0]["schedule"_L1][0]["retain_rule"_L1][0]["interval"_L1]
                 .toInt();
         };
         if (const int before = keptDays(change.before); before > 0 && before < keptDays(change.after))
             notes.append(
-                tr("The higher `keep_days` of storage '%1' applies only to new snapshots. `snapshot list` "
-                   "shows when the existing ones expire. To keep one, copy it with `aws ec2 "
-                   "copy-snapshot`, or use `snapshot restore`.")
-                    .arg(storage));
+                tr("The higher `keep_days` of storage '%1' applies only to new snapshots. `%2` shows when"
+                   " the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use "
+                   "`%3`.")
+                    .arg(storage, commandHint({u"snapshot"_s, u"list"_s}),
+                         commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--as"_s, u"NAME"_s})));
     }
     return notes;
 }

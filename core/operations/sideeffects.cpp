@@ -6,6 +6,7 @@
 #include "core/aws/instanceviews.h"
 #include "core/aws/storageviews.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/intent.h"
 
 #include <QCoreApplication>
@@ -156,17 +157,18 @@ private:
         const model::Storage *storage = m_configuration.storage(m_item);
         if (!storage || storage->replacesVolume != volume ||
             change.after["snapshot_id"_L1] != storage->snapshotId)
-            return unsafe(tr("The plan replaces %1, but not as storage '%2' requests. Run `state sync`, and "
-                             "then `snapshot restore` again.")
-                              .arg(volume, m_item));
+            return unsafe(tr("The plan replaces %1, but not as storage '%2' requests. Run `%3`, and then "
+                             "`%4` again.")
+                              .arg(volume, m_item, commandHint({u"state"_s, u"sync"_s}),
+                                   commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--in-place"_s})));
         const Result<QStringList> snapshots = m_lookups.snapshotsNamed({});
         if (!snapshots)
             return std::unexpected(snapshots.error());
         if (!snapshots->contains(storage->snapshotId))
             return unsafe(
                 tr("Storage '%1' is not replaced, because snapshot %2 does not exist. Choose one from "
-                   "`snapshot list %1`.")
-                    .arg(m_item, storage->snapshotId));
+                   "`%3`.")
+                    .arg(m_item, storage->snapshotId, commandHint({u"snapshot"_s, u"list"_s, m_item})));
         const QString holder = lifecycle::instancesMounting(m_meta, m_item).value(0);
         if (aws::changesZone(*storage, m_meta) && !holder.isEmpty()) {
             add(Detach, aws::storagesKind, volume,
@@ -255,9 +257,9 @@ private:
         if (*canLaunch)
             return {};
         return unsafe(
-            tr("Instance '%1' is not replaced, because AMI %2 is not available and no new instance "
-               "could be launched. Give its image an available AMI, then run `upgrade instance %1`.")
-                .arg(m_item, ami));
+            tr("Instance '%1' is not replaced, because AMI %2 is not available and no new instance could "
+               "be launched. Give its image an available AMI, then run `%3`.")
+                .arg(m_item, ami, commandHint({u"upgrade"_s, u"instance"_s, m_item})));
     }
 
     Result<void> emptyBucket()

@@ -3,6 +3,7 @@
 #include "core/review/changetext.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/commandhint.h"
 
 using namespace Qt::StringLiterals;
 
@@ -111,8 +112,8 @@ QString ChangeText::waiting(const PendingItem &item)
 {
     if (item.power == PendingItem::Power::Stopped && item.action == PendingItem::Action::Update &&
         !item.detached.isEmpty() && !item.updatesAtBoot)
-        return tr("%1 is stopped, and must run to unmount. To finish, run `start %1` and apply.")
-            .arg(item.name);
+        return tr("%1 is stopped, and must run to unmount. To finish, run `%2` and apply.")
+            .arg(item.name, commandHint({u"start"_s, item.name}));
     if (!item.waitsForStart())
         return {};
     return joinedSentences(
@@ -121,7 +122,7 @@ QString ChangeText::waiting(const PendingItem &item)
              .arg(item.name),
          item.updatesAtBoot ? tr("It takes the applied accounts and mounts at its next start.")
                             : tr("Starting it changes nothing inside it."),
-         tr("To finish, run `start %1` and apply.").arg(item.name)});
+         tr("To finish, run `%1` and apply.").arg(commandHint({u"start"_s, item.name}))});
 }
 
 QString ChangeText::describe(const PendingItem &item)

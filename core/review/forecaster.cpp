@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/volumesettings.h"
+#include "core/base/commandhint.h"
 #include "core/cost/estimate.h"
 #include "core/cost/plancost.h"
 #include "core/lifecycle/appliedsettings.h"
@@ -109,11 +110,13 @@ events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaSta
                     .arg(item.root);
         else if (!item.updates.isEmpty() && !item.waitsForStart())
             item.obstacle =
-                ChangeText::tr("The instance has not confirmed that. Check `status %1`, and apply again.")
-                    .arg(item.name);
+                ChangeText::tr("The instance has not confirmed that. Check `%1`, and apply again.")
+                    .arg(commandHint({u"status"_s, item.name}));
         else
-            item.obstacle = ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
-                                           "check the project's modules with `upgrade-modules`.");
+            item.obstacle =
+                ChangeText::tr("The applied state does not have that. Apply again; if it stays, check "
+                               "the project's modules with `%1`.")
+                    .arg(commandHint({u"upgrade-modules"_s}));
     }
     for (const model::ItemRef &item : pending.unknown) {
         if (!roots.contains(lifecycle::recordedRoot(meta, item)) && !pending.find(item))

@@ -5,6 +5,7 @@
 #include "core/aws/launchscript.h"
 #include "core/aws/membertags.h"
 #include "core/aws/reconciler.h"
+#include "core/base/commandhint.h"
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/model/singlefile.h"
@@ -288,7 +289,8 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
                         instance->ref(), u"userdata"_s,
                         u"instance '%1': its launch script has no room for the reconciler, so a basic script sets it up once; to get the reconciler, %2"_s
                             .arg(instance->name, canCompress ? u"use live updates or shorten `userdata`"_s
-                                                             : u"run `upgrade-modules --write`"_s))
+                                                             : u"run `%1`"_s.arg(commandHint(
+                                                                   {u"upgrade-modules"_s, u"--write"_s}))))
                     .severity = Severity::Warning;
             if (!script.needsCompression())
                 continue;
@@ -296,8 +298,8 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
             if (size <= aws::maxUserDataSize && canCompress)
                 continue;
             const QString fix =
-                size <= aws::maxUserDataSize
-                    ? u"run `upgrade-modules --write`, so that it can be compressed"_s
+                size <= aws::maxUserDataSize ? u"run `%1`, so that it can be compressed"_s.arg(
+                                                   commandHint({u"upgrade-modules"_s, u"--write"_s}))
                 : view.fetchesAccounts()
                     ? u"shorten `userdata`"_s
                     : u"shorten `userdata`, or set `config.live_updates: true`, so that the instance fetches its SSH keys"_s;

@@ -3,6 +3,7 @@
 #include "core/rules/explain.h"
 
 #include "core/base/names.h"
+#include "core/model/itemname.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/effectivevalues.h"
@@ -258,15 +259,9 @@ QList<model::ItemRef> itemsNamed(const config::Configuration &configuration, con
 {
     QStringList kinds = model::itemKeys() + model::builderClassKeys();
     kinds.append(u"executables"_s);
-    QString wanted = name;
-    if (const qsizetype colon = name.indexOf(u':'); colon > 0) {
-        const QString word = name.first(colon);
-        const auto kind = std::ranges::find_if(kinds, [&](const QString &one) { return one == word || one == word + u's'; });
-        if (kind != kinds.end()) {
-            wanted = name.sliced(colon + 1);
-            kinds = {QString(*kind)};
-        }
-    }
+    const auto [wantedKind, wanted] = model::parseItemName(name, kinds);
+    if (!wantedKind.isEmpty())
+        kinds = {wantedKind};
     QList<model::ItemRef> found;
     for (const QString &kind : std::as_const(kinds)) {
         if (const model::Item *item = configuration.item({kind, safeName(wanted)}))

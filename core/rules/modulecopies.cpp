@@ -4,6 +4,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/pythonmodules.h"
 #include "core/aws/settingstable.h"
+#include "core/base/commandhint.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -29,7 +30,8 @@ QList<Row> unsupportedRows(const Subject &subject, const QString &module, QList<
 
 template<typename Call>
 void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Setting<Call>> &rows,
-                   const Call &call, QStringView fix = u"run `upgrade-modules --write`")
+                   const Call &call,
+                   QStringView fix = u"run `%1`"_s.arg(commandHint({u"upgrade-modules"_s, u"--write"_s})))
 {
     QStringList keys;
     for (const aws::Setting<Call> &row : rows) {
@@ -71,8 +73,9 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
     if (rows.isEmpty() || subject.configuration.instances.isEmpty())
         return;
     const QString unencrypted =
-        u"the project's modules are from an earlier version and create unencrypted root volumes; run "
-        "`upgrade-modules --write`, which replaces nothing, and then `validate --account` to check the instance roles"_s;
+        u"the project's modules are from an earlier version and create unencrypted root volumes; run `%1`,"
+        " which replaces nothing, and then `%2` to check the instance roles"_s.arg(
+            commandHint({u"upgrade-modules"_s, u"--write"_s}), commandHint({u"validate"_s, u"--account"_s}));
     // Encryption has no variable. The module got it together with this one.
     if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
         findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted).severity =

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The list of pending changes, as problems.
+#include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/review/changetext.h"
@@ -56,8 +57,9 @@ void checkImmutable(const Subject &subject, Findings &findings)
                         .arg(item.name, launch.launchedRun.isEmpty() ? launch.run : launch.launchedRun,
                              parameters) +
                     advice),
-            u"Instance '%1' is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `replace %1`"_s
-                    .arg(item.name, edits.isEmpty() ? parameters : edits) +
+            u"Instance '%1' is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `%3`"_s
+                    .arg(item.name, edits.isEmpty() ? parameters : edits,
+                         commandHint({u"replace"_s, item.name})) +
                 advice + u'.');
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Where roots keep their states and what they ask of the tool.
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
 #include "core/identity/identity.h"
@@ -212,6 +213,9 @@ void judgeMoves(const Subject &subject, Findings &findings)
     for (const Move &move : std::as_const(moves))
         roots.append(move.workspace);
     const QString all = roots.join(u" --migrate-state "_s); // a run rejects any move that it was not asked to make
+    QStringList options;
+    for (const QString &root : std::as_const(roots))
+        options << u"--migrate-state"_s << root;
     for (const Move &move : std::as_const(moves)) {
         const bool stateless = !terraform::estateAt(move.from).isEmpty() || !terraform::estateAt(move.to).isEmpty();
         Diagnostic &found = findings.add(move.builder, u"state_configuration"_s,
@@ -223,8 +227,9 @@ void judgeMoves(const Subject &subject, Findings &findings)
                          .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s), all));
         found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
         setPlainMessage(found, u"The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
-                               "state, run `apply --migrate-state %5`. If this is a copy of another project, run `project new ID` instead."_s
-                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, all));
+                               "state, run `%5`. If this is a copy of another project, run `%6` instead."_s
+                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, commandHint(QStringList{u"apply"_s} + options),
+                                        commandHint({u"project"_s, u"new"_s, u"ID"_s})));
     }
 }
 

@@ -4,6 +4,7 @@
 #include "core/aws/efsoptions.h"
 #include "core/aws/firstboot.h"
 #include "core/aws/place.h"
+#include "core/base/commandhint.h"
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/lifecycle/bakeplan.h"
@@ -39,8 +40,9 @@ void checkImageSources(const Subject &subject, Findings &findings)
                 u"image '%1' has no AMI on runtime '%2'; %3"_s.arg(
                     image.name, runtime,
                     subject.configuration.settings.config.bakeImages
-                        ? u"run `bake`"_s
-                        : u"add `stock_image:`, run `image register`, or set `bake_images: true`"_s));
+                        ? u"run `%1`"_s.arg(commandHint({u"bake"_s}))
+                        : u"add `stock_image:`, run `%1`, or set `bake_images: true`"_s.arg(
+                              commandHint({u"image"_s, u"register"_s, u"NAME"_s, u"--ami"_s, u"AMI"_s}))));
         }
     }
 }
@@ -63,8 +65,8 @@ void checkBakes(const Subject &subject, Findings &findings)
         if (!newest || aws::originOf(*newest) == "stock"_L1)
             findings.add(
                 series.image->ref(), u"modifications"_s,
-                u"image '%1' is not baked on runtime '%2', so its instances boot the stock image without these modifications; run `bake`"_s
-                    .arg(series.image->name, series.runtime->name));
+                u"image '%1' is not baked on runtime '%2', so its instances boot the stock image without these modifications; run `%3`"_s
+                    .arg(series.image->name, series.runtime->name, commandHint({u"bake"_s})));
     }
 }
 

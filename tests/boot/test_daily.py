@@ -102,7 +102,7 @@ class Power(LaunchedInstance):
         self.assertIn("Not approved", self.cli("reboot", "analysis", answers="n\n", code=1).text)
         self.assertIn("Requested a reboot", self.cli("reboot", "analysis", answers="y\n").stdout)
         self.ec2.stop_instances(InstanceIds=[self.instance])
-        self.assertIn("Use `start`", self.cli("reboot", "analysis", "--yes", code=1).text)
+        self.assertIn("Use `cs-image-system start analysis`", self.cli("reboot", "analysis", "--yes", code=1).text)
         self.assertEqual([self.instance in request for request in reboots], [True])
 
     def test_what_was_not_checked_is_unknown(self):

@@ -248,8 +248,8 @@ class Mistakes(TypedInput):
         for root in (self.project, self.quickstart):
             self.project = root / "notes/old"
             self.project.mkdir(parents=True)
-            self.problem("tree.no-cfg", f"`--root-dir {root}`")
-            self.assertIn(f"--root-dir {root}", self.cli("plan", code=None).text)
+            self.problem("tree.no-cfg", f"`--root-dir {root}`", "--root-dir", ".")
+            self.assertIn(f"--root-dir {root}", self.cli("plan", "--root-dir", ".", code=None).text)
             self.cli("--root-dir", str(root), "validate")
 
     def test_a_name_stays_one_text_in_the_implied_group(self):

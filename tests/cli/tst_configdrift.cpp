@@ -50,7 +50,7 @@ private Q_SLOTS:
     {
         const Printed told = drift();
         QCOMPARE(told.exit, 2);
-        QCOMPARE(told.err, u"config-drift: generated/ is empty; run `generate`\n"_s);
+        QCOMPARE(told.err, u"config-drift: generated/ is empty; run `cs-image-system generate --root-dir %1`\n"_s.arg(m_tree));
         QVERIFY(told.out.isEmpty());
         QCOMPARE(QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object()["verdict"_L1].toString(), u"unknown"_s);
     }
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY2(told.out.contains(u"--- a/%1\n+++ /dev/null\n@@ -1,"_s.arg(gone)), qPrintable(told.out));
         QVERIFY2(told.out.contains(u"--- /dev/null\n+++ b/%1\n@@ -0,0 +1,"_s.arg(made)), qPrintable(told.out));
         QVERIFY2(told.err.contains(u"config-drift: removed %1\n"_s.arg(gone)) && told.err.contains(u"config-drift: new %1\n"_s.arg(made)), qPrintable(told.err));
-        QVERIFY2(told.err.endsWith(" file(s) under generated/ are out of date; run `generate`\n"_L1), qPrintable(told.err));
+        QVERIFY2(told.err.endsWith(" file(s) under generated/ are out of date; run `cs-image-system generate --root-dir %1`\n"_L1.arg(m_tree)), qPrintable(told.err));
         const QJsonObject json = QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object();
         QCOMPARE(json["verdict"_L1].toString(), u"behind"_s);
         QMap<QString, QString> states;
@@ -144,7 +144,7 @@ private Q_SLOTS:
         const Printed told = drift();
         QCOMPARE(told.exit, 1);
         QVERIFY2(told.err.startsWith(u"config-drift: changed %1disks-storage-generation.tf\n"_s.arg(m_disks)), qPrintable(told.err));
-        QVERIFY2(told.err.endsWith("config-drift: 1 file(s) under generated/ are out of date; run `generate`\n"_L1), qPrintable(told.err));
+        QVERIFY2(told.err.endsWith("config-drift: 1 file(s) under generated/ are out of date; run `cs-image-system generate --root-dir %1`\n"_L1.arg(m_tree)), qPrintable(told.err));
     }
 
     // Overlays and removals of one call count as they do for `generate`.
@@ -164,7 +164,7 @@ private Q_SLOTS:
         const Printed told = drift();
         QCOMPARE(told.exit, 2);
         QVERIFY2(told.err.startsWith("config-drift: "_L1) && told.err.contains("nowhere"_L1)
-                     && told.err.endsWith("config-drift: the configuration has errors; run `validate`\n"_L1),
+                     && told.err.endsWith("config-drift: the configuration has errors; run `cs-image-system validate --root-dir %1`\n"_L1.arg(m_tree)),
                  qPrintable(told.err));
         QVERIFY(!QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object()["errors"_L1].toArray().isEmpty());
         m_tree = m_folder.filePath(u"none"_s);

@@ -112,10 +112,10 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("words");
         const auto row = [](const char *name, const QByteArray &change, const QStringList &words) { QTest::newRow(name) << change << words; };
         row("storage", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete"])"), {u"storage 'data'"_s, u"`state: destroyed`"_s, u"archived"_s});
-        row("a whole storage", changeOf("module.storage_data", R"(["delete"])"), {u"To keep storage 'data' and its data"_s, u"`rename storage"_s, u"`moved_from`"_s});
+        row("a whole storage", changeOf("module.storage_data", R"(["delete"])"), {u"To keep storage 'data' and its data"_s, u"`cs-image-system rename storage"_s, u"`moved_from`"_s});
         row("storage replaced", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete","create"])", R"(,"replace_paths":[["availability_zone"]])"),
-            {u"availability_zone cannot be changed in place"_s, u"retire storage 'data'"_s});
-        row("storage replaced without a path", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete","create"])"), {u"Revert the change to keep it"_s, u"retire storage 'data'"_s});
+            {u"availability_zone cannot be changed in place"_s, u"remove storage 'data'"_s});
+        row("storage replaced without a path", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete","create"])"), {u"Revert the change to keep it"_s, u"remove storage 'data'"_s});
         row("instance", changeOf("module.instance_web[0].aws_instance.this", R"(["delete"])"), {u"To keep instance 'web'"_s, u"To terminate it"_s});
         row("instance replaced", changeOf("module.instance_web.aws_instance.this", R"(["delete","create"])", R"(,"replace_paths":[["ami"]])"),
             {u"because ami cannot"_s, u"`upgrade instance`"_s, u"'web'"_s});

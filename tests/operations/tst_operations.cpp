@@ -197,7 +197,7 @@ private Q_SLOTS:
         QCOMPARE(builds, (QStringList{u"ami-2"_s, u"ami-4"_s}));
         QCOMPARE(all->notes, (QStringList{u"retention debt: ami-1 (workbench@aws-ohio) would be disposed but instance(s) ['notebook', 'probe'] use it"_s,
                                           u"retention debt: ami-5 (debian-13@aws-ohio) would be disposed but image 'workbench' is pinned to it"_s}));
-        QCOMPARE(refusal(u"ami-5"_s), u"dispose: image 'workbench' is pinned to build 'ami-5'; run `upgrade image workbench` first"_s);
+        QCOMPARE(refusal(u"ami-5"_s), u"dispose: image 'workbench' is pinned to build 'ami-5'; run `cs-image-system upgrade image workbench` first"_s);
         // Nobody says how many are kept, so all are.
         QVERIFY(operations::planDisposal(configuration, tree.meta, {{}, {}, false, true})->builds.isEmpty());
         const operations::RecordChange change = operations::withoutBuilds(tree.meta, {u"ami-5"_s}, u"r9"_s);

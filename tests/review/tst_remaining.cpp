@@ -141,10 +141,11 @@ private Q_SLOTS:
         CSIS_ENDS_WITH(project.apply(), 0);
         CSIS_ENDS_WITH(project.command("stop gpu --yes"), 0);
         project.edit("[data, shared]", "[shared]");
-        VERIFY_HAS(project.apply().err, "when it boots. Run `start gpu`, and apply again.");
+        VERIFY_HAS(project.apply().err, "when it boots. Run `cs-image-system start gpu`, and apply again.");
         const Printed status = project.command("status");
-        VERIFY_HAS(QString(status.out + status.err),
-                   "gpu is stopped, and must run to unmount. To finish, run `start gpu` and apply.");
+        VERIFY_HAS(
+            QString(status.out + status.err),
+            "gpu is stopped, and must run to unmount. To finish, run `cs-image-system start gpu` and apply.");
         CSIS_ENDS_WITH(
             project.command("unmount storage --instance gpu --storage data --confirm --mount-point /mnt/data "
                             "--workdir generated/instance-image/machines/instance-generation"),
@@ -200,7 +201,7 @@ private Q_SLOTS:
                                       "of member and end their sessions. gpu is stopped.");
         QCOMPARE(run.sent<events::Remaining>().first().items.first().settings.first().consequence,
                  Consequence::Waiting);
-        VERIFY_HAS(m_lab->command("status").out, "To finish, run `start gpu` and apply.");
+        VERIFY_HAS(m_lab->command("status").out, "To finish, run `cs-image-system start gpu` and apply.");
         setInAws(u"aws_instance"_s, u"gpu"_s, u"instance_state"_s, u"running"_s);
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
     }

@@ -109,7 +109,7 @@ private Q_SLOTS:
         QTest::newRow("an unused variable") << "\"schedule\""_ba << "other"_ba << QStringList();
         QTest::newRow("a label without quotes") << "\"name\" "_ba << "\tname"_ba << QStringList();
         const QString message =
-            u"%1: the project's modules do not support `%2`; run `upgrade-modules --write`"_s;
+            u"%1: the project's modules do not support `%2`; run `cs-image-system upgrade-modules --write`"_s;
         QTest::newRow("instance") << "\"ebs_volumes\""_ba << "ebs_volumes_old"_ba
                                   << QStringList{message.arg(u"instance 'analysis'", u"storages")};
         QTest::newRow("storage") << "\"transition_to_ia\""_ba << "other"_ba

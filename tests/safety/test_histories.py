@@ -95,10 +95,10 @@ EDITS = {
 # What the product advises, and the command or the option that follows it.
 ADVICE = [
     (r"Instance '(\S+)' is already launched.*replace the instance", "replace {}"),
-    (r"run `(start \S+)` and apply", "{}"),
+    (r"run `cs-image-system (start [\w-]+)[^`]*` and apply", "{}"),
     (r"Delete it: cs-image-system (remove \S+ \S+)", "{}"),
     (r"again with `?--allow-change '?([^' ]+=[\w-]+)", "--allow-change '{}'"),
-    (r"Run `(start \S+)`, and apply", "{}"),
+    (r"Run `cs-image-system (start [\w-]+)[^`]*`, and apply", "{}"),
     (r"again with (--(?:release-lock|adopt|discard) [\w-]+)", "{}"),
 ]
 UNDO = re.compile(r"Undo the edit|Revert th|Change it back|back to |is protected|Validation failed|Restore the entry")

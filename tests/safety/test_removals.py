@@ -227,7 +227,7 @@ class OneFile(Lab):
         self.cli("snapshot", "create", "data")
         (snapshot,) = self.snapshots(self.id_of("data"))
         self.ec2.delete_volume(VolumeId=self.id_of("data"))
-        self.assertRegex(self.apply(code=1).text, f"`undelete storage data`.*{snapshot}")
+        self.assertRegex(self.apply(code=1).text, f"`cs-image-system undelete storage data --root-dir {self.root}`.*{snapshot}")
         for name in ("data", "back"):
             self.assertIn("undelete storage data", self.cli("snapshot", "restore", snapshot, "--as", name, code=1).stderr)
         self.assertIn("only copy", self.cli("snapshot", "delete", snapshot, "--yes", code=1).stderr)
@@ -330,7 +330,9 @@ instances:
         self.assertRegex(self.cli("bootstrap", "--plan").stderr, r"0 to add, \d+ to change, 0 to destroy")
         self.assertEqual(self.plan().count("create", "replace", "destroy"), 0)
         self.edit("cfg/_config.yml", "original_id: lab\n", "")
-        self.assertIn("csis-lab2-us-east-2-backups. Run `bootstrap`", self.plan("storage", code=1).text)
+        self.assertIn(
+            f"csis-lab2-us-east-2-backups. Run `cs-image-system bootstrap --root-dir {self.root}`", self.plan("storage", code=1).text
+        )
 
     def test_05_a_volume_moves_in_one_apply_and_an_instance_leaves_a_snapshot(self):
         mounts = self.remove("instances", "web")["storages"]

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/bake/bake.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/lifecycle/bakerecord.h"
@@ -403,10 +404,11 @@ private:
             if (m_amis.contains(status.key()))
                 behind += status.instancesBehind;
         }
-        const QString next = behind.isEmpty()
-                                 ? tr("The next apply launches new instances from the newest builds.")
-                                 : tr("Still on an older AMI: %1. Use `upgrade instance NAME`, then apply.")
-                                       .arg(behind.join(", "_L1));
+        const QString next =
+            behind.isEmpty()
+                ? tr("The next apply launches new instances from the newest builds.")
+                : tr("Still on an older AMI: %1. Use `%2`, then apply.")
+                      .arg(behind.join(", "_L1), commandHint({u"upgrade"_s, u"instance"_s, u"NAME"_s}));
         return (site().isSimulated() ? tr("Bake complete (simulated). %1") : tr("Bake complete. %1"))
             .arg(next);
     }
@@ -448,7 +450,8 @@ QStringList bakeObstacles(const BakeRequest &request, const LoadedTree &tree)
     for (const Diagnostic &finding :
          validateTree(tree, true, QProcessEnvironment::systemEnvironment()).found) {
         if (finding.severity == Severity::Error)
-            obstacles.append(tr("%1: %2 (see `validate`)").arg(finding.where.file, finding.message));
+            obstacles.append(tr("%1: %2 (see `%3`)")
+                                 .arg(finding.where.file, finding.message, commandHint({u"validate"_s})));
     }
     return obstacles;
 }

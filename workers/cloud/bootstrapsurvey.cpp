@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/aws/projecttag.h"
+#include "core/base/commandhint.h"
 #include "core/model/singlefile.h"
 #include "workers/cloud/say.h"
 
@@ -123,9 +124,9 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
     if (sharesEndpoints && servesProjects) {
         kept.interfaceEndpoints = managed.interfaceEndpoints;
         kept.s3RouteTables = managed.s3RouteTables;
-        kept.notes.append(tr("The endpoints are kept, because another project has instances in %1. "
-                             "`bootstrap --remove` removes them anyway.")
-                              .arg(*vpc));
+        kept.notes.append(tr("The endpoints are kept, because another project has instances in %1. `%2` "
+                             "removes them anyway.")
+                              .arg(*vpc, commandHint({u"bootstrap"_s, u"--remove"_s})));
         return {};
     }
     kept.notes.append(

@@ -3,6 +3,7 @@
 #include "workers/cloud/readinesscheck.h"
 
 #include "core/aws/projecttag.h"
+#include "core/base/commandhint.h"
 #include "core/cost/instancetypes.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/budget.h"
@@ -95,10 +96,10 @@ private:
         aws::BootstrapInputs missing = m_needs;
         return dropExistingBuckets(m_client, missing).transform([&] {
             for (const QString &bucket : std::as_const(missing.stateBuckets))
-                add(ShortfallKind::StateBucket, tr("The state bucket %1 does not exist. For a new project, "
-                                                   "run `cs-image-system bootstrap`. "
-                                                   "Otherwise check its name and the account.")
-                                                    .arg(bucket));
+                add(ShortfallKind::StateBucket,
+                    tr("The state bucket %1 does not exist. For a new project, run `%2`. "
+                       "Otherwise check its name and the account.")
+                        .arg(bucket, commandHint({u"bootstrap"_s})));
         });
     }
 
@@ -113,9 +114,8 @@ private:
             .transform([&] {
                 if (const QStringList names = missing.instanceProfiles.keys() + missing.serviceRoles.keys();
                     !names.isEmpty())
-                    add(ShortfallKind::Role,
-                        tr("These roles do not exist: %1. Run `cs-image-system bootstrap`.")
-                            .arg(names.join(u", "_s)));
+                    add(ShortfallKind::Role, tr("These roles do not exist: %1. Run `%2`.")
+                                                 .arg(names.join(u", "_s), commandHint({u"bootstrap"_s})));
             });
     }
 
@@ -193,9 +193,9 @@ private:
                         .arg(m_needs.subnet));
             else
                 add(ShortfallKind::RouteToSsm,
-                    tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run "
-                       "`cs-image-system bootstrap` to create endpoints, or set `internet: true`.")
-                        .arg(namesOf(false), m_needs.subnet),
+                    tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run"
+                       " `%3` to create endpoints, or set `internet: true`.")
+                        .arg(namesOf(false), m_needs.subnet, commandHint({u"bootstrap"_s})),
                     m_isDeployed);
         });
     }
@@ -321,17 +321,17 @@ QList<live::Shortfall> budgetShortfalls(const AwsClient &client, const aws::Boot
                                     needs.budget->emails))
         return {};
     return {{ShortfallKind::Budget,
-             tr("AWS does not have this `monthly_budget` and `budget_email` yet. Run `cs-image-system "
-                "bootstrap`."),
+             tr("AWS does not have this `monthly_budget` and `budget_email` yet. Run `%1`.")
+                 .arg(commandHint({u"bootstrap"_s})),
              true}};
 }
 
 live::Shortfall missingAccountId()
 {
-    return {
-        ShortfallKind::AccountId,
-        tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it, or "
-           "run `cs-image-system bootstrap`, which does.")};
+    return {ShortfallKind::AccountId,
+            tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it,"
+               " or run `%1`, which does.")
+                .arg(commandHint({u"bootstrap"_s}))};
 }
 
 } // namespace csis::cloud

@@ -5,6 +5,7 @@
 #include "core/aws/projecttag.h"
 #include "core/aws/roledocuments.h"
 #include "core/aws/serviceroles.h"
+#include "core/base/commandhint.h"
 #include "core/live/awstables.h"
 #include "workers/cloud/say.h"
 
@@ -183,8 +184,8 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
                     if (needs.access.contains(name) && existing.exists)
                         found.append({live::Shortfall::Kind::ForeignRole,
                                       tr("`access` does not change the role %1, which `bootstrap` did not "
-                                         "create. Give its owner the output of `iam-policy --roles`.")
-                                          .arg(name),
+                                         "create. Give its owner the output of `%2`.")
+                                          .arg(name, commandHint({u"iam-policy"_s, u"--roles"_s})),
                                       true});
                     return {};
                 }
@@ -197,18 +198,17 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
         if (!compared && role.lacking.isEmpty())
             return std::unexpected(compared.error());
         if (!role.lacking.isEmpty())
-            found.append(
-                {live::Shortfall::Kind::Role, tr("The role %1 lacks %2. Run `cs-image-system bootstrap`.")
-                                                  .arg(name, role.lacking.join(u", "_s))});
+            found.append({live::Shortfall::Kind::Role,
+                          tr("The role %1 lacks %2. Run `%3`.")
+                              .arg(name, role.lacking.join(u", "_s), commandHint({u"bootstrap"_s}))});
         if (!role.outdated.isEmpty())
             found.append({live::Shortfall::Kind::RoleSettings,
-                          tr("The role %1 does not match %2. Run `cs-image-system bootstrap`.")
-                              .arg(name, role.outdated.join(u", "_s))});
+                          tr("The role %1 does not match %2. Run `%3`.")
+                              .arg(name, role.outdated.join(u", "_s), commandHint({u"bootstrap"_s}))});
         if (!role.surplus.isEmpty())
             found.append({live::Shortfall::Kind::Role,
-                          tr("The role %1 still has access to s3://%2. Run `cs-image-system bootstrap` to "
-                             "take it away.")
-                              .arg(name, role.surplus.join(u", s3://"_s)),
+                          tr("The role %1 still has access to s3://%2. Run `%3` to take it away.")
+                              .arg(name, role.surplus.join(u", s3://"_s), commandHint({u"bootstrap"_s})),
                           true});
     }
     return found;

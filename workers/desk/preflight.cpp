@@ -103,7 +103,9 @@ void tellIdentity(Preflight &report)
     const files::SystemEnvironment environment;
     const files::DiskFiles disk;
     const auto identities = secrets::readIdentities(environment, disk);
-    const QString text = identities ? tr("%1 of CSIS_CONFIG_IDENTITY").arg(identities->size()) : tr("none -- %1").arg(identities.error().message);
+    const QString text = identities                                         ? tr("%1 of CSIS_CONFIG_IDENTITY").arg(identities->size())
+                         : identities.error().id == "secrets.no-identity"_L1 ? tr("none -- CSIS_CONFIG_IDENTITY is not set; only encrypted values need it")
+                                                                            : tr("none -- %1").arg(identities.error().message);
     report.lines.append(u"identity: "_s + text);
     report.json.insert(u"identity"_s, QJsonObject{{u"found"_s, identities.has_value()}, {u"text"_s, text}});
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/reviewfiles.h"
 
+#include "core/base/commandhint.h"
 #include "core/events/codec.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/desk/runarchive.h"
@@ -56,10 +57,9 @@ Result<ReviewBuilder> readRun(const QString &project, const QString &id)
     runs.insert(runFolders(runs::statelessRunsDirectory(), project));
     const QStringList ids = runs.keys();
     if (ids.isEmpty())
-        return failure(
-            u"review.no-runs"_s,
-            QCoreApplication::translate("csis::desk", "%1 has no runs. Run `cs-image-system plan` first.")
-                .arg(project));
+        return failure(u"review.no-runs"_s,
+                       QCoreApplication::translate("csis::desk", "%1 has no runs. Run `%2` first.")
+                           .arg(project, commandHint({u"plan"_s})));
     if (!id.isEmpty() && !ids.contains(id))
         return failure(
             u"review.unknown-run"_s,

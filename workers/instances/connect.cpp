@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/connect.h"
 
+#include "core/base/commandhint.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
@@ -69,8 +70,9 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
     if (!found)
         return refusal(found.error().message);
     if (found->machine.state != "running"_L1)
-        return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `cs-image-system start %1`")
-                           .arg(request.instance, found->machine.id, found->machine.state));
+        return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `%4`")
+                           .arg(request.instance, found->machine.id, found->machine.state,
+                                commandHint({u"start"_s, request.instance})));
     const process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
     if (request.printOnly)
         return {0, {command.line()}, {}};

@@ -6,6 +6,7 @@
 #include "core/aws/bootstraproot.h"
 #include "core/aws/place.h"
 #include "core/aws/removalrecords.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
 #include "workers/files/system.h"
@@ -89,10 +90,9 @@ private:
         const std::optional<live::Resource> &resource = *found;
         if (!resource) {
             row.state = u"missing"_s;
-            report(
-                tr("Storage '%1' was applied but does not exist. If another checkout removed it, pull or run "
-                   "`cs-image-system state sync`.")
-                    .arg(wanted.name));
+            report(tr("Storage '%1' was applied but does not exist. If another checkout removed it, pull or "
+                      "run `%2`.")
+                       .arg(wanted.name, commandHint({u"state"_s, u"sync"_s})));
             return;
         }
         row.state = wanted.archived ? u"archived"_s : resource->state;

@@ -3,6 +3,7 @@
 #include "workers/instances/images.h"
 
 #include "core/aws/instanceroot.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/model/instancekeys.h"
 #include "workers/cloud/accounts.h"
@@ -242,14 +243,15 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
             meta::Pins pins = tree.meta.pins;
             const QString pin = pins.instances.value(instance->name);
             if (pin.isEmpty())
-                return failure(
-                    u"replace.unpinned"_s,
-                    tr("Instance '%1' is not pinned to an AMI. Use `upgrade instance %1`.").arg(name));
+                return failure(u"replace.unpinned"_s,
+                               tr("Instance '%1' is not pinned to an AMI. Use `%2`.")
+                                   .arg(name, commandHint({u"upgrade"_s, u"instance"_s, name})));
             if (cancel && tree.meta.launchParams.value(instance->name).build != pin)
-                return failure(u"replace.upgrading"_s,
-                               tr("Instance '%1' is being upgraded. To undo that, use `upgrade instance %1 "
-                                  "--to` with its current AMI.")
-                                   .arg(name));
+                return failure(
+                    u"replace.upgrading"_s,
+                    tr("Instance '%1' is being upgraded. To undo that, use `%2`.")
+                        .arg(name, commandHint({u"upgrade"_s, u"instance"_s, name, u"--to"_s,
+                                                tree.meta.launchParams.value(instance->name).build})));
             if (cancel)
                 pins.pendingReplacements.remove(instance->name);
             else

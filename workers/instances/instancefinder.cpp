@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/instancefinder.h"
 
+#include "core/base/commandhint.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -9,6 +10,14 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
+
+QStringList launchedInSandbox(const LoadedTree &tree)
+{
+    auto launches =
+        readRecords(tree.configuration->root, tree.configuration, Target::Sandbox).state.launchParams;
+    launches.removeIf([](const auto &launch) { return !launch.value().launched; });
+    return launches.keys();
+}
 
 InstanceFinder::InstanceFinder(QString command, const LoadedTree &tree, SessionUse session)
     : m_command(std::move(command)), m_tree(tree), m_session(session)
@@ -21,9 +30,7 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
     if (!instance)
         return std::unexpected(named({u"machine.unknown"_s, tr("instance '%1' is not declared").arg(name)}));
     if (!m_tree.meta.launchParams.value(instance->name).launched)
-        return std::unexpected(
-            named({u"machine.not-launched"_s,
-                   tr("instance '%1' has not been launched; run `cs-image-system apply` first").arg(name)}));
+        return std::unexpected(named({u"machine.not-launched"_s, notLaunchedText(instance->name)}));
     if (!m_listingByBuilder.contains(instance->type))
         m_listingByBuilder.emplace(instance->type, list(*instance));
     return m_listingByBuilder.at(instance->type).and_then([&](const Listing &listing) {
@@ -31,12 +38,22 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
         return cloud::machineAmong(listing.machines, instance->name, access.recordedId(m_tree.meta))
             .transform([&](const live::Machine &machine) { return FoundInstance{access, machine}; })
             .transform_error([this](const Error &error) {
-                return named(
-                    {error.id,
-                     error.message + u". "_s +
-                         tr("If another checkout replaced it, pull or run `cs-image-system state sync`.")});
+                return named({error.id, error.message + u". "_s +
+                                            tr("If another checkout replaced it, pull or run `%1`.")
+                                                .arg(commandHint({u"state"_s, u"sync"_s}))});
             });
     });
+}
+
+QString InstanceFinder::notLaunchedText(const QString &name)
+{
+    if (!m_inSandbox)
+        m_inSandbox = m_tree.target == Target::Cloud ? launchedInSandbox(m_tree) : QStringList();
+    // A user who forgot --target must not be sent to apply in AWS.
+    if (m_inSandbox->contains(name))
+        return tr("instance '%1' has not been launched in AWS, only in the sandbox; use --target sandbox")
+            .arg(name);
+    return tr("instance '%1' has not been launched; run `%2` first").arg(name, commandHint({u"apply"_s}));
 }
 
 QString InstanceFinder::declaredName(const QString &name) const

@@ -35,12 +35,17 @@ private:
 
     QString declaredName(const QString &name) const;
     Result<Listing> list(const model::Instance &instance) const;
+    QString notLaunchedText(const QString &name);
     Error named(const Error &error) const;
 
     QString m_command;
     const LoadedTree &m_tree;
     SessionUse m_session;
+    std::optional<QStringList> m_inSandbox; ///< read on first use
     std::map<QString, Result<Listing>> m_listingByBuilder;
 };
+
+/// The instances that the project's sandbox has, whatever the target of `tree` is.
+QStringList launchedInSandbox(const LoadedTree &tree);
 
 } // namespace csis::runs

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/gate/datalesstypes.h"
 #include "core/operations/liveupdate.h"
 
@@ -238,8 +239,9 @@ Result<void> InstanceUpdater::finish(const Job &job)
                    : answer.error().message;
         if (job.isFirstBoot())
             return failure(u"live.failed"_s,
-                           tr("%1. It stays unconfirmed; see `console-log %2` and `validate --account`.")
-                                   .arg(cause.trimmed(), job.name) +
+                           tr("%1. It stays unconfirmed; see `%2` and `%3`.")
+                                   .arg(cause.trimmed(), commandHint({u"console-log"_s, job.name}),
+                                        commandHint({u"validate"_s, u"--account"_s})) +
                                (job.hasBoundary
                                     ? u' ' + tr("The permissions boundary must allow Systems Manager too.")
                                     : QString()));
@@ -255,9 +257,11 @@ Result<void> InstanceUpdater::finish(const Job &job)
                        (report.problems.isEmpty() ? job.outcome.awaited : report.problems).join(u'\n'));
     // No update can change that, so only the apply that learns of it fails.
     if (report.hasUserdataFailed() && !job.known.report.hasUserdataFailed())
-        return failure(u"live.failed"_s, tr("its userdata failed (%1). It runs only once; see "
-                                            "`console-log %2`, and use `replace %2` to run it again.")
-                                             .arg(report.userdata, job.name));
+        return failure(u"live.failed"_s,
+                       tr("its userdata failed (%1). It runs only once; see `%2`, and use `%3` to"
+                          " run it again.")
+                           .arg(report.userdata, commandHint({u"console-log"_s, job.name}),
+                                commandHint({u"replace"_s, job.name})));
     if (!job.isFirstBoot())
         m_progress((report.simulated ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
                        .arg(job.name));
@@ -274,8 +278,8 @@ std::optional<std::chrono::seconds> reportWaitLimit()
 QString mistakenVolumeMessage(const QString &instance, const QString &storage)
 {
     return tr("Instance '%1' is stopped, and could mistake the restored storage '%2' for its original "
-              "when it boots. Run `start %1`, and apply again.")
-        .arg(instance, storage);
+              "when it boots. Run `%3`, and apply again.")
+        .arg(instance, storage, commandHint({u"start"_s, instance}));
 }
 
 Result<void> recordContents(LoadedTree &tree, const QString &name, const meta::InstanceContents &contents)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/power.h"
 
+#include "core/base/commandhint.h"
 #include "core/live/refusals.h"
 #include "core/review/pendingchanges.h"
 #include "workers/files/system.h"
@@ -189,8 +190,9 @@ CommandAnswer changePower(const PowerRequest &request)
             continue;
         seen.insert(found->machine.id);
         if (request.action == PowerRequest::Action::Reboot && found->machine.state != "running"_L1)
-            answer.err.append(tr("Instance %1 is %2, so it cannot reboot. Use `start`.")
-                                  .arg(labelOf(*found), found->machine.state));
+            answer.err.append(tr("Instance %1 is %2, so it cannot reboot. Use `%3`.")
+                                  .arg(labelOf(*found), found->machine.state,
+                                       commandHint({u"start"_s, found->access.instance->name})));
         else if (found->machine.state == goal)
             answer.out.append(done.arg(labelOf(*found)));
         else if (request.dryRun)

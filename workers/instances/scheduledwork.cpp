@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/resources.h"
 #include "workers/cloud/accounts.h"
@@ -56,9 +57,10 @@ Result<void> addMissingRoles(QStringList &problems, const cloud::AwsClient &clie
         if (!exists)
             return std::unexpected(exists.error());
         if (!*exists)
-            problems.append(tr("The role %1 does not exist, so the backups or schedules of %2 do not run. "
-                               "Run `bootstrap`, and then `apply`.")
-                                .arg(role, items.join(u", "_s)));
+            problems.append(tr("The role %1 does not exist, so the backups or schedules of %2 do not run."
+                               " Run `%3`, and then `%4`.")
+                                .arg(role, items.join(u", "_s), commandHint({u"bootstrap"_s}),
+                                     commandHint({u"apply"_s})));
     }
     return {};
 }
@@ -71,9 +73,10 @@ Result<void> addFailedPolicies(QStringList &problems, const cloud::AwsClient &cl
     return cloud::failedBackupPolicies(client).transform([&](const QList<cloud::BackupPolicy> &failed) {
         for (const auto &[id, target, cause] : failed) {
             if (work.storageByTag.contains(target))
-                problems.append(tr("The backup policy %1 of storage '%2' is in error (%3), so it takes and "
-                                   "deletes no snapshots. Fix the cause, and `apply` to enable it again.")
-                                    .arg(id, work.storageByTag.value(target), cause));
+                problems.append(
+                    tr("The backup policy %1 of storage '%2' is in error (%3), so it takes and"
+                       " deletes no snapshots. Fix the cause, and run `%4` to enable it again.")
+                        .arg(id, work.storageByTag.value(target), cause, commandHint({u"apply"_s})));
         }
     });
 }

@@ -6,6 +6,7 @@
 #include "core/aws/projecttag.h"
 #include "core/aws/storageviews.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
@@ -235,8 +236,8 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
     if (state != "active"_L1 && state != "retained"_L1)
         return refusal(tr("Storage '%1' is %2, so it has no volume.").arg(storage, state));
     if (volume.isEmpty())
-        return refusal(
-            tr("Meta-state has no volume ID for storage '%1'. Run `apply` to record it.").arg(storage));
+        return refusal(tr("Meta-state has no volume ID for storage '%1'. Run `%2` to record it.")
+                           .arg(storage, commandHint({u"apply"_s})));
 
     const Result<cloud::AwsClient> client = clientOfBuilder(*tree, *builder);
     const QString name = u"csis-%1-manual-%2"_s.arg(hclLabel(storage), runId(now));
@@ -266,9 +267,9 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
     const model::Storage *original =
         source ? tree->configuration->forEmission().storage(source->storage) : nullptr;
     if (original && original->snapshotId != snapshot && isVolumeLost(*tree, source->storage).value_or(false))
-        return refusal(tr("The volume of storage '%1' no longer exists. To restore it, run `undelete storage "
-                          "%1 --snapshot %2`.")
-                           .arg(source->storage, snapshot));
+        return refusal(tr("The volume of storage '%1' no longer exists. To restore it, run `%2`.")
+                           .arg(source->storage, commandHint({u"undelete"_s, u"storage"_s, source->storage,
+                                                              u"--snapshot"_s, snapshot})));
     if (const QString state = tree->meta.storageState.value(safeName(name)).state;
         tree->configuration->storage(safeName(name)) || (!state.isEmpty() && state != "destroyed"_L1))
         return refusal(tr("Storage '%1' exists already. Choose another name, or use --in-place.").arg(name));
@@ -315,9 +316,9 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
     requested.snapshotId = snapshot;
     requested.replacesVolume = meta::Resources(tree->meta).find(aws::storagesKind, source->storage).id;
     if (!storage || !aws::isRestoredInPlace(requested, tree->meta))
-        return refusal(tr("Storage '%1' has no active volume to replace. Use `undelete storage %1 --snapshot "
-                          "%2`, or --as NAME.")
-                           .arg(source->storage, snapshot));
+        return refusal(tr("Storage '%1' has no active volume to replace. Use `%2`, or --as NAME.")
+                           .arg(source->storage, commandHint({u"undelete"_s, u"storage"_s, source->storage,
+                                                              u"--snapshot"_s, snapshot})));
     if (const QString obstacle = lifecycle::obstacleToRestore(*tree->configuration, tree->meta, *storage);
         !obstacle.isEmpty())
         return refusal(obstacle);
@@ -353,16 +354,16 @@ CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids
         const auto found =
             std::ranges::find(*all, id, [](const StorageSnapshot &one) { return one.snapshot.id; });
         if (found == all->end())
-            return refusal(
-                tr("%1 is not among the snapshots that `snapshot list` shows. Nothing was deleted.").arg(id));
+            return refusal(tr("%1 is not among the snapshots that `%2` shows. Nothing was deleted.")
+                               .arg(id, commandHint({u"snapshot"_s, u"list"_s})));
         if (const QString reason = reasonToKeepSnapshot(*tree, *found); !reason.isEmpty())
             return refusal(reason);
         // Another checkout may have archived the volume.
         const Result<bool> isLost = isVolumeLost(*tree, found->storage);
         if (isLost.value_or(true))
             return refusal(isLost ? tr("The volume of storage '%1' no longer exists, so %2 may be its only "
-                                       "copy. Run `state sync`, or restore or remove the storage first.")
-                                        .arg(found->storage, id)
+                                       "copy. Run `%3`, or restore or remove the storage first.")
+                                        .arg(found->storage, id, commandHint({u"state"_s, u"sync"_s}))
                                   : isLost.error().message);
         chosen.append(*found);
         labels.append(u"%1 (%2%3, %4)"_s.arg(id, found->storage, found->instance,

@@ -5,6 +5,9 @@
 #include "core/aws/memberaccess.h"
 #include "core/aws/memberkit.h"
 #include "core/aws/place.h"
+#include "core/base/commandhint.h"
+#include "core/base/names.h"
+#include "core/base/suggest.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
@@ -104,6 +107,10 @@ private:
         const config::Configuration &configuration = *m_tree.configuration;
         QList<const model::Instance *> instances;
         if (!m_request.member) {
+            // The image's own accounts are not declared, so this cannot be an error.
+            if (!configuration.user(m_request.user))
+                m_notes.append(tr("ssh-config: warning: the project has no user '%1'").arg(m_request.user) +
+                               didYouMeanText(didYouMean(m_request.user, configuration.names(u"users"_s))));
             for (const model::Instance &instance : configuration.instances)
                 instances.append(&instance);
             return hostsOf(instances, m_request.user);
@@ -212,9 +219,10 @@ private:
                 !saved)
                 return std::unexpected(saved.error());
         }
-        return QStringList{tr("Wrote to %1: %2").arg(folder.path(), names.join(u", "_s)),
-                           tr("Send the directory to the member, and attach the policy from `iam-policy "
-                              "--member` to their IAM user or role.")};
+        return QStringList{
+            tr("Wrote to %1: %2").arg(folder.path(), names.join(u", "_s)),
+            tr("Send the directory to the member, and attach the policy from `%1` to their IAM user or role.")
+                .arg(commandHint({u"iam-policy"_s, u"--member"_s, m_request.member.value_or(QString())}))};
     }
 
     const SshConfigRequest &m_request;

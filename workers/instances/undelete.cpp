@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/itemdeletion.h"
@@ -114,9 +115,9 @@ Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString 
                     return one;
             }
             return failure(u"undelete.refused"_s,
-                           tr("The last volume of storage '%1' has no final snapshot. If `snapshot list %1` "
-                              "shows another, pass it with --snapshot.")
-                               .arg(name));
+                           tr("The last volume of storage '%1' has no final snapshot. If `%2` shows "
+                              "another, pass it with --snapshot.")
+                               .arg(name, commandHint({u"snapshot"_s, u"list"_s, name})));
         });
 }
 
@@ -157,9 +158,10 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
     if (lifecycle::isRecorded(tree.meta, {aws::storagesKind, name})) {
         if (const Result<bool> isLost = isVolumeLost(tree, name); !isLost.value_or(false))
             return refusal(
-                isLost ? tr("Storage '%1' exists. To get earlier data back, use "
-                            "`snapshot list` and `snapshot restore ID`, with --in-place or --as NAME.")
-                             .arg(name)
+                isLost ? tr("Storage '%1' exists. To get earlier data back, use `%2` and `%3`, or --as "
+                            "NAME instead of --in-place.")
+                             .arg(name, commandHint({u"snapshot"_s, u"list"_s}),
+                                  commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--in-place"_s}))
                        : isLost.error().message);
     }
     Result<StorageSnapshot> source =
@@ -207,17 +209,20 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
         const Result<QStringList> saved = restorer.restore();
         if (!saved)
             return refusal(saved.error().message);
-        const QString done = meta::Resources(tree->meta).find(item.kind, item.name).retained
-                                 ? tr("Restored '%1' in %2. The next apply imports its resource.")
-                                 : tr("Restored '%1' in %2. Run `plan` to check that nothing changes.");
+        const QString files = saved->join(u", "_s);
+        const QString done =
+            meta::Resources(tree->meta).find(item.kind, item.name).retained
+                ? tr("Restored '%1' in %2. The next apply imports its resource.").arg(item.name, files)
+                : tr("Restored '%1' in %2. Run `%3` to check that nothing changes.")
+                      .arg(item.name, files, commandHint({u"plan"_s}));
         if (!saved->isEmpty())
-            return {0, restorer.notes << done.arg(item.name, saved->join(u", "_s)), {}};
+            return {0, restorer.notes << done, {}};
     }
     if (item.kind == aws::storagesKind)
         return restoreVolume(options, *tree, item.name, snapshot);
     return refusal(tr("No removal of instance '%1' is pending. If it was terminated, declare it again; "
-                      "`snapshot list %1` shows the snapshots of its root volume.")
-                       .arg(item.name));
+                      "`%2` shows the snapshots of its root volume.")
+                       .arg(item.name, commandHint({u"snapshot"_s, u"list"_s, item.name})));
 }
 
 } // namespace csis::runs

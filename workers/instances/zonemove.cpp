@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/config/singlefileloader.h"
 #include "core/lifecycle/intent.h"
@@ -51,9 +52,11 @@ public:
             const bool isThere = !isLaunched() || zoneOf(m_instance) == m_request.zone;
             if (!isThere || !leaving().isEmpty())
                 return takeSnapshots().and_then([this] { return save(true); }).transform([this] {
-                    return tr("The next apply re-creates instance '%1' and its volumes in %2. Do not start "
-                              "it before that. To take this back, run `move` with the zone that it is in.")
-                        .arg(m_instance.name, m_request.zone);
+                    return tr("The next apply re-creates instance '%1' and its volumes in %2. Do not "
+                              "start it before that. To take this back, run `%3` with the zone that it is"
+                              " in.")
+                        .arg(m_instance.name, m_request.zone,
+                             commandHint({u"move"_s, m_instance.name, u"--zone"_s, u"ZONE"_s}));
                 });
             if (m_request.zone == (m_instance.availabilityZone.isEmpty() ? aws::viewOf(m_runtime).zone
                                                                          : m_instance.availabilityZone))
@@ -265,16 +268,18 @@ Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const Loaded
             snapshot->tags.contains(stoppedInstanceTag))
             return failure(u"side-effect.unsafe"_s,
                            tr("AWS no longer lists instance %1, which may have run since the snapshot of "
-                              "'%2'. Run `move` again, so that no data stays behind.")
-                               .arg(snapshot->tags.value(stoppedInstanceTag), storage.name));
+                              "'%2'. Run `%3` again, so that no data stays behind.")
+                               .arg(snapshot->tags.value(stoppedInstanceTag), storage.name,
+                                    commandHint({u"move"_s, u"NAME"_s, u"--zone"_s, u"ZONE"_s})));
         if (machine == machines->end() ||
             ((machine->state == "stopped"_L1 || !machine->stands()) && snapshot != snapshots->end() &&
              time(machine->started) <= time(snapshot->settings.value(u"started"_s))))
             continue;
         return failure(u"side-effect.unsafe"_s,
-                       tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data "
-                          "behind. Run `move %1 --zone %3` again.")
-                           .arg(holder, storage.name, storage.availabilityZone));
+                       tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
+                          " behind. Run `%3` again.")
+                           .arg(holder, storage.name,
+                                commandHint({u"move"_s, holder, u"--zone"_s, storage.availabilityZone})));
     }
     return {};
 }

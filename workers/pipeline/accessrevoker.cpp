@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/review/changetext.h"
@@ -192,8 +193,9 @@ void AccessRevoker::dropUnknownGrants()
         AccessLoss kept = loss;
         kept.grants.removeIf([&](const meta::Grant &grant) { return !unknown.contains(grant); });
         if (loss.grants.removeIf([&](const meta::Grant &grant) { return unknown.contains(grant); }) > 0)
-            reportKept(kept, tr("no commit of this checkout has that access, so pull, or confirm it in an "
-                                "`apply` without --yes"));
+            reportKept(kept, tr("no commit of this checkout has that access, so pull, or confirm it by "
+                                "running `%1` without --yes")
+                                 .arg(commandHint({u"apply"_s})));
     }
     m_losses.removeIf([](const AccessLoss &loss) { return loss.grants.isEmpty(); });
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/applycheck.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/gate/applycheck.h"
 #include "core/gate/guards.h"
@@ -75,7 +76,8 @@ std::optional<QString> planIsStale()
         return u"apply-check: "_s + now.error().message;
     // An encrypted plan does not show its serial, but the gate compared the guards with the state.
     if (!planned && record.guards.isEmpty())
-        return tr("apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `cs-image-system apply`.");
+        return tr("apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `%1`.")
+                  .arg(commandHint({u"apply"_s}));
     const gate::Guards guards = gate::readGuards(contentsOf(record.guards)).value_or(gate::Guards());
     if (planned ? planned->lineage == now->lineage && planned->serial == now->serial : guards.revision == now->revision)
         return std::nullopt;

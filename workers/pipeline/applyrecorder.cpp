@@ -3,6 +3,7 @@
 #include "workers/pipeline/applyrecorder.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/commandhint.h"
 #include "core/gate/planfile.h"
 #include "core/lifecycle/catchup.h"
 #include "core/meta/applied.h"
@@ -204,7 +205,8 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
         return failure(u"run.stale"_s, read.error().message);
     if (m_backend.isOvertaken()) {
         QFile::remove(m_folder + applyMarker);
-        return failure(u"run.stale"_s, tr("another checkout applied it in the meantime. Run `state sync`."));
+        return failure(u"run.stale"_s, tr("another checkout applied it in the meantime. Run `%1`.")
+                                           .arg(commandHint({u"state"_s, u"sync"_s})));
     }
     const lifecycle::AppliedRun applied = describe(outcome);
     if (Result<void> recorded = recordLocally(applied); !recorded)

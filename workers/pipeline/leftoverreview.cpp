@@ -4,6 +4,7 @@
 
 #include "core/aws/serviceroles.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/instanceupdates.h"
 #include "workers/cloud/accountparameters.h"
 #include "workers/cloud/backuppolicies.h"
@@ -129,7 +130,8 @@ StageResult takeOverLeftovers(RunContext &run)
         const bool isAdopted = request.adopted.contains(found.id);
         if (isAdopted && (!isInstance || request.discarded.contains(found.id)))
             return run.report(tr("--adopt is for an instance that --discard does not name. To keep a "
-                                 "storage, run `state import`."));
+                                 "storage, run `%1`.")
+                                  .arg(commandHint({u"state"_s, u"import"_s})));
         if ((!isInstance && !found.id.startsWith("vol-"_L1)) || run.leftovers.contains(found.item) ||
             (named.removeAll(found.id) == 0 && !agreesToTakeOver(run, found)))
             continue;

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/config/runtimes.h"
 #include "core/gate/receipts.h"
 #include "core/lifecycle/instanceupdates.h"
@@ -119,9 +120,9 @@ QString reasonToStart(const RunContext &context, const lifecycle::Root &root, co
         const QString receipt = gate::receiptPath(step.item + u':' + step.storage).value_or(QString());
         if (!aws::updatesMountsAtBoot(*context.emitted, meta, step.item) &&
             !QFile::exists(context.path(root.folder + u'/' + receipt)))
-            return tr("Instance '%1' is stopped, and would still try to mount '%2' when it boots. Run `start "
-                      "%1`, and apply again.")
-                .arg(step.item, step.storage);
+            return tr("Instance '%1' is stopped, and would still try to mount '%2' when it boots. Run "
+                      "`%3`, and apply again.")
+                .arg(step.item, step.storage, commandHint({u"start"_s, step.item}));
     }
     return {};
 }

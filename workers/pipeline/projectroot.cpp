@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/projectroot.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/tofustate.h"
 #include "core/desk/failurecause.h"
@@ -143,9 +144,9 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     m_context.plannedTerms.roots.insert(reviewKey(m_context, m_steps.parent.id), terms);
     if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
         m_context.note(
-            tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
-               "with an encrypted one; the files on the old one are lost.")
-                .arg(names.join(u", "_s)));
+            tr("These instances have an unencrypted root volume: %1. `%2` launches a new instance with an"
+               " encrypted one; the files on the old one are lost.")
+                .arg(names.join(u", "_s), commandHint({u"replace"_s, u"NAME"_s})));
     for (const QString &note :
          checks().backupNotes() + operations::foreignTagNotes(m_gatedPlan, m_context.tree.meta))
         m_context.note(note);

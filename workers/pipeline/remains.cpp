@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/remains.h"
+#include "core/base/commandhint.h"
 #include "workers/files/system.h"
 
 #include "core/aws/bootstraproot.h"
@@ -102,8 +103,9 @@ Remains findRemains(const LoadedTree &tree)
                 remains.resources.append(resource);
             }
             if (resource.id.startsWith("snap-"_L1))
-                remains.notes.append(tr("Snapshots do not expire; `snapshot delete ID` deletes one. Their "
-                                        "cost is an upper limit, because AWS bills only the blocks in use."));
+                remains.notes.append(tr("Snapshots do not expire; `%1` deletes one. Their cost is an upper "
+                                        "limit, because AWS bills only the blocks in use.")
+                                         .arg(commandHint({u"snapshot"_s, u"delete"_s, u"ID"_s})));
         }
         if (!found.resources.isEmpty())
             remains.notes.append(cost::CostText::source(prices, runtime->region));

@@ -3,6 +3,7 @@
 #include "workers/pipeline/removalreview.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/revocations.h"
 #include "core/meta/resources.h"
 #include "workers/pipeline/runchecks.h"
@@ -161,8 +162,8 @@ StageResult RemovalReview::confirmShutdown()
     for (const QString &name : meta.launchParams.keys()) {
         if (meta::Resources(meta).find(aws::instancesKind, name).retained)
             m_run.note(tr("Instance '%1' is no longer managed, so it stays, with its storages and what "
-                          "`bootstrap` created. To include it, first run `undelete instance %1` and apply.")
-                           .arg(name));
+                          "`bootstrap` created. To include it, first run `%2` and apply.")
+                           .arg(name, commandHint({u"undelete"_s, u"instance"_s, name})));
     }
     for (const meta::BuildRecord &build : meta.lineage) {
         if (!build.raw[u"external"_s].boolean())

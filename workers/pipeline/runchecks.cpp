@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/serviceroles.h"
+#include "core/base/commandhint.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
@@ -116,7 +117,8 @@ StageResult checkBackends(RunContext &context)
         context.console.say(tr("warning: %1").arg(context.conceal(problem)));
     if (!update.blocks.isEmpty()) {
         update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
-                                "`cs-image-system state sync`, which changes no resource."));
+                                "`%1`, which changes no resource.")
+                                 .arg(commandHint({u"state"_s, u"sync"_s})));
         context.isBehind = true;
         return context.block({u"behind"_s,
                               update.blocks.join(u'\n'),
@@ -256,11 +258,11 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
             tr("Whether the role %1 exists was not checked: %2").arg(role, exists.error().message));
     if (exists.value_or(true))
         return {};
-    const QString message = tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.");
+    const QString message = tr("%1 needs the role %2. Run `%3` to create it, and apply again.");
     for (const gate::ResourceChange &change : std::as_const(users)) {
         if (change.creates() || change.action == gate::PlanAction::Update)
             return {{u"missing-role"_s,
-                     message.arg(change.address, role),
+                     message.arg(change.address, role, commandHint({u"bootstrap"_s})),
                      change.address,
                      {},
                      {{gate::Remedy::Kind::Bootstrap, {u"bootstrap"_s}, tr("Prepare the account")}}}};

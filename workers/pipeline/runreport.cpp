@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/runreport.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
 #include "core/lifecycle/recording.h"
 #include "workers/files/atomic.h"
@@ -16,7 +17,7 @@ namespace {
 
 QString summaryError(const RunContext &run)
 {
-    return run.error.isEmpty() ? QString() : QString(runErrorPrefix + run.error);
+    return run.error.isEmpty() ? QString() : withoutHintDirectory(runErrorPrefix + run.error);
 }
 
 } // namespace
@@ -47,6 +48,8 @@ void writeSummary(RunContext &run, bool ok)
 {
     run.summary.error = summaryError(run);
     run.summary.ok = ok;
+    for (QString &message : run.summary.validationErrors)
+        message = withoutHintDirectory(message);
     const QByteArray text = lifecycle::encodeSummary(run.summary);
     if (const auto written = run.folder->write(u"summary.json"_s, text); !written)
         run.console.say(written.error().message);

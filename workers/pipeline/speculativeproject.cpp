@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/speculativeproject.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
@@ -44,8 +45,10 @@ Result<LoadedTree> SpeculativeProject::open(RunRequest &request, const LoadedTre
 {
     const QString generated = QDir::cleanPath(configurationForTarget(original)->settings.generationDirectory);
     if (generated.startsWith(u'/') || generated == "."_L1 || generated.section(u'/', 0, 0) == ".."_L1)
-        return failure(u"copy.outside"_s, tr("A speculative plan needs a `generation_directory` inside the "
-                                             "project. Change that setting, or run `plan`."));
+        return failure(u"copy.outside"_s,
+                       tr("A speculative plan needs a `generation_directory` inside the project. "
+                          "Change that setting, or run `%1`.")
+                           .arg(commandHint({u"plan"_s})));
     Result<ProjectCopy> made = ProjectCopy::create(*original.configuration);
     if (!made)
         return std::unexpected(made.error());

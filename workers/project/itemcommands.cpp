@@ -3,14 +3,15 @@
 #include "workers/project/itemcommands.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/commandhint.h"
 #include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
 #include "core/config/singlefileloader.h"
-#include "core/lifecycle/intent.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
 #include "core/lifecycle/renameedits.h"
 #include "core/meta/resources.h"
+#include "core/model/itemname.h"
 #include "workers/files/system.h"
 #include "workers/project/projectedits.h"
 #include "workers/project/removedentries.h"
@@ -20,6 +21,23 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
+
+Result<model::ItemRef> onlyItem(const QList<model::ItemRef> &found, const QString &name)
+{
+    if (found.size() == 1)
+        return found.first();
+    return failure(u"item.name"_s,
+                   found.isEmpty()
+                       ? tr("'%1' is neither declared nor deployed. Check the name and --target.").arg(name)
+                       : model::ambiguousNameText(found));
+}
+
+bool isOrWasDeployed(const meta::MetaState &meta, const model::ItemRef &item)
+{
+    if (item.kind == aws::storagesKind)
+        return meta.storageState.contains(item.name) || lifecycle::isRecorded(meta, item);
+    return item.kind == aws::instancesKind && lifecycle::isRecorded(meta, item);
+}
 
 Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef &wanted)
 {
@@ -34,14 +52,7 @@ Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef
     const model::User *user = tree.configuration->user(wanted.name);
     if (user && found.isEmpty() && (wanted.kind.isEmpty() || wanted.kind == user->kind))
         return user->ref();
-    if (found.size() == 1)
-        return found.first();
-    return failure(
-        u"remove.name"_s,
-        (found.isEmpty()
-             ? tr("'%1' is neither declared nor deployed. Check the name and --target.")
-             : tr("'%1' is both a storage and an instance. Run `remove storage %1` or `remove instance %1`."))
-            .arg(wanted.name));
+    return onlyItem(found, wanted.name);
 }
 
 Result<QList<model::RemovalRequest>> requestsFor(const LoadedTree &tree, const model::ItemRef &item,
@@ -98,7 +109,7 @@ CommandAnswer removeUser(const LoadedTree &tree, const model::ItemRef &user, con
     return {0,
             {tr("Removed user '%1' in %2.").arg(user.name, files->join(u", "_s)),
              tr("They keep their access until you run `%1`. Their files are kept.")
-                 .arg(lifecycle::commandText(*configurationForTarget(tree), {u"apply"_s}))},
+                 .arg(commandHint({u"apply"_s}))},
             {}};
 }
 
@@ -113,17 +124,16 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     if (!requests)
         return refusal(requests.error().message);
     const bool isDeployed = !requests->isEmpty();
-    const QString undelete =
-        lifecycle::commandText(*tree->configuration, {u"undelete"_s, item.kind.chopped(1), item.name});
+    const QString undelete = commandHint({u"undelete"_s, item.kind.chopped(1), item.name});
     if (!isDeployed && !tree->configuration->item(item) &&
         meta::Resources(tree->meta).find(item.kind, item.name).retained)
         return refusal(
             tr("The %1 was kept in AWS, and is no longer managed. To delete it, first run `%2` and apply.")
                 .arg(lifecycle::describeItem(item), undelete));
     if (!isDeployed && removal.keep)
-        return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout "
-                          "applied it, run `state sync` first.")
-                           .arg(lifecycle::describeItem(item)));
+        return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout"
+                          " applied it, run `%2` first.")
+                           .arg(lifecycle::describeItem(item), commandHint({u"state"_s, u"sync"_s})));
     // What is decided for the account holds for the sandbox, but not the other way round.
     if (tree->target == Target::Cloud) {
         LoadedTree sandbox = *tree;
@@ -144,14 +154,33 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
                           : tr("The next apply deletes %1."))
                 .arg(request.name == item.name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
     if (requests->isEmpty())
-        answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `state "
-                             "sync` and then this command again."));
+        answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `%1`"
+                             " and then this command again.")
+                              .arg(commandHint({u"state"_s, u"sync"_s})));
     else
         answer.out.append(tr("Until then, `%1` takes this back.").arg(undelete));
     return answer;
 }
 
 } // namespace
+
+CommandAnswer withItem(const TreeOptions &options, const model::ItemRef &wanted, const QStringList &kinds,
+                       const std::function<CommandAnswer(const model::ItemRef &)> &command)
+{
+    const QString name = safeName(wanted.name);
+    if (!wanted.kind.isEmpty())
+        return command({wanted.kind, name});
+    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    QList<model::ItemRef> found;
+    for (const QString &kind : kinds) {
+        if (tree->configuration->item({kind, name}) || isOrWasDeployed(tree->meta, {kind, name}))
+            found.append({kind, name});
+    }
+    const Result<model::ItemRef> item = onlyItem(found, name);
+    return item ? command(*item) : CommandAnswer{2, {}, {item.error().message}};
+}
 
 CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &item, const QString &name)
 {
@@ -199,8 +228,8 @@ CommandAnswer removeResources(const TreeOptions &options, const Removal &removal
         return *failed;
     // A mistyped name removes nothing.
     QList<model::ItemRef> items;
-    for (const QString &name : removal.names) {
-        const Result<model::ItemRef> item = itemToRemove(*tree, {removal.kind, safeName(name)});
+    for (const auto &[kind, name] : removal.items) {
+        const Result<model::ItemRef> item = itemToRemove(*tree, {kind, safeName(name)});
         if (!item)
             return {2, {}, {item.error().message}};
         if (!items.contains(*item))

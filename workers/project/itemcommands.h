@@ -9,11 +9,15 @@ namespace csis::runs {
 /// `rename`: renames a storage or an instance in the YAML files, so that the next run moves its resource.
 CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &item, const QString &name);
 
+/// Runs `command` on the item. If its kind is empty, exactly one of `kinds` must have an item of that name
+/// that is declared, deployed or deleted.
+CommandAnswer withItem(const TreeOptions &options, const model::ItemRef &wanted, const QStringList &kinds,
+                       const std::function<CommandAnswer(const model::ItemRef &)> &command);
+
 /// The arguments of `remove`.
 struct Removal
 {
-    QString kind = {}; ///< may be empty
-    QStringList names = {};
+    QList<model::ItemRef> items = {}; ///< a kind may be empty
     bool keep = false;
     QString id = {}; ///< a resource that has the item's address, although meta-state does not record it
 };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/project/singlefileproject.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/config/projectsplitter.h"
 #include "core/config/singlefileloader.h"
@@ -114,10 +115,11 @@ Result<void> copyImpliedModules(const config::Configuration &configuration, bool
         return failure(
             u"modules.missing"_s,
             tr("tfmodules/ is missing, but this project has run before. Restore the directory, or use "
-               "this version's modules with `cs-image-system upgrade-modules --write`."));
+               "this version's modules with `%1`.")
+                .arg(commandHint({u"upgrade-modules"_s, u"--write"_s})));
     if (isDryRun)
-        return failure(u"modules.missing"_s, tr("A dry run does not create tfmodules/. Create it with "
-                                                "`cs-image-system upgrade-modules --write`."));
+        return failure(u"modules.missing"_s, tr("A dry run does not create tfmodules/. Create it with `%1`.")
+                                                 .arg(commandHint({u"upgrade-modules"_s, u"--write"_s})));
     // The directory appears whole or not at all.
     const QTemporaryDir draft(project.filePath(u".tfmodules-XXXXXX"_s));
     const QString copy = draft.filePath(impliedModuleFolder);

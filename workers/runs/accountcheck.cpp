@@ -3,6 +3,7 @@
 #include "workers/runs/accountcheck.h"
 
 #include "core/aws/place.h"
+#include "core/base/commandhint.h"
 #include "core/meta/applied.h"
 #include "workers/cloud/accounts.h"
 #include "workers/runs/say.h"
@@ -25,7 +26,8 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
         const QString message =
             cause + u' ' +
             (tree.target == Target::Sandbox
-                 ? tr("Restore account_id, or start over with `sandbox reset`.")
+                 ? tr("Restore account_id, or start over with `%1`.")
+                       .arg(commandHint({u"sandbox"_s, u"reset"_s}))
                  : tr("Sign in to the right account, or correct the runtime's profile_name or account_id."));
         return failure(u"account.wrong"_s, opened ? opened->conceal(message) : message);
     };

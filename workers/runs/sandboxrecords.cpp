@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/sandboxrecords.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/meta/applied.h"
 #include "workers/files/atomic.h"
@@ -96,7 +97,8 @@ CommandAnswer moveSandboxRecords(const QString &root)
                          {}};
     if (states.size() < split.roots.size())
         answer.out.append(tr("States outside a local backend were not moved. Check them for sandbox "
-                             "resources before a real run, and run `sandbox reset`."));
+                             "resources before a real run, and run `%1`.")
+                              .arg(commandHint({u"sandbox"_s, u"reset"_s})));
     return answer;
 }
 

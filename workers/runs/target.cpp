@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/target.h"
 
+#include "core/base/commandhint.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/sandboxed.h"
 #include "core/live/executables.h"
@@ -69,7 +70,7 @@ Result<QProcessEnvironment> environmentForTarget(const LoadedTree &tree, const Q
     const sandbox::Sandbox sandbox(tree.configuration->root);
     const std::optional<sandbox::Running> running = sandbox.status();
     if (!running)
-        return failure(u"sandbox.none"_s, tr("the sandbox is not running; start it with `sandbox start`"));
+        return failure(u"sandbox.none"_s, tr("the sandbox is not running; start it with `%1`").arg(commandHint({u"sandbox"_s, u"start"_s})));
     return sandbox.environment(environment, *tree.configuration, *running);
 }
 

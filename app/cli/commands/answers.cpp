@@ -4,6 +4,7 @@
 
 #include "app/cli/console.h"
 #include "core/secrets/identities.h"
+#include "workers/runs/events.h"
 
 using namespace Qt::StringLiterals;
 
@@ -38,7 +39,7 @@ bool lacksIdentity(const QList<Diagnostic> &found)
         if (one.severity == Severity::Error)
             complain(u"the configuration cannot load: "_s + one.message);
     }
-    if (unset)
+    if (unset && !runs::wantsPlainMessages()) // only a guess, which scripts may match
         complain(secrets::identityHint());
     return true;
 }

@@ -27,7 +27,8 @@ desk::CommandDeclaration declarationOf(const CommandInfo &info, const Action &ac
         if (isUsedBy(option, action))
             declaration.options.append({QString::fromLatin1(option.name).section(u',', 0, 0),
                                         types.at(option.value.index()), QString::fromUtf8(option.help),
-                                        option.isRequired, option.choices});
+                                        option.isRequired || option.isKind, // a form always names the kind
+                                        option.choices});
     }
     return declaration;
 }

@@ -5,6 +5,7 @@
 #include "app/cli/commandline.h"
 #include "app/cli/completionscript.h"
 #include "app/cli/console.h"
+#include "app/cli/projectdirectory.h"
 #include "core/model/registry.h"
 #include "core/rules/rulepage.h"
 #include "workers/files/system.h"
@@ -39,7 +40,7 @@ QStringList kindsOf(Offer offer)
 QList<OfferedWord> namesInTree(const Wish &wish)
 {
     runs::TreeOptions options;
-    options.root = wish.rootDir.isEmpty() ? QDir::currentPath() : expanded(wish.rootDir);
+    options.root = wish.rootDir.isEmpty() ? absolutePath(enclosingProject(QDir::currentPath())) : expanded(wish.rootDir);
     for (const QString &overlay : wish.overlays)
         options.overlays.append(expanded(overlay));
     const Result<runs::LoadedTree> tree = runs::loadTree(options, files::SystemClock().now());

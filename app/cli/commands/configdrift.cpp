@@ -3,6 +3,7 @@
 // Whether what lies under generated/ is what the configuration makes now. Writes nothing and starts nothing.
 #include "app/cli/command.h"
 #include "app/cli/console.h"
+#include "core/base/commandhint.h"
 #include "core/base/linediff.h"
 #include "core/lifecycle/ondisk.h"
 #include "core/rules/rules.h"
@@ -94,7 +95,7 @@ public:
         if (faults.isEmpty())
             faults = blocking(rules::validate({configuration, tree->meta, true, tree->stateReport, {}}));
         if (!faults.isEmpty())
-            return cannotTell(global, faults + QStringList{tr("the configuration has errors; run `validate`")});
+            return cannotTell(global, faults + QStringList{tr("the configuration has errors; run `%1`").arg(commandHint({u"validate"_s}))});
 
         lifecycle::RunOptions options;
         options.lifecycles = lifecycle::allLifecycles();
@@ -114,7 +115,7 @@ public:
         if (!stored.unreadable.isEmpty())
             return cannotTell(global, stored.unreadable.values());
         if (stored.files.isEmpty())
-            return cannotTell(global, {tr("%1/ is empty; run `generate`").arg(folder)});
+            return cannotTell(global, {tr("%1/ is empty; run `%2`").arg(folder, commandHint({u"generate"_s}))});
         const QList<ComparedFile> behind = lifecycle::driftBelow(folder, emission, stored.files);
         if (global.json) {
             QJsonArray list;
@@ -131,7 +132,8 @@ public:
             return 0;
         for (const ComparedFile &file : behind)
             complain(u"config-drift: %1 %2"_s.arg(stateWord(file.state), file.path));
-        complain(u"config-drift: "_s + tr("%1 file(s) under %2/ are out of date; run `generate`").arg(behind.size()).arg(folder));
+        complain(u"config-drift: "_s + tr("%1 file(s) under %2/ are out of date; run `%3`")
+                                        .arg(QString::number(behind.size()), folder, commandHint({u"generate"_s})));
         return behindCode;
     }
 };

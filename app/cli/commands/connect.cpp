@@ -37,8 +37,10 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("instance", m_request.instance, "The instance's name, host name or alias",
-                     OptionSet::Presence::Required);
+        options
+            .text("instance", m_request.instance, "The instance's name, host name or alias",
+                  OptionSet::Presence::Required)
+            .namesInstance();
         options.text("--user", m_request.user, "Log in as this user, with SSH tunneled through SSM");
         options.text("--identity", m_request.identityFile, "The SSH private key file (requires --user)");
         options.text("--command", m_command, "Run this instead of a shell (requires --user)");

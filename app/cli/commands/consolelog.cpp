@@ -22,7 +22,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("instance", m_instance, "A name, a host name or an alias").isRequired = true;
+        options.text("instance", m_instance, "A name, a host name or an alias").namesInstance().isRequired =
+            true;
     }
 
     int execute(const GlobalOptions &global) override

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/command.h"
 #include "app/cli/console.h"
+#include "app/cli/table.h"
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
+#include "core/model/itemname.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/explain.h"
@@ -36,10 +39,15 @@ Asked asked(const config::Configuration &configuration, const QString &word)
     return {};
 }
 
+QStringList explainedKinds()
+{
+    return model::itemKeys() + model::builderClassKeys() + QStringList{u"executables"_s};
+}
+
 QStringList allNames(const config::Configuration &configuration)
 {
     QStringList names;
-    for (const QString &kind : model::itemKeys() + model::builderClassKeys())
+    for (const QString &kind : explainedKinds())
         names += configuration.names(kind);
     return names;
 }
@@ -117,6 +125,26 @@ void printExplanation(const rules::Explanation &one)
         printLine(u"  "_s + step);
 }
 
+void listEntries(const config::Configuration &configuration, bool asJson)
+{
+    QList<QStringList> rows{{u"ENTRY"_s, u"DECLARED"_s}};
+    QJsonArray list;
+    for (const QString &kind : explainedKinds()) {
+        for (const QString &name : configuration.names(kind)) {
+            const model::Item *item = configuration.item({kind, name});
+            if (!item || item->name != name) // an alias
+                continue;
+            const Location where = item->placeOf(item->node);
+            rows.append({model::qualifiedName(item->ref()), where.file == model::impliedFile ? tr("implied") : placeText(where)});
+            list.append(QJsonObject{{u"kind"_s, kind}, {u"name"_s, name}, {u"file"_s, where.file}, {u"line"_s, where.range.begin.line + 1}});
+        }
+    }
+    if (asJson)
+        printJson(list);
+    else
+        printLine(tableLines(rows).join(u'\n') + u"\n\n"_s + tr("Run `%1` to see the values of one.").arg(commandHint({u"explain"_s, u"ENTRY"_s})));
+}
+
 class ExplainCommand : public Command
 {
 public:
@@ -128,7 +156,7 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("item", m_item, "ITEM, KIND:ITEM or either with .KEY", OptionSet::Presence::Required);
+        options.text("item", m_item, "NAME, KIND NAME or KIND:NAME, optionally with .KEY (default: list the entries)").namesItem(explainedKinds());
     }
 
     int execute(const GlobalOptions &global) override
@@ -136,8 +164,12 @@ public:
         const Result<runs::LoadedTree> tree =
             runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (!tree || !tree->configuration) {
-            complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `validate`") : tree.error().message));
+            complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `%1`").arg(commandHint({u"validate"_s})) : tree.error().message));
             return 1;
+        }
+        if (m_item.isNull()) {
+            listEntries(*tree->configuration, global.json);
+            return 0;
         }
         const Asked found = asked(*tree->configuration, m_item);
         if (found.items.isEmpty()) {

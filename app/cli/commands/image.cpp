@@ -33,7 +33,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("name", m_image, "The image's name", OptionSet::Presence::Required);
+        options.text("name", m_image, "The image's name", OptionSet::Presence::Required)
+            .namesItem({u"images"_s});
         options.text("--ami", m_ami, "The AMI to register").onlyFor({"register"});
         options.text("--runtime", m_runtime, "The runtime, if the image has several").onlyFor({"register"});
     }

@@ -2,10 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "core/base/commandhint.h"
+#include "core/base/text.h"
 #include "core/rules/publickeys.h"
 #include "workers/cloud/discovery.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/treetemplate.h"
+
+#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -69,16 +73,27 @@ public:
                                   {u"files"_s, QJsonArray::fromStringList(*copied)}});
             return 0;
         }
-        complain(tr("%1 file(s) of %2 copied to %3").arg(copied->size()).arg(m_template, destination));
+        const bool isTerminal = ::isatty(STDOUT_FILENO) != 0;
+        complain(isTerminal ? tr("Created %1 from the template %2.").arg(m_destination, m_template)
+                            : tr("%1 file(s) of %2 copied to %3").arg(copied->size()).arg(m_template, destination));
         if (!m_profile.isEmpty())
-            complain(tr("Using account %1, region %2, %3. Next, run `cs-image-system bootstrap` in that "
-                        "directory.")
-                         .arg(values->account, values->region, values->subnets.first().vpc));
-        printLine(destination);
+            complain(tr("Using account %1, region %2, %3.").arg(values->account, values->region, values->subnets.first().vpc));
+        complain(tr("Next: %1").arg(nextStep(destination)));
+        if (!isTerminal)
+            printLine(destination);
         return 0;
     }
 
 private:
+    QString nextStep(const QString &destination) const
+    {
+        const QString command = m_profile.isEmpty() ? commandHint({u"apply"_s, u"--target"_s, u"sandbox"_s})
+                                                    : commandHint({u"bootstrap"_s, u"--target"_s, u"cloud"_s});
+        if (destination == absolutePath({}))
+            return withoutHintDirectory(command);
+        return u"cd %1 && %2"_s.arg(shellQuote(m_destination.startsWith(u'-') ? destination : m_destination), withoutHintDirectory(command));
+    }
+
     Result<live::StarterValues> readValues(const QString &destination) const
     {
         QString key;

@@ -62,7 +62,7 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("name", m_request.instance, "The name of the instance", OptionSet::Presence::Required);
+        options.text("name", m_request.instance, "The name of the instance", OptionSet::Presence::Required).namesInstance();
         options.text("--expect-build", m_request.expectBuild, "The expected image build (default: the recorded build)")
             .onlyFor({"instance"}, IfIgnored::Fail);
         options.number("--timeout", m_request.timeout, "Seconds to wait for the launch script (default: 600)", 1, maxTimeout).onlyFor({"instance"});

@@ -18,7 +18,7 @@ public:
     {
         return {"materialize", "Create a decrypted copy of a generated directory and print its path", CommandGroup::Scripts,
                 DryRun::rejected(tr("To leave the project as it is, omit it and pass a temporary directory as the destination.")),
-                {Globals::RootDir | Globals::Overlay | Globals::Json}}; // every step of a run is given its overlays
+                {Globals::RootDir | Globals::AnyDirectory | Globals::Overlay | Globals::Json}}; // every step of a run is given its overlays
     }
 
     void declare(OptionSet &options) override

@@ -25,7 +25,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("instance", m_instance, "The instance's name", OptionSet::Presence::Required);
+        options.text("instance", m_instance, "The instance's name", OptionSet::Presence::Required)
+            .namesInstance();
         options.text("--zone", m_zone, "The new availability zone; the current one cancels a move",
                      OptionSet::Presence::Required);
         options.flag("--yes", m_yes, "Do not prompt");

@@ -19,7 +19,9 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.list("instance", m_instances, "One or more names, host names or aliases").isRequired = true;
+        options.list("instance", m_instances, "One or more names, host names or aliases")
+            .namesInstance()
+            .isRequired = true;
         if (m_action != runs::PowerRequest::Action::Start)
             options.flag("--yes", m_yes, "Do not prompt");
         else

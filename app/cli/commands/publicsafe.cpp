@@ -69,7 +69,7 @@ public:
     CommandInfo info() const override
     {
         return {"public-safe", "Scan files for secrets before you publish them", CommandGroup::Secrets, DryRun::readOnly(),
-                {Globals::RootDir | Globals::Json}, "public-safe --staged"};
+                {Globals::RootDir | Globals::AnyDirectory | Globals::Json}, "public-safe --staged"};
     }
 
     void declare(OptionSet &options) override

@@ -8,6 +8,7 @@
 #include "workers/instances/images.h"
 #include "workers/instances/statequery.h"
 #include "workers/instances/storageimport.h"
+#include "workers/project/itemcommands.h"
 #include "workers/team/metastatesync.h"
 
 using namespace Qt::StringLiterals;
@@ -27,8 +28,8 @@ public:
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("what", m_kind, "instance", Required, {u"instance"_s});
-        options.text("name", m_name, "The name of the instance", Required);
+        options.kind("what", m_kind, "instance", {u"instance"_s});
+        options.text("name", m_name, "The name of the instance", Required).namesInstance();
     }
 
     int execute(const GlobalOptions &global) override
@@ -56,8 +57,8 @@ public:
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("kind", m_upgrade.kind, "instance or image", Required).suggest({u"instance"_s, u"image"_s});
-        options.text("name", m_upgrade.name, "The name of the instance or image", Required);
+        options.kind("kind", m_upgrade.kind, "instance or image").suggest({u"instance"_s, u"image"_s});
+        options.text("name", m_upgrade.name, "The name of the instance or image", Required).namesItem(m_kinds);
         options.text("--to", m_upgrade.to, "The build to pin (default: the newest)");
         options.text("--runtime", m_upgrade.runtime, "The runtime, if the image has several");
     }
@@ -71,10 +72,18 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        return tell(global, runs::upgradeWithLookup(treeOptions(global), m_upgrade));
+        const runs::TreeOptions tree = treeOptions(global);
+        if (!m_upgrade.kind.isEmpty())
+            return tell(global, runs::upgradeWithLookup(tree, m_upgrade));
+        return tell(global, runs::withItem(tree, {{}, m_upgrade.name}, m_kinds, [&](const model::ItemRef &item) {
+            m_upgrade.kind = item.kind.chopped(1);
+            validate(global); // its warning depends on the kind
+            return runs::upgradeWithLookup(tree, m_upgrade);
+        }));
     }
 
 private:
+    const QStringList m_kinds{u"instances"_s, u"images"_s};
     operations::Upgrade m_upgrade;
 };
 
@@ -92,7 +101,7 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("image", m_release.image, "The name of the image", OptionSet::Presence::Required);
+        options.text("image", m_release.image, "The name of the image", OptionSet::Presence::Required).namesItem({u"images"_s});
         options.text("--build", m_release.build, "The build to release (default: the newest)");
         options.text("--model", m_release.model, "The model to release it for (default: the image's model, or 'default')");
         options.text("--note", m_release.note, "A note to store with the release");

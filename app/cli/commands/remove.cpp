@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "core/model/itemname.h"
 #include "workers/project/itemcommands.h"
 
 using namespace Qt::StringLiterals;
@@ -24,8 +25,9 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.list("name", m_words,
-                     "The names, after `storage`, `instance` or `user` if that is not clear");
+        options.list("name", m_words, "The names, after `storage`, `instance` or `user` if that is not clear")
+            .namesItem(m_kinds)
+            .prefersKind = true;
         options.flag("--keep", m_removal.keep, "Leave the resource in AWS, and stop managing it");
         options.text("--id", m_removal.id, "Also delete this resource, if a blocked plan has named it")
             .excludes("--keep");
@@ -36,24 +38,18 @@ public:
         if (m_words.isEmpty())
             return tr("remove needs a name: `remove NAME`, `remove storage NAME`, `remove instance NAME` or "
                       "`remove user NAME`.");
-        return names().size() > 1 && !m_removal.id.isEmpty() ? tr("--id needs exactly one name.") : QString();
+        return m_words.size() > 1 && !m_removal.id.isEmpty() ? tr("--id needs exactly one name.") : QString();
     }
 
     int execute(const GlobalOptions &global) override
     {
-        m_removal.names = names();
-        if (m_removal.names != m_words)
-            m_removal.kind = m_words.first() + u's';
+        for (const QString &word : std::as_const(m_words))
+            m_removal.items.append(model::parseItemName(word, m_kinds));
         return tell(global, runs::removeResources(treeOptions(global), m_removal));
     }
 
 private:
-    QStringList names() const
-    {
-        const QStringList kinds{u"storage"_s, u"instance"_s, u"user"_s};
-        return m_words.mid(m_words.size() > 1 && kinds.contains(m_words.first()) ? 1 : 0);
-    }
-
+    const QStringList m_kinds{u"storages"_s, u"instances"_s, u"users"_s};
     QStringList m_words;
     runs::Removal m_removal;
 };

@@ -26,7 +26,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("instance", m_instance, "The instance's name", OptionSet::Presence::Required);
+        options.text("instance", m_instance, "The instance's name", OptionSet::Presence::Required)
+            .namesInstance();
         options.flag("--cancel", m_cancel, "Cancel a scheduled replacement");
     }
 

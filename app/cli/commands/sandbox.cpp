@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/commandhint.h"
 #include "workers/files/system.h"
 #include "workers/sandbox/sandbox.h"
 
@@ -46,7 +47,8 @@ Result<runs::LoadedTree> soundTree(const GlobalOptions &global)
     Result<runs::LoadedTree> tree =
         runs::loadTree({treeRoot(global), overlayPaths(global), global.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
     if (tree && !tree->loads)
-        return failure(u"sandbox.tree"_s, tr("cannot load the project; run `validate`"));
+        return failure(u"sandbox.tree"_s, tr("cannot load the project; run `%1`")
+                                        .arg(commandHint({u"validate"_s, u"--target"_s, u"sandbox"_s})));
     return tree;
 }
 
@@ -69,7 +71,7 @@ int environment(const GlobalOptions &global, csis::sandbox::Sandbox &sandbox)
 {
     const std::optional<csis::sandbox::Running> running = sandbox.status();
     if (!running)
-        return fail({{}, tr("not running; run `sandbox start` first")});
+        return fail({{}, tr("not running; run `%1` first").arg(commandHint({u"sandbox"_s, u"start"_s}))});
     const Result<runs::LoadedTree> tree = soundTree(global);
     if (!tree)
         return fail(tree.error());
@@ -144,6 +146,8 @@ public:
         if (action() == "reset"_L1) {
             if (const auto done = sandbox.reset(); !done)
                 return fail(done.error());
+            if (!global.json)
+                complain(tr("Deleted everything in the sandbox."));
             printStatus(global, sandbox, sandbox.status());
             return 0;
         }

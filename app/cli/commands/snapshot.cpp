@@ -5,6 +5,7 @@
 #include "app/cli/runconsole.h"
 #include "app/cli/table.h"
 #include "core/base/names.h"
+#include "core/model/itemname.h"
 #include "workers/files/system.h"
 #include "workers/instances/snapshots.h"
 
@@ -40,8 +41,10 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.list("name", m_names,
-                     "The storage, or several for create; for restore and delete, the snapshot's ID");
+        options
+            .list("name", m_names,
+                  "The storage, or several for create; for restore and delete, the snapshot's ID")
+            .namesItem(m_kinds);
         options.flag("--yes", m_yes, "Delete without prompting").onlyFor({"delete"});
         options.text("--as", m_newName, "The name of the new storage").onlyFor({"restore"});
         options
@@ -86,7 +89,7 @@ private:
     {
         QStringList storages;
         for (const QString &name : m_names)
-            storages.append(safeName(name));
+            storages.append(safeName(model::parseItemName(name, {u"storages"_s}).name));
         storages.removeDuplicates();
         runs::CommandAnswer all;
         for (const QString &storage : std::as_const(storages)) {
@@ -104,9 +107,13 @@ private:
         const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
-        const auto found = runs::listSnapshots(*tree, safeName(m_names.value(0)));
+        const model::ItemRef item = model::parseItemName(m_names.value(0), m_kinds);
+        auto found = runs::listSnapshots(*tree, safeName(item.name));
         if (!found)
             return tell(global, runs::refusal(found.error().message));
+        if (!item.kind.isEmpty())
+            found->removeIf(
+                [&](const auto &one) { return one.instance.isEmpty() == (item.kind == "instances"_L1); });
         QList<QStringList> rows{{u"STORAGE"_s, u"ID"_s, u"STARTED"_s, u"STATE"_s, u"GIB"_s, u"VOLUME"_s,
                                  u"NAME"_s, u"EXPIRES"_s}};
         QJsonArray entries;
@@ -135,6 +142,7 @@ private:
         return 0;
     }
 
+    const QStringList m_kinds{u"storages"_s, u"instances"_s};
     QStringList m_names;
     QString m_newName;
     bool m_isInPlace = false;

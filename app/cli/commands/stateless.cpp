@@ -5,6 +5,7 @@
 #include "app/cli/estateview.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/usagecheck.h"
+#include "core/base/commandhint.h"
 #include "core/events/codec.h"
 #include "core/stateless/onboarding.h"
 #include "core/stateless/refusal.h"
@@ -99,7 +100,7 @@ Result<QProcessEnvironment> statelessEnvironment(const GlobalOptions &global)
     if ((!tree || !tree->loads) && runs::defaultTarget() == runs::Target::Sandbox && qEnvironmentVariable("AWS_ENDPOINT_URL").startsWith("http://127.0.0.1:"_L1))
         return sandbox::withoutRedirects(tools::toolEnvironment());
     if (!tree || !tree->loads)
-        return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `validate` to see them.") : tree.error().message);
+        return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `%1` to see them.").arg(commandHint({u"validate"_s})) : tree.error().message);
     const Result<runs::TargetEnvironment> target = runs::prepareTarget(root, runs::Target::Sandbox, *tree, true);
     if (!target)
         return std::unexpected(target.error());
@@ -453,13 +454,13 @@ public:
     CommandInfo info() const override
     {
         const DryRun plans = DryRun::supported(tr("Shows the plan and the gate result, and stops."));
-        const Globals online{Globals::Project | Globals::Json};
+        const Globals online{Globals::Project | Globals::AnyDirectory | Globals::Json};
         return {"stateless", "Plan and apply a root module without a state file, discovering resources by tag", CommandGroup::Resources,
                 {{"plan", "Show what an apply would change", DryRun::readOnly(), online},
                  {"apply", "Plan, ask for approval, and apply", plans, online},
                  {"destroy", "Plan the destruction of the whole estate, ask for approval, and destroy it", plans, online},
                  {"check", "Check that a root module can run in stateless mode", DryRun::readOnly(),
-                  {Globals::RootDir | Globals::Json}}, // Studio passes --root-dir
+                  {Globals::RootDir | Globals::AnyDirectory | Globals::Json}}, // Studio passes --root-dir
                  {"foreign", "List the resources that no estate owns", DryRun::readOnly(), online},
                  {"onboard", "Print a patch that sets up stateless mode", DryRun::readOnly(), {Globals::Json}},
                  {"mv", "Change the address in the ownership tags (operands: OLD NEW [ROOT])", plans, online},

@@ -3,6 +3,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "core/aws/place.h"
+#include "core/base/commandhint.h"
 #include "workers/files/materialize.h"
 #include "workers/files/system.h"
 #include "workers/pipeline/applycheck.h"
@@ -89,8 +90,9 @@ private:
     Result<void> perform(const runs::LoadedTree &tree)
     {
         if (!tree.loads)
-            return failure(u"stateless.root"_s,
-                           tr("The configuration has errors. Run `validate` to see them."));
+            return failure(
+                u"stateless.root"_s,
+                tr("The configuration has errors. Run `%1` to see them.").arg(commandHint({u"validate"_s})));
         const Result<QString> folder = workingCopy(tree);
         if (!folder)
             return std::unexpected(folder.error());

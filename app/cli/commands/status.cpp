@@ -3,9 +3,11 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/table.h"
+#include "core/base/commandhint.h"
 #include "core/review/changetext.h"
 #include "workers/files/system.h"
 #include "workers/instances/deploymentquery.h"
+#include "workers/instances/instancefinder.h"
 #include "workers/instances/power.h"
 #include "workers/pipeline/remains.h"
 
@@ -75,7 +77,8 @@ QStringList deploymentLines(const operations::DeploymentStatus &status)
     for (const auto &[arn, addresses] : status.roles.asKeyValueRange())
         lines << tr("Role %1, declared for: %2").arg(arn, addresses.join(u", "_s));
     if (!status.appliedElsewhere.isEmpty())
-        lines << tr("Applied from another checkout (pull, or run `state sync`):");
+        lines << tr("Applied from another checkout (pull, or run `%1`):")
+                     .arg(commandHint({u"state"_s, u"sync"_s}));
     for (const QString &change : status.appliedElsewhere)
         lines << u"  "_s + change;
     lines << status.warnings << tr("Read at %1.").arg(status.read.toString(Qt::ISODate));
@@ -105,7 +108,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.list("instances", m_names, "Names, host names or aliases (default: all instances)");
+        options.list("instances", m_names, "Names, host names or aliases (default: all instances)")
+            .namesInstance();
         options.flag("--all", m_all,
                      "Also show addresses, storages, snapshots and what other checkouts applied");
         options
@@ -131,9 +135,15 @@ public:
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
         const operations::StatusReport report = runs::instanceStatus(*tree, m_names);
-        return printStatus(global, toJson(report),
-                           instanceTable(report.instances, false) + changeLines(report.changes),
-                           report.problems);
+        const int code = printStatus(global, toJson(report),
+                                     instanceTable(report.instances, false) + changeLines(report.changes),
+                                     report.problems);
+        const bool hasLaunched =
+            std::ranges::any_of(tree->meta.launchParams, [](const auto &one) { return one.launched; });
+        if (global.target == runs::Target::Cloud && !hasLaunched && !runs::launchedInSandbox(*tree).isEmpty())
+            complain(tr("No instance is launched in AWS. To see those in the sandbox, run `%1`.")
+                         .arg(commandHint({u"status"_s, u"--target"_s, u"sandbox"_s})));
+        return code;
     }
 
 private:

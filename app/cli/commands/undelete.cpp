@@ -3,7 +3,8 @@
 #include "workers/instances/undelete.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-#include "core/base/names.h"
+#include "core/model/itemname.h"
+#include "workers/project/itemcommands.h"
 
 using namespace Qt::StringLiterals;
 
@@ -21,24 +22,28 @@ public:
                 DryRun::rejected(
                     tr("Omit it to only schedule the restore, and then run `plan` to see the effect.")),
                 {Globals::Project | Globals::Json},
-                "undelete storage results"};
+                "undelete results"};
     }
 
     void declare(OptionSet &options) override
     {
-        options.text("kind", m_kind, "What to restore", OptionSet::Presence::Required,
-                     {u"storage"_s, u"instance"_s});
-        options.text("name", m_name, "Its name", OptionSet::Presence::Required);
+        options.kind("kind", m_kind, "storage or instance", {u"storage"_s, u"instance"_s});
+        options.text("name", m_name, "Its name", OptionSet::Presence::Required).namesItem(m_kinds);
         options.text("--snapshot", m_snapshot, "Restore this snapshot instead of the newest one");
     }
 
     int execute(const GlobalOptions &global) override
     {
+        const runs::TreeOptions tree = treeOptions(global);
+        const auto undelete = [&](const model::ItemRef &item) {
+            return runs::undeleteItem(tree, item, m_snapshot);
+        };
         return tell(global,
-                    runs::undeleteItem(treeOptions(global), {m_kind + u's', safeName(m_name)}, m_snapshot));
+                    runs::withItem(tree, {model::kindNamed(m_kind, m_kinds), m_name}, m_kinds, undelete));
     }
 
 private:
+    const QStringList m_kinds{u"storages"_s, u"instances"_s};
     QString m_kind;
     QString m_name;
     QString m_snapshot;

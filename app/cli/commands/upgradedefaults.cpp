@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "core/base/commandhint.h"
 #include "core/config/defaultsupgrade.h"
 #include "core/model/singlefile.h"
 #include "workers/files/system.h"
@@ -58,7 +59,8 @@ private:
              tr("  `internet: false`  gives an instance internet access; `bootstrap` then removes the "
                 "endpoints"),
              tr("  `home: none`       moves its homes to a volume with backups; run `bootstrap` first"),
-             tr("Idle stop and file systems also need `upgrade-modules --write`.")},
+             tr("Idle stop and file systems also need `%1`.")
+                 .arg(commandHint({u"upgrade-modules"_s, u"--write"_s}))},
             {}};
     }
 };
