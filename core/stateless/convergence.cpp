@@ -660,6 +660,8 @@ bool Convergence::learn(const PlanView &view)
         if (instance.isDeclared())
             m_scope.declared.append(instance.address);
     }
+    const QMap<QString, Address> movedKeys = movedNumericKeys(view, m_scope.declared);
+    m_scope.declared += movedKeys.values();
     bool leftOut = m_deposed.dropReleased(view, m_scope.estate);
     for (auto one = m_entries.begin(); one != m_entries.end();) {
         const PlannedInstance *instance = view.find(one.key());
@@ -677,7 +679,7 @@ bool Convergence::learn(const PlanView &view)
     reconsider(entriesBefore);
     for (const PlannedInstance &instance : view.instances) {
         const QString address = instance.previousAddress.isEmpty() ? instance.address.text() : instance.previousAddress;
-        if (instance.isDeclared() && !instance.stands() && !m_entries.contains(address))
+        if (instance.isDeclared() && !instance.stands() && !m_entries.contains(address) && !movedKeys.contains(address))
             seek(instance, view);
     }
     mark(view);

@@ -150,8 +150,8 @@ class History:
 
 
 def add(actions, address, verbs):
-    """A replacement counts as its two halves, under the resource's first name."""
-    history, name = re.search(r"\.(h\d+)_r\d+_(.+)", address).groups()
+    """A replacement counts as its two halves, under the resource's first name. A tag does not tell the key "0" from the index 0."""
+    history, name = re.search(r"\.(h\d+)_r\d+_(.+)", address.replace('"', "")).groups()
     actions[history].update(f"{verb} {name}" for verb in verbs if verb != "no-op")
 
 
