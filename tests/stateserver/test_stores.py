@@ -409,7 +409,12 @@ class StoreContract:
         server.expect(404, "GET", "team/lock")
 
     def test_data_and_backup_of_855d8ee(self):
-        old = self.old_node("855d8ee")
+        self.check_data_and_backup(self.old_node("855d8ee"))
+
+    def test_data_and_backup_of_5142754(self):
+        self.check_data_and_backup(self.old_node("5142754"))
+
+    def check_data_and_backup(self, old):
         server = self.server(backup_recipients=[self.identity()[1]])
         shutil.copytree(old / "data", server.folder / "data")
         if "postgresql" in server.settings:
