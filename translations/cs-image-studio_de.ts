@@ -90,8 +90,8 @@
         <translation>Meta-Zustandsdatei %1: %2 %3; stellen Sie sie aus dem letzten Commit wieder her</translation>
     </message>
     <message>
-        <source>meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `cs-image-system state sync`</source>
-        <translation>Die Meta-Zustandsdatei %1 hat einen Merge-Konflikt; übernehmen Sie eine Seite (`git checkout --theirs meta-state`) und führen Sie dann `cs-image-system state sync` aus</translation>
+        <source>meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `%2`</source>
+        <translation>Die Meta-Zustandsdatei %1 hat einen Merge-Konflikt; übernehmen Sie eine Seite (`git checkout --theirs meta-state`) und führen Sie dann `%2` aus</translation>
     </message>
 </context>
 <context>
@@ -398,6 +398,10 @@
         <source>Remove the code fence</source>
         <translation>Codemarkierung entfernen</translation>
     </message>
+    <message>
+        <source>a space is missing after the &apos;:&apos; of this key</source>
+        <translation>nach dem &apos;:&apos; dieses Schlüssels fehlt ein Leerzeichen</translation>
+    </message>
 </context>
 <context>
     <name>YamlText</name>
@@ -644,20 +648,8 @@
         <translation>das Projekt ist nicht lesbar</translation>
     </message>
     <message>
-        <source>the configuration has errors; run `validate`</source>
-        <translation>die Konfiguration enthält Fehler; führen Sie `validate` aus</translation>
-    </message>
-    <message>
-        <source>%1/ is empty; run `generate`</source>
-        <translation>%1/ ist leer; führen Sie `generate` aus</translation>
-    </message>
-    <message>
         <source>%1/ is up to date.</source>
         <translation>%1/ ist aktuell.</translation>
-    </message>
-    <message>
-        <source>%1 file(s) under %2/ are out of date; run `generate`</source>
-        <translation>%1 Datei(en) unter %2/ sind veraltet; führen Sie `generate` aus</translation>
     </message>
     <message>
         <source>Declared by an overlay, for this command only.</source>
@@ -684,24 +676,12 @@
         <translation>Für Alpine gibt es kein Vorbereitungsskript.</translation>
     </message>
     <message>
-        <source>Using account %1, region %2, %3. Next, run `cs-image-system bootstrap` in that directory.</source>
-        <translation>Verwendet werden Konto %1, Region %2, %3. Führen Sie nun in diesem Verzeichnis `cs-image-system bootstrap` aus.</translation>
-    </message>
-    <message>
         <source>%1 is not an OpenSSH public key. Specify the file that ends in .pub.</source>
         <translation>%1 ist kein öffentlicher OpenSSH-Schlüssel. Geben Sie die Datei mit der Endung .pub an.</translation>
     </message>
     <message>
-        <source>cannot read the project; run `validate`</source>
-        <translation>das Projekt ist nicht lesbar; führen Sie `validate` aus</translation>
-    </message>
-    <message>
         <source>--staged needs a git repository, and %1 is not in one; use --tree to scan a directory</source>
         <translation>--staged braucht ein Git-Repository, und %1 liegt in keinem; --tree durchsucht ein Verzeichnis</translation>
-    </message>
-    <message>
-        <source>--staged and --tree cannot be combined</source>
-        <translation>--staged und --tree lassen sich nicht kombinieren</translation>
     </message>
     <message>
         <source>--ask and --until gate cannot be combined: --until gate applies nothing</source>
@@ -722,14 +702,6 @@
     <message>
         <source>--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis</source>
         <translation>--commit und --migrate-state wirken nicht auf die Sandbox, die ihre Dateien und Zustände unter .csis ablegt</translation>
-    </message>
-    <message>
-        <source>cannot load the project; run `validate`</source>
-        <translation>das Projekt lässt sich nicht laden; führen Sie `validate` aus</translation>
-    </message>
-    <message>
-        <source>not running; run `sandbox start` first</source>
-        <translation>läuft nicht; führen Sie zuerst `sandbox start` aus</translation>
     </message>
     <message>
         <source>Configuration files</source>
@@ -762,10 +734,6 @@
     <message>
         <source>side-effect %1 changes AWS. It needs one name and --no-dry-run.</source>
         <translation>side-effect %1 ändert AWS und braucht genau einen Namen sowie --no-dry-run.</translation>
-    </message>
-    <message>
-        <source>The configuration has errors. Run `validate` to see them.</source>
-        <translation>Die Konfiguration enthält Fehler. `validate` zeigt sie an.</translation>
     </message>
     <message>
         <source>--lease requires --records, because the lease is kept in the record store</source>
@@ -852,10 +820,6 @@
         <translation>Die Module wurden aktualisiert. Die bisherigen Dateien liegen in %1.</translation>
     </message>
     <message>
-        <source>the sandbox is not running; start it with `sandbox start`</source>
-        <translation>die Sandbox läuft nicht; starten Sie sie mit `sandbox start`</translation>
-    </message>
-    <message>
         <source>--base-only is not supported: the whole project is always loaded; remove the option</source>
         <translation>--base-only wird nicht unterstützt: es wird immer das ganze Projekt geladen; entfernen Sie die Option</translation>
     </message>
@@ -876,48 +840,12 @@
         <translation>Die Änderungen auf %1 anwenden? Geben Sie zum Fortfahren yes ein:</translation>
     </message>
     <message>
-        <source>%1: applied in %2 s</source>
-        <translation>%1: in %2 s angewendet</translation>
-    </message>
-    <message>
-        <source>%1: no changes</source>
-        <translation>%1: keine Änderungen</translation>
-    </message>
-    <message>
-        <source>%1: %2 to add, %3 to change, %4 to replace, %5 to destroy</source>
-        <translation>%1: %2 zu erstellen, %3 zu ändern, %4 zu ersetzen, %5 zu löschen</translation>
-    </message>
-    <message>
-        <source>Gate: passed</source>
-        <translation>Gate: bestanden</translation>
-    </message>
-    <message>
-        <source>Gate: blocked</source>
-        <translation>Gate: blockiert</translation>
-    </message>
-    <message>
         <source>moved from %1</source>
         <translation>verschoben von %1</translation>
     </message>
     <message>
-        <source>Applied: %1</source>
-        <translation>Angewendet: %1</translation>
-    </message>
-    <message>
         <source>Cancelled. Not applied: %1</source>
         <translation>Abgebrochen. Nicht angewendet: %1</translation>
-    </message>
-    <message>
-        <source>The files are generated. Run `cs-image-system plan%1` to see what would change.</source>
-        <translation>Die Dateien sind erzeugt. `cs-image-system plan%1` zeigt, was sich ändern würde.</translation>
-    </message>
-    <message>
-        <source>Changes are planned for %1. Run `cs-image-system review` for the details, or `apply%2` to make them.</source>
-        <translation>Für %1 sind Änderungen geplant. `cs-image-system review` zeigt die Details, `apply%2` wendet sie an.</translation>
-    </message>
-    <message>
-        <source>Not applied: %1. Set apply_storage or apply_instances in cfg/_config.yml to allow it.</source>
-        <translation>Nicht angewendet: %1. Erlauben Sie es mit apply_storage oder apply_instances in cfg/_config.yml.</translation>
     </message>
     <message>
         <source>No changes.</source>
@@ -1204,22 +1132,6 @@
         <translation>--json und --events - verwenden beide die Standardausgabe. Schreiben Sie die Ereignisse in eine Datei.</translation>
     </message>
     <message>
-        <source>creating</source>
-        <translation>wird erstellt:</translation>
-    </message>
-    <message>
-        <source>updating</source>
-        <translation>wird geändert:</translation>
-    </message>
-    <message>
-        <source>destroying</source>
-        <translation>wird gelöscht:</translation>
-    </message>
-    <message>
-        <source>importing</source>
-        <translation>wird importiert:</translation>
-    </message>
-    <message>
         <source>created</source>
         <translation>erstellt:</translation>
     </message>
@@ -1234,10 +1146,6 @@
     <message>
         <source>imported</source>
         <translation>importiert:</translation>
-    </message>
-    <message>
-        <source>not finished: %1</source>
-        <translation>nicht abgeschlossen: %1</translation>
     </message>
     <message>
         <source>Error: `%1` does not support --dry-run, so nothing was done. %2</source>
@@ -1404,20 +1312,12 @@
         <translation>%1 erwartet einen Namen.</translation>
     </message>
     <message>
-        <source>Applied from another checkout (pull, or run `state sync`):</source>
-        <translation>Aus einem anderen Checkout angewendet (holen Sie die Änderungen oder führen Sie `state sync` aus):</translation>
-    </message>
-    <message>
         <source>Read at %1.</source>
         <translation>Gelesen: %1.</translation>
     </message>
     <message>
         <source>status --all takes no names.</source>
         <translation>status --all erwartet keine Namen.</translation>
-    </message>
-    <message>
-        <source>Changes are planned for %1. Run `cs-image-system apply%2` to make them.</source>
-        <translation>Für %1 sind Änderungen geplant. Führen Sie `cs-image-system apply%2` aus, um sie vorzunehmen.</translation>
     </message>
     <message>
         <source>%1 (skipped)</source>
@@ -1490,10 +1390,6 @@
     <message>
         <source>The project is shut down.</source>
         <translation>Das Projekt ist stillgelegt.</translation>
-    </message>
-    <message>
-        <source>The project is NOT shut down. Run `destroy` again to continue.</source>
-        <translation>Das Projekt ist NICHT stillgelegt. Führen Sie `destroy` erneut aus, um fortzufahren.</translation>
     </message>
     <message>
         <source>Total: %1</source>
@@ -1600,10 +1496,6 @@
         <translation>  `home: none`       verschiebt ihre Home-Verzeichnisse auf ein Volume mit Backups; führen Sie zuerst `bootstrap` aus</translation>
     </message>
     <message>
-        <source>Idle stop and file systems also need `upgrade-modules --write`.</source>
-        <translation>Leerlaufstopp und Dateisysteme benötigen außerdem `upgrade-modules --write`.</translation>
-    </message>
-    <message>
         <source>There is no part %1; the last is --part %2.</source>
         <translation>Es gibt keinen Teil %1; der letzte ist --part %2.</translation>
     </message>
@@ -1646,10 +1538,6 @@
     <message>
         <source>The profile %1 exists with other settings, and was not changed. Choose another name.</source>
         <translation>Das Profil %1 existiert mit anderen Einstellungen und wurde nicht geändert. Wählen Sie einen anderen Namen.</translation>
-    </message>
-    <message>
-        <source>%1: its plan is within the change that you approved</source>
-        <translation>%1: Der Plan bleibt im Rahmen der freigegebenen Änderung</translation>
     </message>
     <message>
         <source>Note: %1</source>
@@ -1700,24 +1588,12 @@
         <translation>Runtime „%1“: Nichts wurde geprüft, weil nicht einmal die Identität des Kontos lesbar war; melden Sie sich an oder lassen Sie --account weg</translation>
     </message>
     <message>
-        <source>A later plan asks again if it goes beyond this summary.</source>
-        <translation>Geht ein späterer Plan über diese Zusammenfassung hinaus, wird erneut gefragt.</translation>
-    </message>
-    <message>
         <source>Wait for the other run, and run again.</source>
         <translation>Warten Sie auf den anderen Lauf und starten Sie erneut.</translation>
     </message>
     <message>
-        <source>%1: pass %2</source>
-        <translation>%1: Durchgang %2</translation>
-    </message>
-    <message>
         <source>Type yes to continue:</source>
         <translation>Geben Sie yes ein, um fortzufahren:</translation>
-    </message>
-    <message>
-        <source>Blocked. See above for how to go on.</source>
-        <translation>Blockiert. Wie es weitergeht, steht oben.</translation>
     </message>
     <message>
         <source>It asks before it stops the instance, and `plan` then shows the rest.</source>
@@ -1730,6 +1606,186 @@
     <message>
         <source>Role %1, declared for: %2</source>
         <translation>Rolle %1, deklariert für: %2</translation>
+    </message>
+    <message>
+        <source>Using the project in %1.</source>
+        <translation>Das Projekt in %1 wird verwendet.</translation>
+    </message>
+    <message>
+        <source>the configuration has errors; run `%1`</source>
+        <translation>die Konfiguration enthält Fehler; führen Sie `%1` aus</translation>
+    </message>
+    <message>
+        <source>%1/ is empty; run `%2`</source>
+        <translation>%1/ ist leer; führen Sie `%2` aus</translation>
+    </message>
+    <message>
+        <source>%1 file(s) under %2/ are out of date; run `%3`</source>
+        <translation>%1 Datei(en) unter %2/ sind veraltet; führen Sie `%3` aus</translation>
+    </message>
+    <message>
+        <source>The project is NOT shut down. Run `%1` again to continue.</source>
+        <translation>Das Projekt ist NICHT stillgelegt. Führen Sie `%1` erneut aus, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>Run `%1` to see the values of one.</source>
+        <translation>`%1` zeigt die Werte eines Eintrags.</translation>
+    </message>
+    <message>
+        <source>Created %1 from the template %2.</source>
+        <translation>%1 wurde aus der Vorlage %2 erstellt.</translation>
+    </message>
+    <message>
+        <source>Using account %1, region %2, %3.</source>
+        <translation>Verwendet werden Konto %1, Region %2, %3.</translation>
+    </message>
+    <message>
+        <source>cannot read the project; run `%1`</source>
+        <translation>das Projekt ist nicht lesbar; führen Sie `%1` aus</translation>
+    </message>
+    <message>
+        <source>Files that git ignores are not scanned.</source>
+        <translation>Dateien, die git ignoriert, werden nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>--detailed-exitcode and --dry-run cannot be combined: a dry run plans nothing</source>
+        <translation>--detailed-exitcode und --dry-run lassen sich nicht kombinieren: Ein Probelauf plant nichts</translation>
+    </message>
+    <message>
+        <source>cannot load the project; run `%1`</source>
+        <translation>das Projekt lässt sich nicht laden; führen Sie `%1` aus</translation>
+    </message>
+    <message>
+        <source>not running; run `%1` first</source>
+        <translation>läuft nicht; führen Sie zuerst `%1` aus</translation>
+    </message>
+    <message>
+        <source>Deleted everything in the sandbox.</source>
+        <translation>Alles in der Sandbox wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>The configuration has errors. Run `%1` to see them.</source>
+        <translation>Die Konfiguration enthält Fehler. `%1` zeigt sie an.</translation>
+    </message>
+    <message>
+        <source>Applied from another checkout (pull, or run `%1`):</source>
+        <translation>Aus einem anderen Checkout angewendet (holen Sie die Änderungen oder führen Sie `%1` aus):</translation>
+    </message>
+    <message>
+        <source>No instance is launched in AWS. To see those in the sandbox, run `%1`.</source>
+        <translation>In AWS ist keine Instanz gestartet. `%1` zeigt die Instanzen der Sandbox.</translation>
+    </message>
+    <message>
+        <source>Idle stop and file systems also need `%1`.</source>
+        <translation>Leerlaufstopp und Dateisysteme benötigen außerdem `%1`.</translation>
+    </message>
+    <message>
+        <source>The Python program&apos;s module %1 stays as it is, because upgrading it would destroy %2. If nothing uses it, delete its directory and run this command again.</source>
+        <translation>Das Modul %1 des Python-Programms bleibt unverändert, weil seine Aktualisierung %2 löschen würde. Wenn nichts es verwendet, löschen Sie sein Verzeichnis und führen Sie diesen Befehl erneut aus.</translation>
+    </message>
+    <message>
+        <source>After the upgrade, an apply makes existing instances require IMDSv2.</source>
+        <translation>Nach der Aktualisierung stellt das nächste Anwenden bestehende Instanzen auf IMDSv2 um.</translation>
+    </message>
+    <message>
+        <source>After the upgrade, an apply blocks public access to buckets, turns off their ACLs and removes an undeclared Name tag.</source>
+        <translation>Nach der Aktualisierung sperrt das nächste Anwenden den öffentlichen Zugriff auf Buckets, schaltet ihre ACLs ab und entfernt ein nicht deklariertes Tag Name.</translation>
+    </message>
+    <message>
+        <source>The other modules are up to date.</source>
+        <translation>Die übrigen Module sind aktuell.</translation>
+    </message>
+    <message>
+        <source>the sandbox is not running; start it with `%1`</source>
+        <translation>die Sandbox läuft nicht; starten Sie sie mit `%1`</translation>
+    </message>
+    <message>
+        <source>Role %1</source>
+        <translation>Rolle %1</translation>
+    </message>
+    <message>
+        <source>State bucket %1</source>
+        <translation>State-Bucket %1</translation>
+    </message>
+    <message>
+        <source>VPC endpoint for %1</source>
+        <translation>VPC-Endpunkt für %1</translation>
+    </message>
+    <message>
+        <source>Security groups</source>
+        <translation>Sicherheitsgruppen</translation>
+    </message>
+    <message>
+        <source>Monthly budget</source>
+        <translation>Monatsbudget</translation>
+    </message>
+    <message>
+        <source>The next plan adds:</source>
+        <translation>Mit dem nächsten Plan kommt hinzu:</translation>
+    </message>
+    <message>
+        <source>Apply these changes? Type yes to continue:</source>
+        <translation>Diese Änderungen anwenden? Geben Sie yes ein, um fortzufahren:</translation>
+    </message>
+    <message>
+        <source>Apply these changes? A later plan asks again if it goes beyond them. Type yes to continue:</source>
+        <translation>Diese Änderungen anwenden? Geht ein späterer Plan darüber hinaus, wird erneut gefragt. Geben Sie yes ein, um fortzufahren:</translation>
+    </message>
+    <message>
+        <source>done (simulated)</source>
+        <translation>erledigt (simuliert)</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>fertig</translation>
+    </message>
+    <message>
+        <source>Blocked by the gate: %1</source>
+        <translation>Vom Gate blockiert: %1</translation>
+    </message>
+    <message>
+        <source>To allow it, run again with --allow-change %1</source>
+        <translation>Um es zu erlauben, wiederholen Sie den Befehl mit --allow-change %1</translation>
+    </message>
+    <message>
+        <source>The files are generated. To see what would change: %1</source>
+        <translation>Die Dateien sind erzeugt. Was sich ändern würde, zeigt: %1</translation>
+    </message>
+    <message>
+        <source>The gate allows what is planned. To apply it: %1</source>
+        <translation>Das Gate erlaubt, was geplant ist. Zum Anwenden: %1</translation>
+    </message>
+    <message>
+        <source>Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.</source>
+        <translation>Nicht angewendet: %1. Setzen Sie apply_storage oder apply_instances unter `config`, um es zu erlauben.</translation>
+    </message>
+    <message>
+        <source>The sandbox keeps running. To stop it: %1</source>
+        <translation>Die Sandbox läuft weiter. Zum Beenden: %1</translation>
+    </message>
+    <message>
+        <source>To log in: %1</source>
+        <translation>Zum Anmelden: %1</translation>
+    </message>
+    <message>
+        <source>Applying… %1</source>
+        <translation>Wird angewendet… %1</translation>
+    </message>
+    <message>
+        <source>replaced</source>
+        <translation>ersetzt</translation>
+    </message>
+    <message>
+        <source>no longer managed</source>
+        <translation>nicht mehr verwaltet</translation>
+    </message>
+    <message>
+        <source>moved</source>
+        <translation>verschoben</translation>
+    </message>
+    <message>
+        <source>not finished</source>
+        <translation>nicht abgeschlossen</translation>
     </message>
 </context>
 <context>
@@ -2043,10 +2099,6 @@
         <translation>Die Rolle %1 bleibt erhalten, weil die Sicherungen oder der Zeitplan von %2 sie brauchen.</translation>
     </message>
     <message>
-        <source>The endpoints are kept, because another project has instances in %1. `bootstrap --remove` removes them anyway.</source>
-        <translation>Die Endpunkte bleiben erhalten, weil ein anderes Projekt Instanzen in %1 hat. `bootstrap --remove` entfernt sie trotzdem.</translation>
-    </message>
-    <message>
         <source>%1. Command %2 may still run, because cancelling it failed: %3</source>
         <translation>%1. Der Befehl %2 kann noch laufen, weil der Abbruch fehlschlug: %3</translation>
     </message>
@@ -2095,20 +2147,8 @@
         <translation>die vCPU-Kontingente</translation>
     </message>
     <message>
-        <source>The state bucket %1 does not exist. For a new project, run `cs-image-system bootstrap`. Otherwise check its name and the account.</source>
-        <translation>Der Zustands-Bucket %1 existiert nicht. Führen Sie bei einem neuen Projekt `cs-image-system bootstrap` aus. Prüfen Sie andernfalls seinen Namen und das Konto.</translation>
-    </message>
-    <message>
-        <source>These roles do not exist: %1. Run `cs-image-system bootstrap`.</source>
-        <translation>Diese Rollen existieren nicht: %1. Führen Sie `cs-image-system bootstrap` aus.</translation>
-    </message>
-    <message>
         <source>Subnet %1 has no route to an internet gateway, so a public address is of no use to %2. Choose another subnet, or set `internet: false`.</source>
         <translation>Subnetz %1 hat keine Route zu einem Internet-Gateway, daher nützt %2 eine öffentliche Adresse nichts. Wählen Sie ein anderes Subnetz oder setzen Sie `internet: false`.</translation>
-    </message>
-    <message>
-        <source>Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run `cs-image-system bootstrap` to create endpoints, or set `internet: true`.</source>
-        <translation>Niemand könnte sich bei %1 anmelden, weil Subnetz %2 keine Route zu Systems Manager hat. Erstellen Sie mit `cs-image-system bootstrap` Endpunkte oder setzen Sie `internet: true`.</translation>
     </message>
     <message>
         <source>Instance &apos;%1&apos; has the type %2, which AWS does not offer in %3.</source>
@@ -2131,10 +2171,6 @@
         <translation>Die Instanzen benötigen %1 weitere vCPUs des Kontingents „%2“, aber es erlaubt %3, und %4 sind belegt. Stoppen Sie andere Instanzen oder führen Sie `aws service-quotas request-service-quota-increase --region %5 --service-code ec2 --quota-code %6 --desired-value %7` aus und warten Sie auf die Genehmigung.</translation>
     </message>
     <message>
-        <source>The project&apos;s buckets are named after its account, but csis.yaml has no `account_id`. Add it, or run `cs-image-system bootstrap`, which does.</source>
-        <translation>Die Buckets des Projekts sind nach seinem Konto benannt, aber csis.yaml hat keine `account_id`. Ergänzen Sie sie oder führen Sie `cs-image-system bootstrap` aus, das dies erledigt.</translation>
-    </message>
-    <message>
         <source>the policies of the roles</source>
         <translation>die Richtlinien der Rollen</translation>
     </message>
@@ -2149,14 +2185,6 @@
     <message>
         <source>access to s3://%1</source>
         <translation>der Zugriff auf s3://%1</translation>
-    </message>
-    <message>
-        <source>The role %1 lacks %2. Run `cs-image-system bootstrap`.</source>
-        <translation>Der Rolle %1 fehlt %2. Führen Sie `cs-image-system bootstrap` aus.</translation>
-    </message>
-    <message>
-        <source>The role %1 still has access to s3://%2. Run `cs-image-system bootstrap` to take it away.</source>
-        <translation>Die Rolle %1 hat noch Zugriff auf s3://%2. Führen Sie `cs-image-system bootstrap` aus, um ihn zu entziehen.</translation>
     </message>
     <message>
         <source>New volumes are encrypted with the key %1. If it is customer managed, you need permission to use it, or AWS drops each volume after accepting it.</source>
@@ -2175,16 +2203,48 @@
         <translation>Das Budget wurde nicht geprüft: %1</translation>
     </message>
     <message>
-        <source>AWS does not have this `monthly_budget` and `budget_email` yet. Run `cs-image-system bootstrap`.</source>
-        <translation>AWS hat diese Werte von `monthly_budget` und `budget_email` noch nicht. Führen Sie `cs-image-system bootstrap` aus.</translation>
+        <source>The endpoints are kept, because another project has instances in %1. `%2` removes them anyway.</source>
+        <translation>Die Endpunkte bleiben erhalten, weil ein anderes Projekt Instanzen in %1 hat. `%2` entfernt sie trotzdem.</translation>
     </message>
     <message>
-        <source>`access` does not change the role %1, which `bootstrap` did not create. Give its owner the output of `iam-policy --roles`.</source>
-        <translation>`access` ändert die Rolle %1 nicht, weil `bootstrap` sie nicht erstellt hat. Geben Sie ihrem Eigentümer die Ausgabe von `iam-policy --roles`.</translation>
+        <source>The instance role cannot be read, so `access` may not be in effect.</source>
+        <translation>Die Instanzrolle ist nicht lesbar, daher ist `access` möglicherweise nicht wirksam.</translation>
     </message>
     <message>
-        <source>The role %1 does not match %2. Run `cs-image-system bootstrap`.</source>
-        <translation>Die Rolle %1 entspricht nicht %2. Führen Sie `cs-image-system bootstrap` aus.</translation>
+        <source>The state bucket %1 does not exist. For a new project, run `%2`. Otherwise check its name and the account.</source>
+        <translation>Der Zustands-Bucket %1 existiert nicht. Führen Sie bei einem neuen Projekt `%2` aus. Prüfen Sie andernfalls seinen Namen und das Konto.</translation>
+    </message>
+    <message>
+        <source>These roles do not exist: %1. Run `%2`.</source>
+        <translation>Diese Rollen existieren nicht: %1. Führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run `%3` to create endpoints, or set `internet: true`.</source>
+        <translation>Niemand könnte sich bei %1 anmelden, weil Subnetz %2 keine Route zu Systems Manager hat. Erstellen Sie mit `%3` Endpunkte oder setzen Sie `internet: true`.</translation>
+    </message>
+    <message>
+        <source>AWS does not have this `monthly_budget` and `budget_email` yet. Run `%1`.</source>
+        <translation>AWS hat diese Werte von `monthly_budget` und `budget_email` noch nicht. Führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s buckets are named after its account, but csis.yaml has no `account_id`. Add it, or run `%1`, which does.</source>
+        <translation>Die Buckets des Projekts sind nach seinem Konto benannt, aber csis.yaml hat keine `account_id`. Ergänzen Sie sie oder führen Sie `%1` aus, das dies erledigt.</translation>
+    </message>
+    <message>
+        <source>`access` does not change the role %1, which `bootstrap` did not create. Give its owner the output of `%2`.</source>
+        <translation>`access` ändert die Rolle %1 nicht, weil `bootstrap` sie nicht erstellt hat. Geben Sie ihrem Eigentümer die Ausgabe von `%2`.</translation>
+    </message>
+    <message>
+        <source>The role %1 lacks %2. Run `%3`.</source>
+        <translation>Der Rolle %1 fehlt %2. Führen Sie `%3` aus.</translation>
+    </message>
+    <message>
+        <source>The role %1 does not match %2. Run `%3`.</source>
+        <translation>Die Rolle %1 entspricht nicht %2. Führen Sie `%3` aus.</translation>
+    </message>
+    <message>
+        <source>The role %1 still has access to s3://%2. Run `%3` to take it away.</source>
+        <translation>Die Rolle %1 hat noch Zugriff auf s3://%2. Führen Sie `%3` aus, um ihn zu entziehen.</translation>
     </message>
 </context>
 <context>
@@ -2426,10 +2486,6 @@
         <translation>Die Instanz &apos;%1&apos; bindet den Speicher &apos;%2&apos; ein, der nicht deklariert ist</translation>
     </message>
     <message>
-        <source>A single-file project cannot declare `%1`. Remove it, run `cs-image-system write-defaults`, and declare it in the files that this creates.</source>
-        <translation>Ein Projekt aus einer Datei kann `%1` nicht deklarieren. Entfernen Sie es, führen Sie `cs-image-system write-defaults` aus, und deklarieren Sie es in den dabei erstellten Dateien.</translation>
-    </message>
-    <message>
         <source>%1 has no key `%2`</source>
         <translation>%1 hat keinen Schlüssel `%2`</translation>
     </message>
@@ -2496,6 +2552,26 @@
     <message>
         <source>%1 is required</source>
         <translation>%1 ist erforderlich</translation>
+    </message>
+    <message>
+        <source>To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.</source>
+        <translation>Um ein AMI zu verwenden, deklarieren Sie ein Image mit `stock_image: {ami_id: %1}` und nennen Sie dieses Image hier.</translation>
+    </message>
+    <message>
+        <source>That needs separate files, which `%1` creates.</source>
+        <translation>Dafür sind getrennte Dateien nötig, die `%1` erstellt.</translation>
+    </message>
+    <message>
+        <source>`home` names a storage. To set its size, add `{name: %1-home, size: %2}` to `storages`, and write `home: %1-home`.</source>
+        <translation>`home` nennt einen Speicher. Um seine Größe festzulegen, ergänzen Sie `storages` um `{name: %1-home, size: %2}` und schreiben Sie `home: %1-home`.</translation>
+    </message>
+    <message>
+        <source>A single-file project cannot declare `%1`. Remove it, run `%2`, and declare it in the files that this creates.</source>
+        <translation>Ein Projekt aus einer Datei kann `%1` nicht deklarieren. Entfernen Sie es, führen Sie `%2` aus, und deklarieren Sie es in den dabei erstellten Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 has no key `%2` at the top level. Move it under `config:`.</source>
+        <translation>%1 hat auf oberster Ebene keinen Schlüssel `%2`. Verschieben Sie ihn unter `config:`.</translation>
     </message>
 </context>
 <context>
@@ -2807,10 +2883,6 @@
         <translation>der Plan ist größer als 256 MB</translation>
     </message>
     <message>
-        <source>%1 has no runs. Run `cs-image-system plan` first.</source>
-        <translation>%1 hat keine Läufe. Führen Sie zuerst `cs-image-system plan` aus.</translation>
-    </message>
-    <message>
         <source>There is no run &apos;%1&apos;. The latest run is %2.</source>
         <translation>Es gibt keinen Lauf „%1“. Der letzte Lauf ist %2.</translation>
     </message>
@@ -2825,6 +2897,14 @@
     <message>
         <source>cs-image-system did not list its commands. Install the version that came with Studio.</source>
         <translation>cs-image-system hat seine Befehle nicht aufgelistet. Installieren Sie die Version, die zu Studio gehört.</translation>
+    </message>
+    <message>
+        <source>none -- CSIS_CONFIG_IDENTITY is not set; only encrypted values need it</source>
+        <translation>keine -- CSIS_CONFIG_IDENTITY ist nicht gesetzt; nur verschlüsselte Werte brauchen sie</translation>
+    </message>
+    <message>
+        <source>%1 has no runs. Run `%2` first.</source>
+        <translation>%1 hat keine Läufe. Führen Sie zuerst `%2` aus.</translation>
     </message>
 </context>
 <context>
@@ -4413,10 +4493,6 @@
         <translation>Das Anwenden erledigt dies, solange die Instanz läuft.</translation>
     </message>
     <message>
-        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `replace %1`.</source>
-        <translation>Das Anwenden erledigt dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder führen Sie `replace %1` aus.</translation>
-    </message>
-    <message>
         <source>rename the account and home of %1 to %2, and end their sessions</source>
         <translation>Konto und Home-Verzeichnis von %1 in %2 umbenennen und die Sitzungen beenden</translation>
     </message>
@@ -4431,10 +4507,6 @@
     <message>
         <source>check its accounts and mounts</source>
         <translation>Konten und Einhängepunkte prüfen</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; is stopped, and cannot rename &apos;%2&apos; by itself before it has the reconciler. Run `start %1`, and apply again.</source>
-        <translation>Die Instanz „%1“ ist gestoppt und kann „%2“ ohne den Reconciler nicht selbst umbenennen. Führen Sie `start %1` aus und wenden Sie erneut an.</translation>
     </message>
     <message>
         <source>User &apos;%1&apos; has the uid that &apos;%2&apos; has on instance &apos;%3&apos;. For the same person, add `moved_from: [%2]`. Otherwise give &apos;%1&apos; another uid.</source>
@@ -4483,6 +4555,22 @@
     <message>
         <source>leave their containers running; check `docker ps`</source>
         <translation>ihre Container weiterlaufen lassen; prüfen Sie `docker ps`</translation>
+    </message>
+    <message>
+        <source>start managing the accounts of %1, and set their undeclared keys aside</source>
+        <translation>die Konten von %1 künftig verwalten und ihre nicht deklarierten Schlüssel beiseitelegen</translation>
+    </message>
+    <message>
+        <source>remove the access of any other member of group %1</source>
+        <translation>allen anderen Mitgliedern der Gruppe %1 den Zugang entziehen</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is stopped, and cannot rename &apos;%2&apos; by itself before it has the reconciler. Run `%3`, and apply again.</source>
+        <translation>Die Instanz „%1“ ist gestoppt und kann „%2“ ohne den Reconciler nicht selbst umbenennen. Führen Sie `%3` aus und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `%1`.</source>
+        <translation>Das Anwenden erledigt dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder führen Sie `%1` aus.</translation>
     </message>
 </context>
 <context>
@@ -4596,10 +4684,6 @@
         <translation>Entfernen Sie `replaces_volume`, um die Wiederherstellung abzubrechen.</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `undelete storage %1`, or run again with --restore-volumes for all such volumes. To create the volume without that data, run again with --allow-change %3=recreate.</source>
-        <translation>Der Speicher „%1“ wurde gelöscht; seine Daten liegen im Snapshot %2. Stellen Sie ihn mit `undelete storage %1` wieder her, oder alle solchen Volumes mit --restore-volumes. Um das Volume ohne diese Daten anzulegen, starten Sie erneut mit --allow-change %3=recreate.</translation>
-    </message>
-    <message>
         <source>Get all volumes back</source>
         <translation>Alle Volumes wiederherstellen</translation>
     </message>
@@ -4620,8 +4704,12 @@
         <translation>Die Instanz „%1“ könnte kein neues Volume für „%2“ einhängen. Wenden Sie zuerst mit Live-Aktualisierungen an, während sie läuft, oder stellen Sie den Snapshot mit --as wieder her.</translation>
     </message>
     <message>
-        <source>Storage &apos;%2&apos; would leave the zone without instance &apos;%1&apos;. Run `move %1 --zone %3`.</source>
-        <translation>Der Speicher „%2“ würde die Zone ohne die Instanz „%1“ verlassen. Führen Sie `move %1 --zone %3` aus.</translation>
+        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `%4`, or run again with --restore-volumes for all such volumes. To create the volume without that data, run again with --allow-change %3=recreate.</source>
+        <translation>Der Speicher „%1“ wurde gelöscht; seine Daten liegen im Snapshot %2. Stellen Sie ihn mit `%4` wieder her, oder alle solchen Volumes mit --restore-volumes. Um das Volume ohne diese Daten anzulegen, starten Sie erneut mit --allow-change %3=recreate.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%2&apos; would leave the zone without instance &apos;%1&apos;. Run `%3`.</source>
+        <translation>Der Speicher „%2“ würde die Zone ohne die Instanz „%1“ verlassen. Führen Sie `%3` aus.</translation>
     </message>
 </context>
 <context>
@@ -4645,20 +4733,20 @@
         <translation>Projekt umbenennen</translation>
     </message>
     <message>
-        <source>This project was applied in %1, and its resources cannot change their region. Set `region` back to %1. To move, copy the directory, run `cs-image-system project new ID` in the copy and apply it in the new region. Then copy your data, and run `destroy` here.</source>
-        <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug kopieren Sie das Verzeichnis, führen in der Kopie `cs-image-system project new ID` aus und wenden sie in der neuen Region an. Kopieren Sie dann Ihre Daten und führen Sie hier `destroy` aus.</translation>
-    </message>
-    <message>
         <source>Deploy it again</source>
         <translation>Erneut bereitstellen</translation>
     </message>
     <message>
-        <source>This project was shut down with `destroy`. To create its resources again, run `bootstrap` if you had used it, and run again with --redeploy. Add --restore-volumes to get the data of its volumes back.</source>
-        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu anzulegen, führen Sie `bootstrap` aus, falls Sie es verwendet hatten, und starten Sie erneut mit --redeploy. Mit --restore-volumes erhalten Sie die Daten der Volumes zurück.</translation>
-    </message>
-    <message>
         <source>Redeploy with the data of all volumes</source>
         <translation>Mit den Daten aller Volumes neu bereitstellen</translation>
+    </message>
+    <message>
+        <source>This project was applied in %1, and its resources cannot change their region. Set `region` back to %1. To move, copy the directory, run `cs-image-system project new ID` in the copy and apply it in the new region. Then copy your data, and run `%2` here.</source>
+        <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug kopieren Sie das Verzeichnis, führen in der Kopie `cs-image-system project new ID` aus und wenden sie in der neuen Region an. Kopieren Sie dann Ihre Daten und führen Sie hier `%2` aus.</translation>
+    </message>
+    <message>
+        <source>This project was shut down with `destroy`. To create its resources again, run `%1` if you had used it, and run again with --redeploy. Add --restore-volumes to get the data of its volumes back.</source>
+        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu anzulegen, führen Sie `%1` aus, falls Sie es verwendet hatten, und starten Sie erneut mit --redeploy. Mit --restore-volumes erhalten Sie die Daten der Volumes zurück.</translation>
     </message>
 </context>
 <context>
@@ -4999,8 +5087,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Der %2-Endpunkt %1 hat kein privates DNS. Instanzen erreichen ihn daher nur, wenn Ihr eigenes DNS auf ihn zeigt. Führen Sie `aws ec2 modify-vpc-endpoint --vpc-endpoint-id %1 --private-dns-enabled` aus.</translation>
     </message>
     <message>
-        <source>Every user of an instance with role %1 can read all secrets in Parameter Store, through %2. Run `cs-image-system bootstrap` in the checkout that created the role, or replace that policy with AmazonSSMManagedEC2InstanceDefaultPolicy.</source>
-        <translation>Jeder Benutzer einer Instanz mit der Rolle %1 kann über %2 alle Geheimnisse im Parameter Store lesen. Führen Sie `cs-image-system bootstrap` in dem Checkout aus, der die Rolle erstellt hat, oder ersetzen Sie diese Richtlinie durch AmazonSSMManagedEC2InstanceDefaultPolicy.</translation>
+        <source>Every user of an instance with role %1 can read all secrets in Parameter Store, through %2. Run `%3` in the checkout that created the role, or replace that policy with AmazonSSMManagedEC2InstanceDefaultPolicy.</source>
+        <translation>Jeder Benutzer einer Instanz mit der Rolle %1 kann über %2 alle Geheimnisse im Parameter Store lesen. Führen Sie `%3` in dem Checkout aus, der die Rolle erstellt hat, oder ersetzen Sie diese Richtlinie durch AmazonSSMManagedEC2InstanceDefaultPolicy.</translation>
     </message>
 </context>
 <context>
@@ -5022,8 +5110,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>AWS verwirft ein neues Volume, wenn Sie seinen KMS-Schlüssel nicht verwenden dürfen. Bitten Sie den Eigentümer des Schlüssels um kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext und kms:ReEncrypt*. Versuchen Sie es dann erneut.</translation>
     </message>
     <message>
-        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes (`start NAME --wait 30m` keeps trying), apply another `machine_type`, or run `move NAME --zone ZONE`. A small type is enough to reach the files. Its storages are kept.</source>
-        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut (`start NAME --wait 30m` versucht es weiter), wenden Sie einen anderen `machine_type` an oder führen Sie `move NAME --zone ZONE` aus. Ein kleiner Typ genügt, um an die Dateien zu kommen. Die Speicher bleiben erhalten.</translation>
+        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` keeps trying), apply another `machine_type`, or run `%2`. A small type is enough to reach the files. Its storages are kept.</source>
+        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut (`%1` versucht es weiter), wenden Sie einen anderen `machine_type` an oder führen Sie `%2` aus. Ein kleiner Typ genügt, um an die Dateien zu kommen. Die Speicher bleiben erhalten.</translation>
     </message>
 </context>
 <context>
@@ -5777,10 +5865,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Das zu startende Image. Seiner Gruppe gehört die Instanz.</translation>
     </message>
     <message>
-        <source>EC2 instance type; by default the runtime&apos;s.</source>
-        <translation>EC2-Instanztyp; sonst der der Laufzeit.</translation>
-    </message>
-    <message>
         <source>What is attached, and where.</source>
         <translation>Was angehängt ist, und wo.</translation>
     </message>
@@ -5925,10 +6009,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Konfiguration</translation>
     </message>
     <message>
-        <source>Identifier of the configuration.</source>
-        <translation>Kennung der Konfiguration.</translation>
-    </message>
-    <message>
         <source>Further lines of the generated .gitignore files.</source>
         <translation>Weitere Zeilen der erzeugten .gitignore-Dateien.</translation>
     </message>
@@ -6017,10 +6097,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Ein Datenträger, Dateisystem oder Bucket, den Instanzen anhängen.</translation>
     </message>
     <message>
-        <source>The storage builder that owns it.</source>
-        <translation>Der Speicher-Builder, dem er gehört.</translation>
-    </message>
-    <message>
         <source>Accepted; the builder&apos;s runtime governs.</source>
         <translation>Angenommen; es gilt die Laufzeit des Builders.</translation>
     </message>
@@ -6035,14 +6111,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Mode of a group&apos;s folder: 2770 keeps others out, 2775 lets them read.</source>
         <translation>Modus des Gruppenordners: 2770 hält andere fern, 2775 lässt sie lesen.</translation>
-    </message>
-    <message>
-        <source>Zone of a volume; by default the runtime&apos;s.</source>
-        <translation>Zone eines Datenträgers; sonst die der Laufzeit.</translation>
-    </message>
-    <message>
-        <source>Bucket; by default the builder&apos;s, else the storage&apos;s name.</source>
-        <translation>Bucket; sonst der des Builders, sonst der Name des Speichers.</translation>
     </message>
     <message>
         <source>state backend &apos;%1&apos;: an address begins with https:// or http:// and a host, such as https://state.example.org</source>
@@ -6549,10 +6617,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Nicht erlaubt: Ein Benutzer hat nur einen Namen.</translation>
     </message>
     <message>
-        <source>User ID on every instance, at least 1024. Required for a posix user.</source>
-        <translation>Benutzer-ID auf jeder Instanz, mindestens 1024. Für posix-Benutzer erforderlich.</translation>
-    </message>
-    <message>
         <source>Marks an account that is used for automation.</source>
         <translation>Kennzeichnet ein Konto für die Automatisierung.</translation>
     </message>
@@ -6745,24 +6809,12 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Größe der Volumes ohne eigenes `size`, in GiB.</translation>
     </message>
     <message>
-        <source>EBS only. Size in GiB; by default the builder&apos;s. It can grow, but not shrink.</source>
-        <translation>Nur EBS. Größe in GiB; standardmäßig die des Builders. Sie kann wachsen, aber nicht schrumpfen.</translation>
-    </message>
-    <message>
-        <source>EBS only. Type of volume; by default the builder&apos;s.</source>
-        <translation>Nur EBS. Volume-Typ; standardmäßig der des Builders.</translation>
-    </message>
-    <message>
         <source>EBS only. Provisioned operations per second, for gp3, io1 and io2.</source>
         <translation>Nur EBS. Bereitgestellte Operationen pro Sekunde, für gp3, io1 und io2.</translation>
     </message>
     <message>
         <source>EBS only. Provisioned throughput in MiB/s, for gp3.</source>
         <translation>Nur EBS. Bereitgestellter Durchsatz in MiB/s, für gp3.</translation>
-    </message>
-    <message>
-        <source>EBS and EFS. Encrypts at rest; by default as the builder says. It cannot be changed later.</source>
-        <translation>EBS und EFS. Verschlüsselt die gespeicherten Daten; standardmäßig wie im Builder. Lässt sich später nicht ändern.</translation>
     </message>
     <message>
         <source>EBS only. The snapshot that a new volume is restored from.</source>
@@ -7131,10 +7183,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The bucket of `state: s3`. By default it is named after the project, the account and the region.</source>
         <translation>Der Bucket für `state: s3`. Standardmäßig ist er nach Projekt, Konto und Region benannt.</translation>
-    </message>
-    <message>
-        <source>EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances&apos; subnet, and only the instances that attach the storage can reach it.</source>
-        <translation>Nur EFS. Ob Mount-Ziele erstellt werden. Standard ist existing mit config.file_system_id, sonst create. Mit attached entsteht eines im Subnetz der Instanzen, und nur die Instanzen, die den Speicher einbinden, erreichen es.</translation>
     </message>
     <message>
         <source>AWS profile</source>
@@ -7748,6 +7796,74 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Throughput mode</source>
         <translation>Durchsatzmodus</translation>
     </message>
+    <message>
+        <source>the name of a storage (with `defaults: 2`, omit it to get a home volume)</source>
+        <translation>der Name eines Speichers (mit `defaults: 2` weglassen, um ein Home-Volume zu erhalten)</translation>
+    </message>
+    <message>
+        <source>Names with commas between them need no brackets.</source>
+        <translation>Durch Kommas getrennte Namen brauchen keine Klammern.</translation>
+    </message>
+    <message>
+        <source>The EC2 instance type. With separate files, the runtime sets the default.</source>
+        <translation>Der EC2-Instanztyp. Bei getrennten Dateien legt die Runtime den Standardwert fest.</translation>
+    </message>
+    <message>
+        <source>Several entries are named &apos;%1&apos;. Write one of these instead: %2</source>
+        <translation>Mehrere Einträge heißen &apos;%1&apos;. Schreiben Sie stattdessen eines davon: %2</translation>
+    </message>
+    <message>
+        <source>The user ID on every instance, at least 1024. csis.yaml derives it from the name. With separate files, a posix user needs one.</source>
+        <translation>Die Benutzer-ID auf jeder Instanz, mindestens 1024. csis.yaml leitet sie aus dem Namen ab. Bei getrennten Dateien braucht ein posix-Benutzer eine.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s name, which its tags and roles contain.</source>
+        <translation>Der Name des Projekts, den seine Tags und Rollen enthalten.</translation>
+    </message>
+    <message>
+        <source>Case does not matter.</source>
+        <translation>Groß- und Kleinschreibung spielt keine Rolle.</translation>
+    </message>
+    <message>
+        <source>You can write it with dashes, as the AWS console does.</source>
+        <translation>Sie können sie wie in der AWS-Konsole mit Bindestrichen schreiben.</translation>
+    </message>
+    <message>
+        <source>csis.yaml: `defaults` is missing. In a new project, add `defaults: %1`; in a deployed one, restore the number that it had.</source>
+        <translation>csis.yaml: `defaults` fehlt. Ergänzen Sie in einem neuen Projekt `defaults: %1`; stellen Sie in einem bereitgestellten die bisherige Zahl wieder her.</translation>
+    </message>
+    <message>
+        <source>The kind of storage. With separate files, this names a storage builder.</source>
+        <translation>Die Art des Speichers. Bei getrennten Dateien nennt dies einen Speicher-Builder.</translation>
+    </message>
+    <message>
+        <source>The zone of a volume. With separate files, the runtime sets the default.</source>
+        <translation>Die Zone eines Volumes. Bei getrennten Dateien legt die Runtime den Standardwert fest.</translation>
+    </message>
+    <message>
+        <source>EBS only. The size in GiB, which can grow but not shrink. With separate files, the builder sets the default.</source>
+        <translation>Nur EBS. Die Größe in GiB, die wachsen, aber nicht schrumpfen kann. Bei getrennten Dateien legt der Builder den Standardwert fest.</translation>
+    </message>
+    <message>
+        <source>EBS only. The volume type. With separate files, the builder sets the default.</source>
+        <translation>Nur EBS. Der Volume-Typ. Bei getrennten Dateien legt der Builder den Standardwert fest.</translation>
+    </message>
+    <message>
+        <source>EBS and EFS. Encrypts the data at rest, and cannot be changed later. With separate files, the builder sets the default.</source>
+        <translation>EBS und EFS. Verschlüsselt die gespeicherten Daten und lässt sich später nicht ändern. Bei getrennten Dateien legt der Builder den Standardwert fest.</translation>
+    </message>
+    <message>
+        <source>S3 only. The bucket&apos;s name. With separate files, it defaults to the builder&apos;s, or else to the storage&apos;s name.</source>
+        <translation>Nur S3. Der Name des Buckets. Bei getrennten Dateien gilt sonst der des Builders oder der Name des Speichers.</translation>
+    </message>
+    <message>
+        <source>EFS only. Whether to create mount targets. With separate files, the default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances&apos; subnet, and only the instances that attach the storage can reach it.</source>
+        <translation>Nur EFS. Ob Mount-Ziele erstellt werden. Bei getrennten Dateien ist der Standardwert existing, wenn config.file_system_id gesetzt ist, sonst create. Mit attached wird eines im Subnetz der Instanzen erstellt, und nur Instanzen, die den Speicher einbinden, erreichen es.</translation>
+    </message>
+    <message>
+        <source>set it on the instance, as in `storages: [{name: NAME, mount_point: PATH}]`</source>
+        <translation>setzen Sie es an der Instanz, wie in `storages: [{name: NAME, mount_point: PATH}]`</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -7843,10 +7959,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>%1 lässt sich nicht importieren, ohne es zu ersetzen: %2. Ändern Sie die Konfiguration, und importieren Sie erneut.</translation>
     </message>
     <message>
-        <source>image &apos;%2&apos; is pinned to build &apos;%1&apos;; run `upgrade image %2` first</source>
-        <translation>Image &apos;%2&apos; ist auf Build &apos;%1&apos; fixiert; führen Sie zuerst `upgrade image %2` aus</translation>
-    </message>
-    <message>
         <source>build &apos;%1&apos; is kept, because %2</source>
         <translation>Build &apos;%1&apos; bleibt erhalten, Grund: %2</translation>
     </message>
@@ -7914,6 +8026,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>This apply removes the tag %1, which the project does not declare, from %2. To keep it, add it to `ignore_tags`.</source>
         <translation>Das Anwenden entfernt das Tag %1, das das Projekt nicht deklariert, von %2. Fügen Sie es zu `ignore_tags` hinzu, um es zu behalten.</translation>
     </message>
+    <message>
+        <source>image &apos;%2&apos; is pinned to build &apos;%1&apos;; run `%3` first</source>
+        <translation>Image &apos;%2&apos; ist auf Build &apos;%1&apos; fixiert; führen Sie zuerst `%3` aus</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::EffectResolver</name>
@@ -7974,10 +8090,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>AMI %1 kann vor dem Ersetzen der Instanz &apos;%2&apos; nicht geprüft werden: %3</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; is not replaced, because AMI %2 is not available and no new instance could be launched. Give its image an available AMI, then run `upgrade instance %1`.</source>
-        <translation>Instanz &apos;%1&apos; wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `upgrade instance %1` aus.</translation>
-    </message>
-    <message>
         <source>Instance &apos;%1&apos; has no EBS root volume to take a snapshot of. To go on without one, first apply its entry with `final_snapshot: false`.</source>
         <translation>Die Instanz „%1“ hat kein EBS-Root-Volume für einen Snapshot. Um ohne Snapshot fortzufahren, wenden Sie zuerst ihren Eintrag mit `final_snapshot: false` an.</translation>
     </message>
@@ -8010,20 +8122,24 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>%1 (%2) von %3 trennen, bevor es an %4 angeschlossen wird</translation>
     </message>
     <message>
-        <source>The plan replaces %1, but not as storage &apos;%2&apos; requests. Run `state sync`, and then `snapshot restore` again.</source>
-        <translation>Der Plan ersetzt %1, aber nicht so, wie der Speicher „%2“ es verlangt. Führen Sie `state sync` und dann erneut `snapshot restore` aus.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; is not replaced, because snapshot %2 does not exist. Choose one from `snapshot list %1`.</source>
-        <translation>Der Speicher „%1“ wird nicht ersetzt, weil der Snapshot %2 nicht existiert. Wählen Sie einen aus `snapshot list %1`.</translation>
-    </message>
-    <message>
         <source>Unmount and detach %1 (%2) on %3, ending the processes that use it</source>
         <translation>%1 (%2) auf %3 aushängen und trennen; die Prozesse, die es verwenden, werden beendet</translation>
     </message>
     <message>
         <source>Detach %1 (%2) from the stopped instance %3, to move it to %4. The root volume does not move, and that zone may have no capacity either.</source>
         <translation>%1 (%2) von der gestoppten Instanz %3 trennen, um es nach %4 zu verschieben. Das Root-Volume zieht nicht mit um, und auch dieser Zone kann Kapazität fehlen.</translation>
+    </message>
+    <message>
+        <source>The plan replaces %1, but not as storage &apos;%2&apos; requests. Run `%3`, and then `%4` again.</source>
+        <translation>Der Plan ersetzt %1, aber nicht so, wie der Speicher „%2“ es verlangt. Führen Sie `%3` und dann erneut `%4` aus.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is not replaced, because snapshot %2 does not exist. Choose one from `%3`.</source>
+        <translation>Der Speicher „%1“ wird nicht ersetzt, weil der Snapshot %2 nicht existiert. Wählen Sie einen aus `%3`.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is not replaced, because AMI %2 is not available and no new instance could be launched. Give its image an available AMI, then run `%3`.</source>
+        <translation>Instanz &apos;%1&apos; wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `%3` aus.</translation>
     </message>
 </context>
 <context>
@@ -8100,28 +8216,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Instanz „%1“ wurde soeben gestoppt, und dieser Plan würde sie starten, um ihren Typ %2 zu ändern. Wenden Sie erneut an, dann bleibt sie gestoppt.</translation>
     </message>
     <message>
-        <source>The homes of instance &apos;%1&apos; are not on &apos;%2&apos; yet, so the replacement would lose them. Run `replace %1 --cancel` and apply first. To go on without them, pass --allow-change %3=%4.</source>
-        <translation>Die Home-Verzeichnisse der Instanz „%1“ liegen noch nicht auf „%2“ und gingen beim Ersetzen verloren. Führen Sie `replace %1 --cancel` aus und wenden Sie zuerst an. Um ohne sie fortzufahren, übergeben Sie --allow-change %3=%4.</translation>
-    </message>
-    <message>
-        <source>warning: the backup policy of storage &apos;%1&apos; is in error, so it takes and deletes no snapshots. `status --all` shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
-        <translation>Warnung: Die Backup-Richtlinie von Speicher „%1“ ist im Fehlerzustand und erstellt und löscht keine Snapshots. `status --all` zeigt die Ursache. Inzwischen fällig gewordene Snapshots bleiben, bis Sie sie löschen.</translation>
-    </message>
-    <message>
-        <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. `snapshot list` shows when the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use `snapshot restore`.</source>
-        <translation>Das höhere `keep_days` von Speicher „%1“ gilt nur für neue Snapshots. `snapshot list` zeigt, wann die vorhandenen ablaufen. Um einen zu behalten, kopieren Sie ihn mit `aws ec2 copy-snapshot` oder verwenden Sie `snapshot restore`.</translation>
-    </message>
-    <message>
         <source>To keep it, run again with --adopt %1. To terminate it and launch another, use --discard %1.</source>
         <translation>Um sie zu behalten, starten Sie erneut mit --adopt %1. Um sie zu beenden und eine neue zu starten, verwenden Sie --discard %1.</translation>
-    </message>
-    <message>
-        <source>To replace it after a snapshot, run again with --discard %1. If it holds data, run `cs-image-system state import` to keep it.</source>
-        <translation>Um es nach einem Snapshot zu ersetzen, starten Sie erneut mit --discard %1. Enthält es Daten, behalten Sie es mit `cs-image-system state import`.</translation>
-    </message>
-    <message>
-        <source>Run `cs-image-system state import` to keep it.</source>
-        <translation>Führen Sie `cs-image-system state import` aus, um es zu behalten.</translation>
     </message>
     <message>
         <source>Keep %1</source>
@@ -8138,6 +8234,26 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Storage &apos;%1&apos; is still mounted on %2. Apply builder &apos;%3&apos; in the same run.</source>
         <translation>Der Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie den Builder „%3“ im selben Lauf an.</translation>
+    </message>
+    <message>
+        <source>To replace it after a snapshot, run again with --discard %1. If it holds data, run `%2` to keep it.</source>
+        <translation>Um es nach einem Snapshot zu ersetzen, starten Sie erneut mit --discard %1. Enthält es Daten, behalten Sie es mit `%2`.</translation>
+    </message>
+    <message>
+        <source>Run `%1` to keep it.</source>
+        <translation>Führen Sie `%1` aus, um es zu behalten.</translation>
+    </message>
+    <message>
+        <source>The homes of instance &apos;%1&apos; are not on &apos;%2&apos; yet, so the replacement would lose them. Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.</source>
+        <translation>Die Home-Verzeichnisse der Instanz „%1“ liegen noch nicht auf „%2“ und gingen beim Ersetzen verloren. Führen Sie `%5` aus und wenden Sie zuerst an. Um ohne sie fortzufahren, übergeben Sie --allow-change %3=%4.</translation>
+    </message>
+    <message>
+        <source>warning: the backup policy of storage &apos;%1&apos; is in error, so it takes and deletes no snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
+        <translation>Warnung: Die Backup-Richtlinie von Speicher „%1“ ist im Fehlerzustand und erstellt und löscht keine Snapshots. `%2` zeigt die Ursache. Inzwischen fällig gewordene Snapshots bleiben, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. `%2` shows when the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use `%3`.</source>
+        <translation>Das höhere `keep_days` von Speicher „%1“ gilt nur für neue Snapshots. `%2` zeigt, wann die vorhandenen ablaufen. Um einen zu behalten, kopieren Sie ihn mit `aws ec2 copy-snapshot` oder verwenden Sie `%3`.</translation>
     </message>
 </context>
 <context>
@@ -8427,6 +8543,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>`content` must be a string</source>
         <translation>`content` muss eine Zeichenkette sein</translation>
+    </message>
+    <message>
+        <source>its builds could not be told from those of its OS builder; rename one of the two</source>
+        <translation>seine Builds wären nicht von denen seines OS-Builders zu unterscheiden; benennen Sie eines von beiden um</translation>
     </message>
 </context>
 <context>
@@ -9130,10 +9250,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Ein Start allein ändert in ihr nichts.</translation>
     </message>
     <message>
-        <source>To finish, run `start %1` and apply.</source>
-        <translation>Führen Sie zum Abschluss `start %1` aus, und wenden Sie an.</translation>
-    </message>
-    <message>
         <source>Changes: %1.</source>
         <translation>Änderungen: %1.</translation>
     </message>
@@ -9154,18 +9270,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Nicht alles ist wirksam:</translation>
     </message>
     <message>
-        <source>The instance has not confirmed that. Check `status %1`, and apply again.</source>
-        <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie `status %1`, und wenden Sie erneut an.</translation>
-    </message>
-    <message>
-        <source>The applied state does not have that. Apply again; if it stays, check the project&apos;s modules with `upgrade-modules`.</source>
-        <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; bleibt es dabei, prüfen Sie die Module des Projekts mit `upgrade-modules`.</translation>
-    </message>
-    <message>
-        <source>%1 is stopped, and must run to unmount. To finish, run `start %1` and apply.</source>
-        <translation>%1 ist gestoppt und muss zum Aushängen laufen. Führen Sie zum Abschluss `start %1` aus und wenden Sie an.</translation>
-    </message>
-    <message>
         <source>The gate blocked that.</source>
         <translation>Das Gate hat das blockiert.</translation>
     </message>
@@ -9184,6 +9288,22 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>%1 will move to another zone with its data.</source>
         <translation>%1 wird mit seinen Daten in eine andere Zone verschoben.</translation>
+    </message>
+    <message>
+        <source>%1 is stopped, and must run to unmount. To finish, run `%2` and apply.</source>
+        <translation>%1 ist gestoppt und muss zum Aushängen laufen. Führen Sie zum Abschluss `%2` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>To finish, run `%1` and apply.</source>
+        <translation>Führen Sie zum Abschluss `%1` aus, und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>The instance has not confirmed that. Check `%1`, and apply again.</source>
+        <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie `%1`, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>The applied state does not have that. Apply again; if it stays, check the project&apos;s modules with `%1`.</source>
+        <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; bleibt es dabei, prüfen Sie die Module des Projekts mit `%1`.</translation>
     </message>
 </context>
 <context>
@@ -10479,10 +10599,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>nichts zu entfernen</translation>
     </message>
     <message>
-        <source>Restore account_id, or start over with `sandbox reset`.</source>
-        <translation>Setzen Sie account_id zurück oder beginnen Sie mit `sandbox reset` neu.</translation>
-    </message>
-    <message>
         <source>Sign in to the right account, or correct the runtime&apos;s profile_name or account_id.</source>
         <translation>Melden Sie sich beim richtigen Konto an oder korrigieren Sie profile_name oder account_id der Laufzeit.</translation>
     </message>
@@ -10543,10 +10659,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Not approved; nothing was applied. Use --yes to skip the prompt.</source>
         <translation>Nicht genehmigt; nichts wurde angewendet. --yes überspringt die Rückfrage.</translation>
-    </message>
-    <message>
-        <source>The account is ready. Next: cs-image-system apply</source>
-        <translation>Das Konto ist bereit. Nächster Schritt: cs-image-system apply</translation>
     </message>
     <message>
         <source>The gate blocked the plan; nothing was applied. The root module is in %1.</source>
@@ -10625,14 +10737,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>„%1“ ist keine gestartete Instanz.</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; is not pinned to an AMI. Use `upgrade instance %1`.</source>
-        <translation>Instanz „%1“ ist auf kein AMI festgelegt. Verwenden Sie `upgrade instance %1`.</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; is being upgraded. To undo that, use `upgrade instance %1 --to` with its current AMI.</source>
-        <translation>Instanz „%1“ wird aktualisiert. Um das zurückzunehmen, verwenden Sie `upgrade instance %1 --to` mit ihrem aktuellen AMI.</translation>
-    </message>
-    <message>
         <source>Instance %1 will not be replaced.</source>
         <translation>Instanz %1 wird nicht ersetzt.</translation>
     </message>
@@ -10671,10 +10775,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>%1 is not applied: the answer was no</source>
         <translation>%1 wird nicht angewendet: die Antwort war nein</translation>
-    </message>
-    <message>
-        <source>release refused: meta-state has image tests that the sandbox simulated. Run `sandbox move-records` first.</source>
-        <translation>Freigabe abgelehnt: Der Meta-Zustand enthält von der Sandbox simulierte Image-Tests. Führen Sie zuerst `sandbox move-records` aus.</translation>
     </message>
     <message>
         <source>%1 was not changed: it cannot be read (%2)</source>
@@ -10757,10 +10857,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Die Einträge der Sandbox wurden aus %1 verschoben. Die Originaldateien liegen in %2.</translation>
     </message>
     <message>
-        <source>States outside a local backend were not moved. Check them for sandbox resources before a real run, and run `sandbox reset`.</source>
-        <translation>Zustände außerhalb eines lokalen Backends wurden nicht verschoben. Prüfen Sie sie vor einem echten Lauf auf Sandbox-Ressourcen und führen Sie `sandbox reset` aus.</translation>
-    </message>
-    <message>
         <source>Side effect: %1</source>
         <translation>Nebenwirkung: %1</translation>
     </message>
@@ -10823,10 +10919,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>the image was deleted, but these snapshots remain: %1; delete them in the account</source>
         <translation>das Image wurde gelöscht, diese Snapshots bleiben aber: %1; löschen Sie sie im Konto</translation>
-    </message>
-    <message>
-        <source>the sandbox is not running; start it with `sandbox start`</source>
-        <translation>die Sandbox läuft nicht; starten Sie sie mit `sandbox start`</translation>
     </message>
     <message>
         <source>%1 cannot be created</source>
@@ -10893,10 +10985,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>ein anderer Lauf hat den Zustand nach dem Plan geändert. Planen Sie erneut.</translation>
     </message>
     <message>
-        <source>another checkout applied it in the meantime. Run `state sync`.</source>
-        <translation>ein anderer Checkout hat es inzwischen angewendet. Führen Sie `state sync` aus.</translation>
-    </message>
-    <message>
         <source>meta-state has the result, but the backend&apos;s copy for other checkouts does not. Apply again from here. Cause: %1</source>
         <translation>Der Meta-Zustand enthält das Ergebnis, die Kopie im Backend für andere Checkouts aber nicht. Wenden Sie von hier aus erneut an. Ursache: %1</translation>
     </message>
@@ -10937,10 +11025,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 wird nicht angewendet: %2</translation>
     </message>
     <message>
-        <source>Pull the latest commit. If that does not help, update meta-state with `cs-image-system state sync`, which changes no resource.</source>
-        <translation>Holen Sie den neuesten Commit. Wenn das nicht hilft, aktualisieren Sie den Meta-Zustand mit `cs-image-system state sync`; das ändert keine Ressource.</translation>
-    </message>
-    <message>
         <source>Update meta-state</source>
         <translation>Meta-Zustand aktualisieren</translation>
     </message>
@@ -10951,10 +11035,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>The sandbox shares its states with no other checkout.</source>
         <translation>Die Sandbox teilt ihre Zustände mit keinem anderen Checkout.</translation>
-    </message>
-    <message>
-        <source>The backend settings have errors. Run `validate` to see them.</source>
-        <translation>Die Backend-Einstellungen enthalten Fehler. `validate` zeigt sie an.</translation>
     </message>
     <message>
         <source>No builder has a backend that stores meta-state. A stateless backend needs a `lease_store` for that.</source>
@@ -10999,10 +11079,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>warning: cannot switch off termination protection for %1: %2. Switch it off in the EC2 console before you remove the instance.</source>
         <translation>Warnung: Der Terminierungsschutz für %1 kann nicht ausgeschaltet werden: %2. Schalten Sie ihn in der EC2-Konsole aus, bevor Sie die Instanz entfernen.</translation>
-    </message>
-    <message>
-        <source>apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `cs-image-system apply`.</source>
-        <translation>apply-check: Der Plan ist verschlüsselt und `gate_guards` ist aus, daher kann ein Skript nicht erkennen, ob er veraltet ist. Verwenden Sie `cs-image-system apply`.</translation>
     </message>
     <message>
         <source>apply-check: TF_DATA_DIR is set, so root modules would share one backend setting. Run `unset TF_DATA_DIR` and try again.</source>
@@ -11051,10 +11127,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>The state bucket %1 is kept because it is not empty. Everything else was removed. To remove it too, empty it, including old versions, and run this command again.</source>
         <translation>Der Zustands-Bucket %1 bleibt erhalten, weil er nicht leer ist. Alles andere wurde entfernt. Um auch ihn zu entfernen, leeren Sie ihn samt alten Versionen und führen Sie diesen Befehl erneut aus.</translation>
-    </message>
-    <message>
-        <source>These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance with an encrypted one; the files on the old one are lost.</source>
-        <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: %1. `replace NAME` startet eine neue Instanz mit einem verschlüsselten; die Dateien auf dem alten gehen verloren.</translation>
     </message>
     <message>
         <source>%1 is not empty and holds no unfinished self-test. Choose another directory with --dir.</source>
@@ -11129,20 +11201,8 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1: Instanzen in der Sandbox sind simuliert, daher ist keine Anmeldung möglich</translation>
     </message>
     <message>
-        <source>connect: instance &apos;%1&apos; (%2) is %3, not running; run `cs-image-system start %1`</source>
-        <translation>connect: Die Instanz &apos;%1&apos; (%2) läuft nicht, sondern hat den Zustand %3; führen Sie `cs-image-system start %1` aus</translation>
-    </message>
-    <message>
         <source>instance &apos;%1&apos; is not declared</source>
         <translation>die Instanz &apos;%1&apos; ist nicht deklariert</translation>
-    </message>
-    <message>
-        <source>instance &apos;%1&apos; has not been launched; run `cs-image-system apply` first</source>
-        <translation>die Instanz &apos;%1&apos; wurde noch nicht gestartet; führen Sie zuerst `cs-image-system apply` aus</translation>
-    </message>
-    <message>
-        <source>If another checkout replaced it, pull or run `cs-image-system state sync`.</source>
-        <translation>Wenn ein anderer Checkout sie ersetzt hat, holen Sie dessen Commits oder führen Sie `cs-image-system state sync` aus.</translation>
     </message>
     <message>
         <source>instance %1 was terminated in the meantime</source>
@@ -11185,10 +11245,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 wurde geschrieben. Fügen Sie diese Zeile einmal am Anfang von ~/.ssh/config ein:</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; is stopped, and could mistake the restored storage &apos;%2&apos; for its original when it boots. Run `start %1`, and apply again.</source>
-        <translation>Die Instanz „%1“ ist gestoppt und könnte beim Start den wiederhergestellten Speicher „%2“ mit dem Original verwechseln. Führen Sie `start %1` aus, und wenden Sie erneut an.</translation>
-    </message>
-    <message>
         <source>Update instance %1 (%2): %3</source>
         <translation>Instanz %1 (%2) aktualisieren: %3</translation>
     </message>
@@ -11229,10 +11285,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Ob die Rolle %1 existiert, wurde nicht geprüft: %2</translation>
     </message>
     <message>
-        <source>%1 needs the role %2. Run `bootstrap` to create it, and apply again.</source>
-        <translation>%1 benötigt die Rolle %2. Legen Sie sie mit `bootstrap` an, und wenden Sie erneut an.</translation>
-    </message>
-    <message>
         <source>no running instance needs an update</source>
         <translation>keine laufende Instanz benötigt eine Aktualisierung</translation>
     </message>
@@ -11255,10 +11307,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Storage &apos;%1&apos; is %2, so it has no volume.</source>
         <translation>Der Speicher „%1“ ist %2 und hat daher kein Volume.</translation>
-    </message>
-    <message>
-        <source>Meta-state has no volume ID for storage &apos;%1&apos;. Run `apply` to record it.</source>
-        <translation>Der Meta-Zustand enthält keine Volume-ID für den Speicher „%1“. Führen Sie `apply` aus, um sie aufzuzeichnen.</translation>
     </message>
     <message>
         <source>Started snapshot %1. It continues in AWS if you stop waiting.</source>
@@ -11413,10 +11461,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Das nächste Anwenden startet neue Instanzen aus den neuesten Builds.</translation>
     </message>
     <message>
-        <source>Still on an older AMI: %1. Use `upgrade instance NAME`, then apply.</source>
-        <translation>Noch auf einem älteren AMI: %1. Verwenden Sie `upgrade instance NAME` und wenden Sie dann an.</translation>
-    </message>
-    <message>
         <source>Bake complete (simulated). %1</source>
         <translation>Backen abgeschlossen (simuliert). %1</translation>
     </message>
@@ -11441,20 +11485,12 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>&apos;%1&apos; gehört nicht zu den Images, die gebacken werden können: %2</translation>
     </message>
     <message>
-        <source>%1: %2 (see `validate`)</source>
-        <translation>%1: %2 (siehe `validate`)</translation>
-    </message>
-    <message>
         <source>Resources of a bake are left in AWS; see above.</source>
         <translation>Ressourcen eines Backvorgangs bleiben in AWS zurück; siehe oben.</translation>
     </message>
     <message>
         <source>dispose: nothing is deleted, because the backend of %1 cannot be read: %2</source>
         <translation>dispose: Es wird nichts gelöscht, weil das Backend von %1 nicht gelesen werden kann: %2</translation>
-    </message>
-    <message>
-        <source>its settings are invalid; run `validate`</source>
-        <translation>seine Einstellungen sind ungültig; führen Sie `validate` aus</translation>
     </message>
     <message>
         <source>Nothing is deleted, because it is unknown what uses the builds.</source>
@@ -11527,10 +11563,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Cannot read storage &apos;%1&apos;: %2</source>
         <translation>Speicher &apos;%1&apos; kann nicht gelesen werden: %2</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; was applied but does not exist. If another checkout removed it, pull or run `cs-image-system state sync`.</source>
-        <translation>Speicher &apos;%1&apos; wurde angewendet, existiert aber nicht. Wenn ein anderer Checkout ihn entfernt hat, holen Sie die Änderungen oder führen Sie `cs-image-system state sync` aus.</translation>
     </message>
     <message>
         <source>Cannot list the snapshots: %1</source>
@@ -11613,10 +11645,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Der EC2-Endpunkt liegt auf diesem Computer, daher würde Packer eine erfundene Adresse kontaktieren. Verwenden Sie --target sandbox.</translation>
     </message>
     <message>
-        <source>The sandbox has no endpoint on this computer. Restart it with `sandbox stop`.</source>
-        <translation>Die Sandbox hat keinen Endpunkt auf diesem Computer. Starten Sie sie mit `sandbox stop` neu.</translation>
-    </message>
-    <message>
         <source>Baking needs Packer 1.9 or later (%1). Install it from https://developer.hashicorp.com/packer/install, or with `micromamba install -c conda-forge packer`.</source>
         <translation>Zum Backen wird Packer 1.9 oder neuer benötigt (%1). Installieren Sie es von https://developer.hashicorp.com/packer/install oder mit `micromamba install -c conda-forge packer`.</translation>
     </message>
@@ -11635,10 +11663,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Cannot create a private temporary directory. Set XDG_RUNTIME_DIR or TMPDIR to one that you can write.</source>
         <translation>Ein privates temporäres Verzeichnis kann nicht angelegt werden. Setzen Sie XDG_RUNTIME_DIR oder TMPDIR auf ein beschreibbares Verzeichnis.</translation>
-    </message>
-    <message>
-        <source>A speculative plan needs a `generation_directory` inside the project. Change that setting, or run `plan`.</source>
-        <translation>Ein spekulativer Plan braucht ein `generation_directory` innerhalb des Projekts. Ändern Sie diese Einstellung oder führen Sie `plan` aus.</translation>
     </message>
     <message>
         <source>Add %1 to the Okta names of instance %2 after the apply</source>
@@ -11691,14 +11715,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Cannot remove %1. Check its directory&apos;s permissions.</source>
         <translation>%1 kann nicht entfernt werden. Prüfen Sie die Berechtigungen des Verzeichnisses.</translation>
-    </message>
-    <message>
-        <source>tfmodules/ is missing, but this project has run before. Restore the directory, or use this version&apos;s modules with `cs-image-system upgrade-modules --write`.</source>
-        <translation>tfmodules/ fehlt, aber dieses Projekt wurde schon ausgeführt. Stellen Sie das Verzeichnis wieder her, oder verwenden Sie mit `cs-image-system upgrade-modules --write` die Module dieser Version.</translation>
-    </message>
-    <message>
-        <source>A dry run does not create tfmodules/. Create it with `cs-image-system upgrade-modules --write`.</source>
-        <translation>Ein Probelauf erstellt tfmodules/ nicht. Erstellen Sie es mit `cs-image-system upgrade-modules --write`.</translation>
     </message>
     <message>
         <source>Cannot create %1. Check the permissions and the free space.</source>
@@ -11765,10 +11781,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Probelauf, keine Verbindung</translation>
     </message>
     <message>
-        <source>warning: meta-state has records that sandbox runs of an older version wrote. Move them with `cs-image-system sandbox move-records`.</source>
-        <translation>Warnung: Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version. Verschieben Sie sie mit `cs-image-system sandbox move-records`.</translation>
-    </message>
-    <message>
         <source>state query: %1</source>
         <translation>Zustandsabfrage: %1</translation>
     </message>
@@ -11817,20 +11829,8 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Der Speicher „%2“ soll aus %1 wiederhergestellt werden. Wenden Sie das zuerst an oder löschen Sie seine `snapshot_id`.</translation>
     </message>
     <message>
-        <source>The volume of storage &apos;%1&apos; no longer exists. To restore it, run `undelete storage %1 --snapshot %2`.</source>
-        <translation>Das Volume des Speichers „%1“ existiert nicht mehr. Stellen Sie es mit `undelete storage %1 --snapshot %2` wieder her.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%1&apos; is declared. The next apply restores it from %2. A root volume has partitions, so attach it in the EC2 console and mount it yourself.</source>
         <translation>Der Speicher „%1“ ist deklariert. Das nächste Anwenden stellt ihn aus %2 wieder her. Ein Root-Volume hat Partitionen; schließen Sie es daher in der EC2-Konsole an und binden Sie es selbst ein.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the snapshots that `snapshot list` shows. Nothing was deleted.</source>
-        <translation>%1 gehört nicht zu den Snapshots, die `snapshot list` zeigt. Es wurde nichts gelöscht.</translation>
-    </message>
-    <message>
-        <source>The volume of storage &apos;%1&apos; no longer exists, so %2 may be its only copy. Run `state sync`, or restore or remove the storage first.</source>
-        <translation>Das Volume des Speichers „%1“ existiert nicht mehr, daher ist %2 vielleicht die einzige Kopie. Führen Sie `state sync` aus, oder stellen Sie den Speicher zuerst wieder her oder entfernen Sie ihn.</translation>
     </message>
     <message>
         <source>Delete %1? This cannot be undone.</source>
@@ -11847,18 +11847,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2, taken at %3.</source>
         <translation>Der Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus dem Snapshot %2 vom %3 wieder her.</translation>
-    </message>
-    <message>
-        <source>Restored &apos;%1&apos; in %2. Run `plan` to check that nothing changes.</source>
-        <translation>„%1“ wurde in %2 wiederhergestellt. Prüfen Sie mit `plan`, dass sich nichts ändert.</translation>
-    </message>
-    <message>
-        <source>No removal of instance &apos;%1&apos; is pending. If it was terminated, declare it again; `snapshot list %1` shows the snapshots of its root volume.</source>
-        <translation>Für die Instanz „%1“ steht keine Löschung aus. Wenn sie beendet wurde, deklarieren Sie sie erneut; `snapshot list %1` zeigt die Snapshots ihres Root-Volumes.</translation>
-    </message>
-    <message>
-        <source>Snapshots do not expire; `snapshot delete ID` deletes one. Their cost is an upper limit, because AWS bills only the blocks in use.</source>
-        <translation>Snapshots verfallen nicht; `snapshot delete ID` löscht einen. Ihre Kosten sind eine Obergrenze, weil AWS nur belegte Blöcke berechnet.</translation>
     </message>
     <message>
         <source>Not checked: recovery points of file systems in AWS Backup.</source>
@@ -11945,14 +11933,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>„%1“ ist weder deklariert noch bereitgestellt. Prüfen Sie den Namen und --target.</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is both a storage and an instance. Run `remove storage %1` or `remove instance %1`.</source>
-        <translation>„%1“ ist sowohl ein Speicher als auch eine Instanz. Führen Sie `remove storage %1` oder `remove instance %1` aus.</translation>
-    </message>
-    <message>
-        <source>Meta-state has no resource to keep for %1. Check --target. If another checkout applied it, run `state sync` first.</source>
-        <translation>Der Meta-Zustand kennt für %1 keine Ressource, die erhalten bleiben könnte. Prüfen Sie --target. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie zuerst `state sync` aus.</translation>
-    </message>
-    <message>
         <source>Removed %1 in %2.</source>
         <translation>%1 wurde in %2 entfernt.</translation>
     </message>
@@ -11963,10 +11943,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>The next apply deletes %1.</source>
         <translation>Das nächste Anwenden löscht %1.</translation>
-    </message>
-    <message>
-        <source>Meta-state has no resource for it. If another checkout applied it, run `state sync` and then this command again.</source>
-        <translation>Der Meta-Zustand kennt dafür keine Ressource. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie `state sync` und dann diesen Befehl erneut aus.</translation>
     </message>
     <message>
         <source>The project&apos;s ID is %1 already. Pass a new one.</source>
@@ -12029,10 +12005,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>%1 neu starten? Das beendet alle Sitzungen und Programme. Alle Datenträger bleiben erhalten.</translation>
     </message>
     <message>
-        <source>Instance %1 is %2, so it cannot reboot. Use `start`.</source>
-        <translation>Die Instanz %1 ist %2 und kann daher nicht neu starten. Verwenden Sie `start`.</translation>
-    </message>
-    <message>
         <source>%1 holds the data of storage &apos;%2&apos;, which has no volume now. Restore or remove that storage first.</source>
         <translation>%1 enthält die Daten des Speichers „%2“, der derzeit kein Volume hat. Stellen Sie diesen Speicher zuerst wieder her oder entfernen Sie ihn.</translation>
     </message>
@@ -12041,16 +12013,8 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Der Eintrag stammt aus dem neuesten Commit, der ihn enthält.</translation>
     </message>
     <message>
-        <source>The last volume of storage &apos;%1&apos; has no final snapshot. If `snapshot list %1` shows another, pass it with --snapshot.</source>
-        <translation>Vom letzten Volume des Speichers „%1“ gibt es keinen abschließenden Snapshot. Wenn `snapshot list %1` einen anderen zeigt, geben Sie ihn mit --snapshot an.</translation>
-    </message>
-    <message>
         <source>Restored &apos;%1&apos; in %2. The next apply imports its resource.</source>
         <translation>„%1“ wurde in %2 wiederhergestellt. Das nächste Anwenden importiert die Ressource.</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; is no longer managed, so it stays, with its storages and what `bootstrap` created. To include it, first run `undelete instance %1` and apply.</source>
-        <translation>Die Instanz „%1“ wird nicht mehr verwaltet und bleibt daher erhalten, mit ihren Speichern und dem, was `bootstrap` erstellt hat. Um sie einzuschließen, führen Sie zuerst `undelete instance %1` aus und wenden Sie an.</translation>
     </message>
     <message>
         <source>The %1 was kept in AWS, and is no longer managed. To delete it, first run `%2` and apply.</source>
@@ -12073,14 +12037,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Warten auf die Instanz %1: %2</translation>
     </message>
     <message>
-        <source>%1. It stays unconfirmed; see `console-log %2` and `validate --account`.</source>
-        <translation>%1. Sie bleibt unbestätigt; siehe `console-log %2` und `validate --account`.</translation>
-    </message>
-    <message>
-        <source>its userdata failed (%1). It runs only once; see `console-log %2`, and use `replace %2` to run it again.</source>
-        <translation>ihr userdata ist fehlgeschlagen (%1). Es läuft nur einmal; siehe `console-log %2`. Mit `replace %2` läuft es erneut.</translation>
-    </message>
-    <message>
         <source>Renamed &apos;%1&apos; to &apos;%2&apos; in %3. The account keeps its uid and its files.</source>
         <translation>„%1“ wurde in %3 in „%2“ umbenannt. Das Konto behält seine UID und seine Dateien.</translation>
     </message>
@@ -12091,14 +12047,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>The next apply replaces instance %1. Its homes and storages are kept; its root volume is not.</source>
         <translation>Das nächste Anwenden ersetzt Instanz %1. Ihre Home-Verzeichnisse und Speicher bleiben erhalten, ihr Root-Volume nicht.</translation>
-    </message>
-    <message>
-        <source>The role %1 does not exist, so the backups or schedules of %2 do not run. Run `bootstrap`, and then `apply`.</source>
-        <translation>Die Rolle %1 existiert nicht, daher laufen die Backups oder Zeitpläne von %2 nicht. Führen Sie `bootstrap` und dann `apply` aus.</translation>
-    </message>
-    <message>
-        <source>The backup policy %1 of storage &apos;%2&apos; is in error (%3), so it takes and deletes no snapshots. Fix the cause, and `apply` to enable it again.</source>
-        <translation>Die Backup-Richtlinie %1 von Speicher „%2“ ist im Fehlerzustand (%3) und erstellt und löscht keine Snapshots. Beheben Sie die Ursache und aktivieren Sie sie mit `apply` wieder.</translation>
     </message>
     <message>
         <source>Cannot check the backups and schedules: %1</source>
@@ -12131,10 +12079,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Wrote to %1: %2</source>
         <translation>Nach %1 geschrieben: %2</translation>
-    </message>
-    <message>
-        <source>Send the directory to the member, and attach the policy from `iam-policy --member` to their IAM user or role.</source>
-        <translation>Senden Sie das Verzeichnis an das Mitglied und hängen Sie die Richtlinie aus `iam-policy --member` an dessen IAM-Benutzer oder -Rolle an.</translation>
     </message>
     <message>
         <source>Not checked: %1</source>
@@ -12257,20 +12201,12 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>%1 ist der Snapshot eines Root-Volumes. Stellen Sie ihn mit --as NAME wieder her.</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; has no active volume to replace. Use `undelete storage %1 --snapshot %2`, or --as NAME.</source>
-        <translation>Der Speicher „%1“ hat kein aktives Volume, das ersetzt werden könnte. Verwenden Sie `undelete storage %1 --snapshot %2` oder --as NAME.</translation>
-    </message>
-    <message>
         <source>The next apply takes a snapshot of storage &apos;%1&apos; (%2), and then replaces its data with %3, taken at %4.</source>
         <translation>Das nächste Anwenden erstellt einen Snapshot des Speichers „%1“ (%2) und ersetzt dann seine Daten durch %3 vom %4.</translation>
     </message>
     <message>
         <source>Until then, removing `snapshot_id` and `replaces_volume` from its entry takes this back.</source>
         <translation>Bis dahin nehmen Sie das zurück, indem Sie `snapshot_id` und `replaces_volume` aus seinem Eintrag entfernen.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; exists. To get earlier data back, use `snapshot list` and `snapshot restore ID`, with --in-place or --as NAME.</source>
-        <translation>Der Speicher „%1“ existiert. Frühere Daten erhalten Sie mit `snapshot list` und `snapshot restore ID`, mit --in-place oder --as NAME.</translation>
     </message>
     <message>
         <source>%1 is stopped, and updates its mounts when it starts</source>
@@ -12311,10 +12247,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>the answer was no</source>
         <translation>die Antwort war Nein</translation>
-    </message>
-    <message>
-        <source>no commit of this checkout has that access, so pull, or confirm it in an `apply` without --yes</source>
-        <translation>kein Commit dieses Checkouts enthält diesen Zugang; holen Sie die Änderungen oder bestätigen Sie es in einem `apply` ohne --yes</translation>
     </message>
     <message>
         <source>This checkout may not know every instance. Apply again after you have pulled.</source>
@@ -12361,10 +12293,6 @@ Type its name to replace it after a snapshot, or press Enter for other choices:<
 Geben Sie seinen Namen ein, um ihn nach einem Snapshot zu ersetzen, oder drücken Sie die Eingabetaste für andere Möglichkeiten:</translation>
     </message>
     <message>
-        <source>--adopt is for an instance that --discard does not name. To keep a storage, run `state import`.</source>
-        <translation>--adopt gilt für eine Instanz, die --discard nicht nennt. Einen Speicher behalten Sie mit `state import`.</translation>
-    </message>
-    <message>
         <source>%1, which a killed apply left for %2, is replaced.</source>
         <translation>%1, von einem abgebrochenen Lauf für %2 hinterlassen, wird ersetzt.</translation>
     </message>
@@ -12395,10 +12323,6 @@ Geben Sie seinen Namen ein, um ihn nach einem Snapshot zu ersetzen, oder drücke
     <message>
         <source>%1: released the lock %2.</source>
         <translation>%1: Die Sperre %2 wurde aufgehoben.</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; is stopped, and would still try to mount &apos;%2&apos; when it boots. Run `start %1`, and apply again.</source>
-        <translation>Die Instanz „%1“ ist gestoppt und würde beim Start noch versuchen, „%2“ einzuhängen. Führen Sie `start %1` aus und wenden Sie erneut an.</translation>
     </message>
     <message>
         <source>Start %1</source>
@@ -12479,10 +12403,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Warten, bis AWS Kapazität für die Instanz %1 hat.</translation>
     </message>
     <message>
-        <source>The next apply re-creates instance &apos;%1&apos; and its volumes in %2. Do not start it before that. To take this back, run `move` with the zone that it is in.</source>
-        <translation>Das nächste Anwenden erstellt die Instanz „%1“ und ihre Volumes in %2 neu. Starten Sie sie vorher nicht. Um das zurückzunehmen, führen Sie `move` mit ihrer jetzigen Zone aus.</translation>
-    </message>
-    <message>
         <source>Instance &apos;%1&apos; is in %2 already.</source>
         <translation>Die Instanz „%1“ ist bereits in %2.</translation>
     </message>
@@ -12523,10 +12443,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Das Projekt hat keine AWS-Instanz namens „%1“.</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; has run since the snapshot of &apos;%2&apos;, so the move would leave data behind. Run `move %1 --zone %3` again.</source>
-        <translation>Die Instanz „%1“ lief seit dem Snapshot von „%2“, daher blieben beim Verschieben Daten zurück. Führen Sie `move %1 --zone %3` erneut aus.</translation>
-    </message>
-    <message>
         <source>bootstrap has finished, but this is left:</source>
         <translation>bootstrap ist fertig, aber Folgendes ist offen:</translation>
     </message>
@@ -12563,12 +12479,236 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Die Sandbox hat keine Rechnung.</translation>
     </message>
     <message>
-        <source>Set `monthly_budget` and `budget_email` under `config`, and run `bootstrap`.</source>
-        <translation>Setzen Sie `monthly_budget` und `budget_email` unter `config` und führen Sie `bootstrap` aus.</translation>
+        <source>Still on an older AMI: %1. Use `%2`, then apply.</source>
+        <translation>Noch auf einem älteren AMI: %1. Verwenden Sie `%2` und wenden Sie dann an.</translation>
     </message>
     <message>
-        <source>The budget does not exist yet. Run `bootstrap`.</source>
-        <translation>Das Budget existiert noch nicht. Führen Sie `bootstrap` aus.</translation>
+        <source>%1: %2 (see `%3`)</source>
+        <translation>%1: %2 (siehe `%3`)</translation>
+    </message>
+    <message>
+        <source>its settings are invalid; run `%1`</source>
+        <translation>seine Einstellungen sind ungültig; führen Sie `%1` aus</translation>
+    </message>
+    <message>
+        <source>The sandbox has no endpoint on this computer. Restart it with `%1`.</source>
+        <translation>Die Sandbox hat keinen Endpunkt auf diesem Computer. Starten Sie sie mit `%1` neu.</translation>
+    </message>
+    <message>
+        <source>connect: instance &apos;%1&apos; (%2) is %3, not running; run `%4`</source>
+        <translation>connect: Die Instanz &apos;%1&apos; (%2) läuft nicht, sondern hat den Zustand %3; führen Sie `%4` aus</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was applied but does not exist. If another checkout removed it, pull or run `%2`.</source>
+        <translation>Speicher &apos;%1&apos; wurde angewendet, existiert aber nicht. Wenn ein anderer Checkout ihn entfernt hat, holen Sie die Änderungen oder führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is not pinned to an AMI. Use `%2`.</source>
+        <translation>Instanz „%1“ ist auf kein AMI festgelegt. Verwenden Sie `%2`.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is being upgraded. To undo that, use `%2`.</source>
+        <translation>Instanz &apos;%1&apos; wird aktualisiert. `%2` macht das rückgängig.</translation>
+    </message>
+    <message>
+        <source>If another checkout replaced it, pull or run `%1`.</source>
+        <translation>Wenn ein anderer Checkout sie ersetzt hat, holen Sie dessen Commits oder führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; has not been launched in AWS, only in the sandbox; use --target sandbox</source>
+        <translation>Instanz &apos;%1&apos; wurde nicht in AWS gestartet, nur in der Sandbox; verwenden Sie --target sandbox</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; has not been launched; run `%2` first</source>
+        <translation>die Instanz &apos;%1&apos; wurde noch nicht gestartet; führen Sie zuerst `%2` aus</translation>
+    </message>
+    <message>
+        <source>%1. It stays unconfirmed; see `%2` and `%3`.</source>
+        <translation>%1. Sie bleibt unbestätigt; siehe `%2` und `%3`.</translation>
+    </message>
+    <message>
+        <source>its userdata failed (%1). It runs only once; see `%2`, and use `%3` to run it again.</source>
+        <translation>ihr userdata ist fehlgeschlagen (%1). Es läuft nur einmal; siehe `%2`. Mit `%3` läuft es erneut.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is stopped, and could mistake the restored storage &apos;%2&apos; for its original when it boots. Run `%3`, and apply again.</source>
+        <translation>Die Instanz „%1“ ist gestoppt und könnte beim Start den wiederhergestellten Speicher „%2“ mit dem Original verwechseln. Führen Sie `%3` aus, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>Instance %1 is %2, so it cannot reboot. Use `%3`.</source>
+        <translation>Die Instanz %1 ist %2 und kann daher nicht neu starten. Verwenden Sie `%3`.</translation>
+    </message>
+    <message>
+        <source>The role %1 does not exist, so the backups or schedules of %2 do not run. Run `%3`, and then `%4`.</source>
+        <translation>Die Rolle %1 existiert nicht, daher laufen die Backups oder Zeitpläne von %2 nicht. Führen Sie `%3` und dann `%4` aus.</translation>
+    </message>
+    <message>
+        <source>The backup policy %1 of storage &apos;%2&apos; is in error (%3), so it takes and deletes no snapshots. Fix the cause, and run `%4` to enable it again.</source>
+        <translation>Die Sicherungsrichtlinie %1 von Speicher &apos;%2&apos; ist fehlerhaft (%3) und erstellt und löscht daher keine Snapshots. Beheben Sie die Ursache und führen Sie `%4` aus, um sie wieder zu aktivieren.</translation>
+    </message>
+    <message>
+        <source>Meta-state has no volume ID for storage &apos;%1&apos;. Run `%2` to record it.</source>
+        <translation>Der Meta-Zustand enthält keine Volume-ID für den Speicher „%1“. Führen Sie `%2` aus, um sie aufzuzeichnen.</translation>
+    </message>
+    <message>
+        <source>The volume of storage &apos;%1&apos; no longer exists. To restore it, run `%2`.</source>
+        <translation>Das Volume des Speichers „%1“ existiert nicht mehr. Stellen Sie es mit `%2` wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; has no active volume to replace. Use `%2`, or --as NAME.</source>
+        <translation>Der Speicher „%1“ hat kein aktives Volume, das ersetzt werden könnte. Verwenden Sie `%2` oder --as NAME.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the snapshots that `%2` shows. Nothing was deleted.</source>
+        <translation>%1 gehört nicht zu den Snapshots, die `%2` zeigt. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>The volume of storage &apos;%1&apos; no longer exists, so %2 may be its only copy. Run `%3`, or restore or remove the storage first.</source>
+        <translation>Das Volume des Speichers „%1“ existiert nicht mehr, daher ist %2 vielleicht die einzige Kopie. Führen Sie `%3` aus, oder stellen Sie den Speicher zuerst wieder her oder entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>ssh-config: warning: the project has no user &apos;%1&apos;</source>
+        <translation>ssh-config: Warnung: Das Projekt hat keinen Benutzer &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>Send the directory to the member, and attach the policy from `%1` to their IAM user or role.</source>
+        <translation>Senden Sie das Verzeichnis an das Mitglied und hängen Sie die Richtlinie aus `%1` an dessen IAM-Benutzer oder -Rolle an.</translation>
+    </message>
+    <message>
+        <source>The last volume of storage &apos;%1&apos; has no final snapshot. If `%2` shows another, pass it with --snapshot.</source>
+        <translation>Vom letzten Volume des Speichers „%1“ gibt es keinen abschließenden Snapshot. Wenn `%2` einen anderen zeigt, geben Sie ihn mit --snapshot an.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; exists. To get earlier data back, use `%2` and `%3`, or --as NAME instead of --in-place.</source>
+        <translation>Speicher &apos;%1&apos; existiert. Frühere Daten erhalten Sie mit `%2` und `%3` zurück, oder mit --as NAME statt --in-place.</translation>
+    </message>
+    <message>
+        <source>Restored &apos;%1&apos; in %2. Run `%3` to check that nothing changes.</source>
+        <translation>„%1“ wurde in %2 wiederhergestellt. Prüfen Sie mit `%3`, dass sich nichts ändert.</translation>
+    </message>
+    <message>
+        <source>No removal of instance &apos;%1&apos; is pending. If it was terminated, declare it again; `%2` shows the snapshots of its root volume.</source>
+        <translation>Für die Instanz „%1“ steht keine Löschung aus. Wenn sie beendet wurde, deklarieren Sie sie erneut; `%2` zeigt die Snapshots ihres Root-Volumes.</translation>
+    </message>
+    <message>
+        <source>The next apply re-creates instance &apos;%1&apos; and its volumes in %2. Do not start it before that. To take this back, run `%3` with the zone that it is in.</source>
+        <translation>Das nächste Anwenden erstellt die Instanz „%1“ und ihre Volumes in %2 neu. Starten Sie sie vorher nicht. Um das zurückzunehmen, führen Sie `%3` mit ihrer jetzigen Zone aus.</translation>
+    </message>
+    <message>
+        <source>AWS no longer lists instance %1, which may have run since the snapshot of &apos;%2&apos;. Run `%3` again, so that no data stays behind.</source>
+        <translation>AWS führt Instanz %1 nicht mehr auf; sie kann seit dem Snapshot von &apos;%2&apos; gelaufen sein. Führen Sie `%3` erneut aus, damit keine Daten zurückbleiben.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; has run since the snapshot of &apos;%2&apos;, so the move would leave data behind. Run `%3` again.</source>
+        <translation>Die Instanz „%1“ lief seit dem Snapshot von „%2“, daher blieben beim Verschieben Daten zurück. Führen Sie `%3` erneut aus.</translation>
+    </message>
+    <message>
+        <source>no commit of this checkout has that access, so pull, or confirm it by running `%1` without --yes</source>
+        <translation>kein Commit dieses Checkouts hat diesen Zugang; holen Sie die Änderungen, oder bestätigen Sie es, indem Sie `%1` ohne --yes ausführen</translation>
+    </message>
+    <message>
+        <source>apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `%1`.</source>
+        <translation>apply-check: Der Plan ist verschlüsselt und `gate_guards` ist aus, daher kann ein Skript nicht erkennen, ob er veraltet ist. Verwenden Sie `%1`.</translation>
+    </message>
+    <message>
+        <source>another checkout applied it in the meantime. Run `%1`.</source>
+        <translation>ein anderer Checkout hat es inzwischen angewendet. Führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>base-image does not bake, and these builds are due: %1. Run `%2` first.</source>
+        <translation>base-image erstellt keine Images, und diese Builds sind fällig: %1. Führen Sie zuerst `%2` aus.</translation>
+    </message>
+    <message>
+        <source>--adopt is for an instance that --discard does not name. To keep a storage, run `%1`.</source>
+        <translation>--adopt gilt für eine Instanz, die --discard nicht nennt. Einen Speicher behalten Sie mit `%1`.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is stopped, and would still try to mount &apos;%2&apos; when it boots. Run `%3`, and apply again.</source>
+        <translation>Die Instanz „%1“ ist gestoppt und würde beim Start noch versuchen, „%2“ einzuhängen. Führen Sie `%3` aus und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>These instances have an unencrypted root volume: %1. `%2` launches a new instance with an encrypted one; the files on the old one are lost.</source>
+        <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: %1. `%2` startet eine neue Instanz mit einem verschlüsselten; die Dateien auf dem alten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>warning: meta-state has records that sandbox runs of an older version wrote. Move them with `%1`.</source>
+        <translation>Warnung: Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version. Verschieben Sie sie mit `%1`.</translation>
+    </message>
+    <message>
+        <source>Snapshots do not expire; `%1` deletes one. Their cost is an upper limit, because AWS bills only the blocks in use.</source>
+        <translation>Snapshots verfallen nicht; `%1` löscht einen. Ihre Kosten sind eine Obergrenze, weil AWS nur belegte Blöcke berechnet.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is no longer managed, so it stays, with its storages and what `bootstrap` created. To include it, first run `%2` and apply.</source>
+        <translation>Die Instanz „%1“ wird nicht mehr verwaltet und bleibt daher erhalten, mit ihren Speichern und dem, was `bootstrap` erstellt hat. Um sie einzuschließen, führen Sie zuerst `%2` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>Pull the latest commit. If that does not help, update meta-state with `%1`, which changes no resource.</source>
+        <translation>Holen Sie den neuesten Commit. Wenn das nicht hilft, aktualisieren Sie den Meta-Zustand mit `%1`; das ändert keine Ressource.</translation>
+    </message>
+    <message>
+        <source>%1 needs the role %2. Run `%3` to create it, and apply again.</source>
+        <translation>%1 benötigt die Rolle %2. Legen Sie sie mit `%3` an, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>To sign in, run `%1`. Without an account, add --target sandbox.</source>
+        <translation>Führen Sie `%1` aus, um sich anzumelden. Ohne Konto ergänzen Sie --target sandbox.</translation>
+    </message>
+    <message>
+        <source>A speculative plan needs a `generation_directory` inside the project. Change that setting, or run `%1`.</source>
+        <translation>Ein spekulativer Plan braucht ein `generation_directory` innerhalb des Projekts. Ändern Sie diese Einstellung oder führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>The account is ready.</source>
+        <translation>Das Konto ist bereit.</translation>
+    </message>
+    <message>
+        <source>The account is ready. Next: %1</source>
+        <translation>Das Konto ist bereit. Weiter mit: %1</translation>
+    </message>
+    <message>
+        <source>Meta-state has no resource to keep for %1. Check --target. If another checkout applied it, run `%2` first.</source>
+        <translation>Der Meta-Zustand kennt für %1 keine Ressource, die erhalten bleiben könnte. Prüfen Sie --target. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie zuerst `%2` aus.</translation>
+    </message>
+    <message>
+        <source>Meta-state has no resource for it. If another checkout applied it, run `%1` and then this command again.</source>
+        <translation>Der Meta-Zustand kennt dafür keine Ressource. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie `%1` und dann diesen Befehl erneut aus.</translation>
+    </message>
+    <message>
+        <source>tfmodules/ is missing, but this project has run before. Restore the directory, or use this version&apos;s modules with `%1`.</source>
+        <translation>tfmodules/ fehlt, aber dieses Projekt wurde schon ausgeführt. Stellen Sie das Verzeichnis wieder her, oder verwenden Sie mit `%1` die Module dieser Version.</translation>
+    </message>
+    <message>
+        <source>A dry run does not create tfmodules/. Create it with `%1`.</source>
+        <translation>Ein Probelauf erstellt tfmodules/ nicht. Erstellen Sie es mit `%1`.</translation>
+    </message>
+    <message>
+        <source>Set `monthly_budget` and `budget_email` under `config`, and run `%1`.</source>
+        <translation>Setzen Sie `monthly_budget` und `budget_email` unter `config` und führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>The budget does not exist yet. Run `%1`.</source>
+        <translation>Das Budget existiert noch nicht. Führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>Restore account_id, or start over with `%1`.</source>
+        <translation>Setzen Sie account_id zurück oder beginnen Sie mit `%1` neu.</translation>
+    </message>
+    <message>
+        <source>release refused: meta-state has image tests that the sandbox simulated. Run `%1` first.</source>
+        <translation>Freigabe abgelehnt: Der Meta-Zustand enthält von der Sandbox simulierte Image-Tests. Führen Sie zuerst `%1` aus.</translation>
+    </message>
+    <message>
+        <source>States outside a local backend were not moved. Check them for sandbox resources before a real run, and run `%1`.</source>
+        <translation>Zustände außerhalb eines lokalen Backends wurden nicht verschoben. Prüfen Sie sie vor einem echten Lauf auf Sandbox-Ressourcen und führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>the sandbox is not running; start it with `%1`</source>
+        <translation>die Sandbox läuft nicht; starten Sie sie mit `%1`</translation>
+    </message>
+    <message>
+        <source>The backend settings have errors. Run `%1` to see them.</source>
+        <translation>Die Backend-Einstellungen enthalten Fehler. `%1` zeigt sie an.</translation>
     </message>
 </context>
 <context>
@@ -12580,10 +12720,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>its state is missing, older than the last apply, or of another lineage. Check the backend settings, and run `plan` for details.</source>
-        <translation>sein Zustand fehlt, ist älter als der letzte Apply oder hat eine andere Lineage. Prüfen Sie die Backend-Einstellungen; `plan` nennt Einzelheiten.</translation>
     </message>
     <message>
         <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout: it was restored from a backup or edited. If that was a mistake, restore the newer one.</source>
@@ -12604,6 +12740,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>meta-state is behind the backend of &apos;%1&apos;.</source>
         <translation>Der Meta-Zustand ist älter als das Backend von &apos;%1&apos;.</translation>
+    </message>
+    <message>
+        <source>its state is missing, older than the last apply, or of another lineage. Check the backend settings, and run `%1` for details.</source>
+        <translation>sein Zustand fehlt, ist älter als der letzte Apply oder hat eine andere Lineage. Prüfen Sie die Backend-Einstellungen; `%1` nennt Einzelheiten.</translation>
     </message>
 </context>
 <context>
@@ -12927,12 +13067,12 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>%1: `%2` wird nicht mehr unterstützt: %3.</translation>
     </message>
     <message>
-        <source>Generated from the schema. Keys marked * are required. A list of one word needs no brackets.</source>
-        <translation>Aus dem Schema generiert. Mit * markierte Schlüssel sind erforderlich. Eine Liste aus einem Wort braucht keine Klammern.</translation>
-    </message>
-    <message>
         <source>Changes how runs are carried out</source>
         <translation>Ändert, wie Läufe ausgeführt werden</translation>
+    </message>
+    <message>
+        <source>This page is generated from the schema. Keys marked * are required, and keys marked † cannot be encrypted. A list of one word needs no brackets.</source>
+        <translation>Diese Seite wird aus dem Schema erzeugt. Schlüssel mit * sind erforderlich, und Schlüssel mit † lassen sich nicht verschlüsseln. Eine Liste aus einem Wort braucht keine Klammern.</translation>
     </message>
 </context>
 <context>
@@ -18070,10 +18210,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Datensatzablage in Bucket %1 ist nicht lesbar: %2</translation>
     </message>
     <message>
-        <source>The record store %1 does not exist. Create the directory, or use s3://BUCKET/PREFIX.</source>
-        <translation>Die Datensatzablage %1 existiert nicht. Erstellen Sie das Verzeichnis oder verwenden Sie s3://BUCKET/PREFIX.</translation>
-    </message>
-    <message>
         <source>Waiting for another run of this estate on this computer</source>
         <translation>Warte auf einen anderen Lauf dieses Bestands auf diesem Computer</translation>
     </message>
@@ -18490,10 +18626,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1: kann nicht gelöscht werden</translation>
     </message>
     <message>
-        <source>Cannot keep the files that the apply wrote. Make these writable and apply again:</source>
-        <translation>Die Dateien, die beim Anwenden geschrieben wurden, können nicht übernommen werden. Machen Sie diese beschreibbar und wenden Sie erneut an:</translation>
-    </message>
-    <message>
         <source>%1 is forbidden by the %2 of bucket %3, which has AWS&apos;s default values and is not deleted without a record. Declare it with the values that you want.</source>
         <translation>%1 wird durch %2 des Buckets %3 verboten. Diese Einstellung hat die Standardwerte von AWS und wird ohne Datensatz nicht gelöscht. Deklarieren Sie sie mit den gewünschten Werten.</translation>
     </message>
@@ -18688,6 +18820,50 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Some instances of %1 only get new ownership tags, which would trigger a replacement too. Apply the rename or import first, and the other changes afterwards.</source>
         <translation>Einige Instanzen von %1 erhalten nur neue Besitz-Tags, was ebenfalls eine Ersetzung auslösen würde. Wenden Sie zuerst die Umbenennung oder den Import an und danach die übrigen Änderungen.</translation>
+    </message>
+    <message>
+        <source>%1 has no tags, and its `%2` does not identify it. To keep it as it is, add --init-records to this import.</source>
+        <translation>%1 hat keine Tags, und `%2` identifiziert die Ressource nicht. Um sie unverändert zu behalten, ergänzen Sie diesen Import um --init-records.</translation>
+    </message>
+    <message>
+        <source>Alternatively, set `%1` in its block.</source>
+        <translation>Oder setzen Sie `%1` in ihrem Block.</translation>
+    </message>
+    <message>
+        <source>%1: OpenTofu replaces it if its block has another prefix. To keep it, set `%2`.</source>
+        <translation>%1: OpenTofu ersetzt die Ressource, wenn ihr Block ein anderes Präfix hat. Um sie zu behalten, setzen Sie `%2`.</translation>
+    </message>
+    <message>
+        <source>%1: OpenTofu removes the description that identifies it in stateless mode. To keep that, set `%2`.</source>
+        <translation>%1: OpenTofu entfernt die Beschreibung, die die Ressource im zustandslosen Modus identifiziert. Um sie zu behalten, setzen Sie `%2`.</translation>
+    </message>
+    <message>
+        <source>The provider versions are not pinned: %1</source>
+        <translation>Die Provider-Versionen sind nicht festgelegt: %1</translation>
+    </message>
+    <message>
+        <source>The state and the record store have different values for %1. Pass --prefer state if the state is newer, or --prefer records if the store is. The other values are not kept in the store.</source>
+        <translation>Der State und die Datensatzablage haben für %1 verschiedene Werte. Geben Sie --prefer state an, wenn der State neuer ist, sonst --prefer records. Die anderen Werte bleiben nicht in der Ablage.</translation>
+    </message>
+    <message>
+        <source>%1 could miss a file that %2 writes during the apply, because absolute and relative paths lead to different directories. Use path.module instead of abspath() and path.cwd, and a subdirectory as `source_dir`.</source>
+        <translation>%1 könnte eine Datei verfehlen, die %2 beim Anwenden schreibt, weil absolute und relative Pfade in verschiedene Verzeichnisse führen. Verwenden Sie path.module statt abspath() und path.cwd und ein Unterverzeichnis als `source_dir`.</translation>
+    </message>
+    <message>
+        <source>%1 would upload the record store, which can contain secrets. Move %2 out of the uploaded directory.</source>
+        <translation>%1 würde die Datensatzablage hochladen, die Geheimnisse enthalten kann. Verschieben Sie %2 aus dem hochgeladenen Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>%1 would include the record store, which can contain secrets. Add &quot;%2&quot; to its `excludes`.</source>
+        <translation>%1 würde die Datensatzablage einschließen, die Geheimnisse enthalten kann. Ergänzen Sie `excludes` um &quot;%2&quot;.</translation>
+    </message>
+    <message>
+        <source>Cannot keep the files that OpenTofu wrote. Make these writable and try again:</source>
+        <translation>Die Dateien, die OpenTofu geschrieben hat, lassen sich nicht übernehmen. Machen Sie diese beschreibbar und versuchen Sie es erneut:</translation>
+    </message>
+    <message>
+        <source>The record store %1 does not exist. If the estate was applied from another clone, its records are there, because git ignores them: copy that directory to s3://BUCKET/PREFIX, and set `records` to that location in both clones. For a new estate, create the directory.</source>
+        <translation>Die Datensatzablage %1 existiert nicht. Wurde das Estate aus einem anderen Klon angewendet, liegen seine Datensätze dort, weil git sie ignoriert: Kopieren Sie jenes Verzeichnis nach s3://BUCKET/PREFIX und setzen Sie `records` in beiden Klonen auf diesen Ort. Für ein neues Estate erstellen Sie das Verzeichnis.</translation>
     </message>
 </context>
 <context>
@@ -19895,6 +20071,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>a boolean</source>
         <translation>ein Wahrheitswert</translation>
+    </message>
+    <message>
+        <source>`.` is not expected here; two braces start a template, so write {{ &apos;{{&apos; }} to keep them as text</source>
+        <translation>`.` wird hier nicht erwartet; zwei geschweifte Klammern beginnen ein Template, schreiben Sie also {{ &apos;{{&apos; }}, um sie als Text zu behalten</translation>
     </message>
 </context>
 <context>

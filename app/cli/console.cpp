@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/console.h"
+#include "app/cli/jsonoutput.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -12,6 +13,8 @@ namespace {
 
 void write(std::FILE *file, const QByteArray &bytes)
 {
+    if (file == stdout && !JsonOutput::instance().admits(bytes))
+        file = stderr;
     std::fwrite(bytes.constData(), 1, static_cast<size_t>(bytes.size()), file);
     std::fflush(file);
 }
@@ -40,6 +43,7 @@ void printJson(const QJsonArray &array)
 
 void complain(const QString &line)
 {
+    JsonOutput::instance().remember(line.toUtf8() + '\n');
     write(stderr, line.toUtf8() + '\n');
 }
 

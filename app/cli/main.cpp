@@ -3,6 +3,7 @@
 #include "app/cli/commandline.h"
 #include "app/cli/commands/completion.h"
 #include "app/cli/console.h"
+#include "app/cli/jsonoutput.h"
 #include "core/base/plainmessage.h"
 #include "workers/logging/diagnosticlog.h"
 #include "workers/runs/targetkind.h"
@@ -34,6 +35,29 @@ void useUtf8()
     ::setenv("LC_CTYPE", "C.UTF-8", 1);
 }
 
+int runCommand(int argc, char **argv)
+{
+    const auto invocation = csis::cli::parseCommandLine(argc, argv);
+    if (!invocation)
+        return invocation.error();
+    const auto &[command, global] = *invocation;
+    // Everything that reads meta-state, here and in child processes, follows --target.
+    qputenv(csis::runs::targetVariable.data(), csis::runs::targetName(global.target).toUtf8());
+    if (!global.locked)
+        return command->execute(global);
+    const QString cache = qEnvironmentVariable("TF_PLUGIN_CACHE_DIR");
+    if (cache.isEmpty()) {
+        csis::cli::complain(csis::cli::tr("--locked: TF_PLUGIN_CACHE_DIR is not set, so there is no cache to lock"));
+        return csis::cli::exitUsage;
+    }
+    const auto lock = csis::tools::CacheLock::take(cache);
+    if (!lock) {
+        csis::cli::complain(lock.error().message);
+        return lock.error().id == QLatin1StringView("lock.held") ? lockHeld : 1;
+    }
+    return command->execute(global);
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -57,23 +81,9 @@ int main(int argc, char **argv)
     }
     if (const QStringList words = QCoreApplication::arguments(); words.value(1) == csis::providers::hostArgument)
         return csis::providers::hostApply(words.sliced(2));
-    const auto invocation = csis::cli::parseCommandLine(argc, argv);
-    if (!invocation)
-        return invocation.error();
-    const auto &[command, global] = *invocation;
-    // Everything that reads meta-state, here and in child processes, follows --target.
-    qputenv(csis::runs::targetVariable.data(), csis::runs::targetName(global.target).toUtf8());
-    if (!global.locked)
-        return command->execute(global);
-    const QString cache = qEnvironmentVariable("TF_PLUGIN_CACHE_DIR");
-    if (cache.isEmpty()) {
-        csis::cli::complain(csis::cli::tr("--locked: TF_PLUGIN_CACHE_DIR is not set, so there is no cache to lock"));
-        return csis::cli::exitUsage;
-    }
-    const auto lock = csis::tools::CacheLock::take(cache);
-    if (!lock) {
-        csis::cli::complain(lock.error().message);
-        return lock.error().id == QLatin1StringView("lock.held") ? lockHeld : 1;
-    }
-    return command->execute(global);
+    // A usage error needs its document too, so this does not wait for the parser.
+    csis::cli::JsonOutput &json = csis::cli::JsonOutput::instance();
+    if (const QStringList words = QCoreApplication::arguments(); words.mid(0, words.indexOf(u"--")).contains(u"--json"))
+        json.enable();
+    return json.finish(runCommand(argc, argv));
 }

@@ -3,7 +3,9 @@
 #include "app/cli/runconsole.h"
 
 #include "app/cli/console.h"
+#include "app/cli/jsonoutput.h"
 
+#include <QRegularExpression>
 #include <unistd.h>
 
 namespace csis::cli {
@@ -31,6 +33,8 @@ RunConsole::~RunConsole()
 bool RunConsole::open(const QString &destination)
 {
     m_printsEvents = destination == u"-";
+    if (m_printsEvents)
+        JsonOutput::instance().disable();
     if (destination.isEmpty())
         return true;
     const Result<runs::EventSink> sink =
@@ -44,7 +48,17 @@ bool RunConsole::open(const QString &destination)
 
 runs::Channels RunConsole::channels()
 {
-    return {events, {complain, complainRaw}, &answers};
+    if (::isatty(STDERR_FILENO) && qEnvironmentVariableIsEmpty("NO_COLOR"))
+        return {events, {complain, complainRaw}, &answers};
+    // A color code can be split between two pieces of output.
+    const auto withoutColors = [unfinished = QString()](const QString &piece) mutable {
+        static const QRegularExpression code(QStringLiteral(R"(\x1b\[[\d;]*m)"));
+        static const QRegularExpression start(QStringLiteral(R"(\x1b(\[[\d;]*)?\z)"));
+        const QString text = QString(unfinished + piece).remove(code);
+        unfinished = start.match(text).captured();
+        complainRaw(text.chopped(unfinished.size()));
+    };
+    return {events, {complain, withoutColors}, &answers};
 }
 
 void RunConsole::onStop(const std::function<void()> &stop)

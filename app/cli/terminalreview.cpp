@@ -3,9 +3,10 @@
 #include "app/cli/terminalreview.h"
 
 #include "app/cli/console.h"
-#include "app/cli/terminalview.h"
-#include "core/desk/changesummary.h"
+#include "core/base/commandhint.h"
+#include "core/base/text.h"
 #include "core/desk/reviewtext.h"
+#include "core/review/changetext.h"
 #include "workers/desk/reviewfiles.h"
 #include "workers/runs/answers.h"
 
@@ -14,66 +15,227 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
+namespace {
+
+using Color = TerminalView::Color;
+
+QStringList unappliedIn(const desk::Review &review)
+{
+    QStringList titles;
+    for (const desk::SummaryLine &line : review.summary) {
+        if (!line.applied && line.isApplicable)
+            titles.append(desk::ReviewText::item(line.item));
+    }
+    for (const ItemRow &row : itemRowsOf(review))
+        titles.append(row.title);
+    titles.removeDuplicates();
+    return titles;
+}
+
+} // namespace
+
+TerminalReview::TerminalReview(RunConsole &console, const GlobalOptions &global, bool shown)
+    : m_console(console), m_isLive(isForPerson(global) && !console.printsEvents()),
+      m_isShown(m_isLive || (shown && !console.printsEvents()))
+{
+    console.events.add(std::bind_front(&TerminalReview::show, this));
+}
+
+bool TerminalReview::isForPerson(const GlobalOptions &global)
+{
+    return !global.json && !global.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
+}
+
+runs::Channels TerminalReview::channels()
+{
+    runs::Channels channels = m_console.channels();
+    if (m_isShown)
+        channels.console.say = [this](const QString &text) { m_view.message(text); };
+    if (m_isLive)
+        channels.console.output = [](const QString &) {};
+    return channels;
+}
 
 void TerminalReview::show(const events::Event &event)
 {
     m_builder.addEvent(event);
+    if (!m_isShown)
+        return;
     if (const auto *plan = event.as<events::Plan>(); plan && !plan->path.isEmpty())
         m_builder.setPlanDetails(plan->root, desk::readPlanDetails(plan->path));
-    if (const auto *answer = event.as<events::Answer>();
-        answer && answer->answer == events::Answer::Choice::No)
-        m_approval.reset();
-    if (const auto *finished = event.as<events::RunFinished>();
-        finished && finished->exit == 0 && m_builder.started().options.stopsAtGate())
-        printSummary(m_builder.build());
-    if (const auto *question = event.as<events::Ask>(); question && !question->root.isEmpty())
-        ask(*question);
-    else
+    if (m_isLive)
         events::deliver(event, m_view);
+    events::deliver(event, *this);
 }
 
-void TerminalReview::ask(const events::Ask &question)
+void TerminalReview::take(const events::StepsPlanned &planned)
 {
-    const desk::Review review = m_builder.build();
-    if (m_approval && m_approval->cover(question, review) && !m_answers.hasInput()) {
-        m_view.message(tr("%1: its plan is within the change that you approved").arg(question.root));
-        m_answers.approveNext();
+    for (const events::Step &step : planned.steps)
+        m_steps.insert(step.id, step);
+}
+
+void TerminalReview::take(const events::Gate &gate)
+{
+    if (gate.passed() && !gate.unchanged)
+        m_passed.insert(gate.root);
+}
+
+// Without a question, the summary comes before the first step after the gate, which may be a side effect.
+void TerminalReview::take(const events::StepStarted &started)
+{
+    const events::Step step = m_steps.value(started.step);
+    if (!m_builder.started().options.asks() && m_builder.started().options.applies() &&
+        m_passed.remove(step.root))
+        m_summary.showNews(review());
+    for (const ItemRow &row :
+         m_isLive &&step.kind == events::StepKind::Apply ? itemRowsOf(review()) : QList<ItemRow>()) {
+        if (row.root == step.root)
+            m_view.follow(row);
+    }
+}
+
+void TerminalReview::take(const events::Ask &question)
+{
+    if (m_builder.started().kind == events::RunKind::Bootstrap) {
+        m_summary.show(review());
+        m_view.prompt(tr("Apply this plan to account %1 in %2?").arg(m_account.account, m_account.region) +
+                      u" [y/N]"_s);
+    } else if (!m_isLive) {
+        m_summary.showNews(review());
+    } else if (question.id == events::Ask::revocation) {
+        m_view.prompt(question.prompt + u'\n' + tr("Type yes to continue:"));
+    } else if (!question.prompt.isEmpty()) {
+        // Nothing is planned yet, so the notes stand in for the summary.
+        const QStringList notes = review().details;
+        for (const QString &note : notes) {
+            if (!m_view.hasSaid(note))
+                m_view.message(note);
+        }
+        if (question.id == events::Ask::shutdown)
+            m_summary.omitDeletions();
+        m_view.prompt(question.prompt);
+    } else if (!question.root.isEmpty()) {
+        askToApply(question);
+    }
+}
+
+void TerminalReview::take(const events::Answer &answer)
+{
+    if (answer.answer == events::Answer::Choice::No)
+        m_approval.reset();
+}
+
+void TerminalReview::askToApply(const events::Ask &question)
+{
+    const desk::Review now = review();
+    if (m_approval && m_approval->cover(question, now) && !m_console.answers.hasInput()) {
+        m_console.answers.approveNext();
         return;
     }
-    printSummary(review);
-    events::Ask shown = question;
+    m_summary.show(now);
     m_approval.reset();
-    if (::isatty(STDIN_FILENO)) {
-        m_approval.emplace(review);
-        m_approval->cover(question, review);
-        QStringList roots{question.root};
-        for (const desk::SummaryLine &line : review.summary)
-            roots.append(line.applied || !line.isApplicable ? question.root : line.root);
-        roots.removeDuplicates();
-        shown.root = roots.join(u", "_s);
-        if (roots.size() > 1)
-            m_view.message(tr("A later plan asks again if it goes beyond this summary."));
+    if (!::isatty(STDIN_FILENO)) {
+        m_view.prompt(tr("Apply the changes to %1? Type yes to continue:").arg(question.root));
+        return;
     }
-    m_view.take(shown);
+    m_approval.emplace(now);
+    m_approval->cover(question, now);
+    m_view.prompt(std::ranges::all_of(now.summary, &desk::SummaryLine::isPlanned)
+                      ? tr("Apply these changes? Type yes to continue:")
+                      : tr("Apply these changes? A later plan asks again if it goes beyond them. Type yes to "
+                           "continue:"));
 }
 
-void TerminalReview::printSummary(const desk::Review &review)
+void TerminalReview::take(const events::RunFinished &finished)
 {
-    QStringList lines;
-    for (const desk::SummaryLine &line : review.summary) {
-        if (!line.applied)
-            lines.append(desk::ChangeSummary::text(line));
-    }
-    if (lines.isEmpty())
+    const desk::Review now = review();
+    if (m_builder.started().options.stopsAtGate() && (finished.exit == 0 || !now.gates.isEmpty()))
+        m_summary.show(now);
+    showBlocks(now);
+    if (!m_isLive)
         return;
-    lines += review.access;
-    for (const QString &warning : review.warnings)
-        lines.append(tr("Note: %1").arg(warning));
-    lines.append(desk::ReviewText::costSummary(review));
-    m_view.message({});
-    m_view.message(tr("Summary:"));
-    for (const QString &line : std::as_const(lines))
-        m_view.message(u"  "_s + line);
+    if (finished.cancelled == true) {
+        m_view.message(tr("Cancelled. Not applied: %1").arg(unappliedIn(now).join(u", "_s)), Color::Yellow);
+        return;
+    }
+    // An update inside an instance has no resource whose progress could have shown it.
+    for (const desk::ItemChanges &item : now.items) {
+        if (item.applied && item.resources.isEmpty() && now.remaining &&
+            !std::ranges::contains(now.remaining->items, item.item, &events::PendingItem::ref))
+            m_view.message(u"  %1: %2"_s.arg(desk::ReviewText::item(item.item),
+                                             now.sandbox ? tr("done (simulated)") : tr("done")),
+                           Color::Green);
+    }
+    if (now.remaining)
+        m_view.message(review::ChangeText::conclusion(*now.remaining).join(u"\n  "_s),
+                       now.remaining->isEmpty() ? Color::Green : Color::Yellow);
+    // Every block has ended with its own advice.
+    if (finished.exit != 0 && (finished.verdict != events::RunVerdict::Refused || now.blocks.isEmpty()))
+        m_view.showFailure(finished);
+}
+
+void TerminalReview::showBlocks(const desk::Review &review)
+{
+    for (const events::Gate &gate : review.gates) {
+        const auto block =
+            std::ranges::find(review.blocks, gate::messagesOf(gate.blocks), &desk::RunBlock::reasons);
+        if (gate.passed() || block == review.blocks.end())
+            continue;
+        QStringList titles;
+        for (const desk::ItemChanges &item : review.items) {
+            if (item.blocked && item.root == gate.root)
+                titles.append(desk::ReviewText::item(item.item));
+        }
+        m_view.message(titles.isEmpty() ? block->title
+                                        : tr("Blocked by the gate: %1").arg(titles.join(u", "_s)),
+                       Color::Red);
+        // A pipe has the reasons from the gate itself.
+        QStringList lines = (m_isLive ? block->reasons : QStringList()) + block->advice;
+        for (const desk::Remedy &remedy : block->advice.isEmpty() ? block->remedies : QList<desk::Remedy>()) {
+            if (remedy.kind == gate::Remedy::Kind::AllowChange)
+                lines.append(tr("To allow it, run again with --allow-change %1")
+                                 .arg(shellQuote(remedy.arguments.last())));
+        }
+        for (const QString &line : std::as_const(lines))
+            m_view.message(u"  "_s + line);
+    }
+}
+
+bool TerminalReview::hasChanges() const
+{
+    return !unappliedIn(review()).isEmpty();
+}
+
+void TerminalReview::showNextStep(const QStringList &apply)
+{
+    if (!m_isShown)
+        return;
+    const desk::Review now = review();
+    const events::RunSettings &options = m_builder.started().options;
+    const auto created = std::ranges::find_if(now.summary, [](const desk::SummaryLine &line) {
+        return line.applied && line.item.kind == "instances"_L1 && line.action == desk::ReviewAction::Create;
+    });
+    if (!options.plans())
+        m_view.message(
+            tr("The files are generated. To see what would change: %1").arg(commandHint({u"plan"_s})),
+            Color::Bold);
+    else if (options.stopsAtGate() && hasChanges())
+        m_view.message(tr("The gate allows what is planned. To apply it: %1").arg(commandHint(apply)),
+                       Color::Bold);
+    else if (options.stopsAtGate() && !now.summary.isEmpty())
+        m_view.message(tr("There is nothing to apply, but not everything is in effect. See the summary."),
+                       Color::Yellow);
+    else if (!itemRowsOf(now).isEmpty())
+        m_view.message(tr("Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.")
+                           .arg(unappliedIn(now).join(u", "_s)),
+                       Color::Yellow);
+    else if (now.items.isEmpty() && now.summary.isEmpty() && !now.leavesChanges())
+        m_view.message(tr("No changes."), Color::Green);
+    else if (now.sandbox)
+        m_view.message(
+            tr("The sandbox keeps running. To stop it: %1").arg(commandHint({u"sandbox"_s, u"stop"_s})));
+    else if (created != now.summary.end())
+        m_view.message(tr("To log in: %1").arg(commandHint({u"connect"_s, created->item.name})), Color::Bold);
 }
 
 } // namespace csis::cli

@@ -2,38 +2,66 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/cli/globaloptions.h"
+#include "app/cli/runconsole.h"
+#include "app/cli/summaryview.h"
 #include "core/desk/approval.h"
 #include "core/desk/reviewbuilder.h"
 
-namespace csis::runs {
-class AnswerReader;
-}
+#include <QSet>
 
 namespace csis::cli {
 
-class TerminalView;
-
-/// Shows a project's run in a TerminalView, with the summary that Studio shows before each question. A
-/// person's approval also answers the questions that it covers. Answers that are piped in or typed ahead
-/// still count for one root module each.
+/// Tells a run by item: the summary that Studio shows, the question, the progress and the next step. A pipe,
+/// or
+/// --verbose, gets the summary and the advice beside OpenTofu's output.
+///
+/// A person's approval also answers the questions that it covers. Answers that are typed ahead still count
+/// for one root module each.
 class TerminalReview
 {
 public:
-    TerminalReview(TerminalView &view, runs::AnswerReader &answers) : m_view(view), m_answers(answers) {}
+    /// `console` must be open. A review that is not `shown` only collects the events.
+    TerminalReview(RunConsole &console, const GlobalOptions &global, bool shown = true);
+    ~TerminalReview() = default;
+    Q_DISABLE_COPY_MOVE(TerminalReview)
 
+    static bool isForPerson(const GlobalOptions &global);
+    bool isLive() const { return m_isLive; }
+    runs::Channels channels();
     void addNames(const config::Configuration &configuration, const meta::MetaState &meta)
     {
         m_builder.addNames(configuration, meta);
     }
-    void show(const events::Event &event);
+    desk::Review review() const { return m_builder.build(); }
+    /// True if an apply would still change something.
+    bool hasChanges() const;
+    /// Ends a successful `plan` or `apply`. The argument is the command that applies such a plan.
+    void showNextStep(const QStringList &apply);
+
+    // For events::deliver().
+    void take(const events::TargetChecked &target) { m_account = target.accounts.value(0); }
+    void take(const events::StepsPlanned &planned);
+    void take(const events::Gate &gate);
+    void take(const events::StepStarted &started);
+    void take(const events::Ask &question);
+    void take(const events::Answer &answer);
+    void take(const events::RunFinished &finished);
 
 private:
-    void ask(const events::Ask &question);
-    void printSummary(const desk::Review &review);
+    void show(const events::Event &event);
+    void askToApply(const events::Ask &question);
+    void showBlocks(const desk::Review &review);
 
-    TerminalView &m_view;
-    runs::AnswerReader &m_answers;
+    RunConsole &m_console;
+    bool m_isLive;
+    bool m_isShown;
+    TerminalView m_view{m_isLive};
+    SummaryView m_summary{m_view};
     desk::ReviewBuilder m_builder;
+    events::Account m_account;
+    QHash<QString, events::Step> m_steps;
+    QSet<QString> m_passed; ///< the root modules whose changes have passed the gate, and have not begun
     std::optional<desk::Approval> m_approval; ///< of the latest question, until the answer is no
 };
 

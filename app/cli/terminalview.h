@@ -2,56 +2,63 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/cli/itemrows.h"
 #include "core/events/events.h"
 
+#include <QElapsedTimer>
 #include <QHash>
 #include <QMap>
 
 namespace csis::cli {
 
-/// Shows a run to a person: one status line while it works, each plan with its gate result, and a summary.
+/// Shows the progress of a run to a person: one status line while it works, and one line for each finished
+/// item.
 class TerminalView
 {
 public:
-    TerminalView();
+    enum class Color { None = 0, Bold = 1, Red = 31, Green = 32, Yellow = 33 };
 
-    void message(const QString &text);
+    /// Unless it `isLive`, it prints plain lines only.
+    explicit TerminalView(bool isLive);
+
+    void message(const QString &text, Color color = Color::None);
+    bool hasSaid(const QString &text) const { return m_messages.contains(text); }
+    /// Leaves the cursor after the question.
+    void prompt(const QString &question) const;
+    /// Call it before the apply that changes this item.
+    void follow(const ItemRow &item);
+    /// Names the step that failed, its cause and its log.
+    void showFailure(const events::RunFinished &finished);
 
     // For events::deliver().
     void take(const events::RunStarted &started) { m_run = started; }
+    void take(const Diagnostic &problem);
     void take(const events::StepsPlanned &planned);
     void take(const events::StepStarted &started);
     void take(const events::StepFinished &finished);
     void take(const events::Output &output);
     void take(const events::ResourceProgress &progress);
-    void take(const events::Plan &plan);
-    void take(const events::Gate &gate);
-    void take(const events::Ask &ask);
-    void take(const events::Resources &found);
-    void take(const events::Forecast &forecast) { m_forecast = forecast; }
-    void take(const events::Remaining &remaining) { m_remaining = remaining; }
-    void take(const events::RunFinished &finished);
+    void take(const events::RunFinished &);
 
 private:
-    enum class Color { None = 0, Bold = 1, Red = 31, Green = 32, Yellow = 33 };
+    /// An item of an apply that is running.
+    struct Followed
+    {
+        ItemRow item;
+        QStringList operations; ///< the address of each one that is left; a replacement has two
+        QElapsedTimer timer;    ///< from the first one
+    };
 
-    void line(const QString &text, Color color = Color::None);
     void drawStatus() const;
-    void showChange(const events::Change &change);
-    void showFailure(const events::RunFinished &finished);
+    void showResult(const Followed &followed, bool isDone);
 
     bool m_redraws;
     bool m_colors;
     events::RunStarted m_run;
     QHash<QString, events::Step> m_steps;
-    QHash<QString, QString> m_output;                 ///< the end of each step's output
-    QMap<QString, QString> m_status;                  ///< by root module
-    QHash<QString, std::pair<int, int>> m_operations; ///< done and planned, by root module
-    QStringList m_changed;
-    QStringList m_applied;
-    QStringList m_resources;
-    events::Forecast m_forecast;
-    std::optional<events::Remaining> m_remaining;
+    QHash<QString, QString> m_output; ///< the end of each step's output
+    QMap<QString, QString> m_status;  ///< by root module
+    QList<Followed> m_followed;
     QStringList m_messages;
     QString m_failedStep;
 };

@@ -3,6 +3,7 @@
 #include "app/cli/usagecheck.h"
 
 #include "app/cli/console.h"
+#include "app/cli/jsonoutput.h"
 
 #include <algorithm>
 #include <array>
@@ -44,8 +45,8 @@ QString checkUsage(const Command &command, const Action &action, const OptionSet
         ignored.append(described);
     }
     for (const auto &[flag, option] : globalNames) {
-        // --no-verbose asks for nothing.
-        if ((action.globals.used & flag) != 0 ||
+        // --no-verbose asks for nothing, and JsonOutput serves a command that does not read --json.
+        if (flag == Globals::Json || (action.globals.used & flag) != 0 ||
             !(flag == Globals::Verbose ? global.verbose : isGiven(option)))
             continue;
         if ((action.globals.unsafeToIgnore & flag) != 0)
@@ -82,6 +83,8 @@ QStringList globalOptionNames(unsigned globals)
 
 void warnIgnored(const QString &commandLine, const QString &option)
 {
+    if (option == "--json"_L1)
+        JsonOutput::instance().disable();
     complain(tr("warning: `%1` ignores %2").arg(commandLine, option));
 }
 

@@ -37,7 +37,7 @@ class Switch(Emulated, Throwaway):
     def apply_without_destroys(self):
         done = self.cli("apply", "--yes", "--events", "-")
         plans = [event["counts"] for event in map(json.loads, done.stdout.splitlines()) if event["event"] == "plan"]
-        self.assertEqual({counts["delete"] + counts["replace"] for counts in plans}, {0})
+        self.assertEqual({counts["destroy"] + counts["replace"] for counts in plans}, {0})
         return done.stderr
 
     def deploy_like_the_python_program(self):
@@ -68,8 +68,9 @@ class Switch(Emulated, Throwaway):
         self.disk(volume, 1 << 30)
         device = self.attach(volume)
         (share,) = [one["FileSystemId"] for one in self.efs.describe_file_systems()["FileSystems"] if one.get("Name") == "shared"]
+        point = self.efs.describe_access_points(FileSystemId=share)["AccessPoints"][0]["AccessPointId"]
         self.sh(f"mkfs.xfs {device}; mkdir /data /shared /efs/{share}; echo '{device} /data xfs defaults,nofail 0 2' >>/etc/fstab")
-        self.sh(f"echo '{share}:/ /shared efs _netdev,tls,nofail 0 0' >>/etc/fstab; mount -a; echo kept >/data/file")
+        self.sh(f"echo '{share}:/ /shared efs _netdev,tls,accesspoint={point},nofail 0 0' >>/etc/fstab; mount -a; echo kept >/data/file")
         self.sh(self.baked + self.account("gone", "-u 6009"))
         for name, user in self.users.items():
             self.sh(self.account(name, f"-u {user['uid']} -G research", user["keys"]))
@@ -110,8 +111,8 @@ class Switch(Emulated, Throwaway):
         del self.users["bob"]
         self.users["ann"]["keys"], self.users["cy"]["admin"] = "a", False
         self.write_project()
-        for command in ("validate", "status"):
-            self.assertIn("not yet revoked for bob", self.cli(command).text)
+        self.assertIn("not yet revoked for bob", self.cli("validate").text)
+        self.assertRegex(self.cli("status").text, "(?s)remove the access of bob.*Not everything is in effect")
         self.assertEqual((self.commands, self.output("bob", "id -un")), (0, "bob"))
 
     def upgrade_and_revoke(self):

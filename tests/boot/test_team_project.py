@@ -5,7 +5,6 @@
 import base64
 import json
 import os
-import pty
 import subprocess
 import sys
 from urllib.parse import parse_qs
@@ -14,7 +13,8 @@ import yaml
 from policies import NODE_TOOLS, denied_by
 from services import INSTANCE
 from strictaws import Request, StrictAccount
-from support import EMULATOR, IDENTITY, KEY, PROGRAM, README_PROJECT, SOURCE, TOFU, ProjectTest, main
+from support import EMULATOR, IDENTITY, KEY, README_PROJECT, SOURCE, TOFU, ProjectTest, main
+from terminal import on_terminal, rows_of
 
 FILE = "csis.yaml"
 
@@ -135,15 +135,6 @@ class Account(StrictAccount):
     def git(self, *arguments):
         subprocess.run(["git", "-c", "user.name=t", "-c", "user.email=t@example.org", *arguments], cwd=self.project, check=True)
 
-    def apply_in_terminal(self, answers):
-        ours, theirs = pty.openpty()
-        self.addCleanup(os.close, ours)
-        os.write(ours, answers.encode() + b"\x04")
-        result = subprocess.run([PROGRAM, "apply"], cwd=self.project, env=self.env, stdin=theirs, capture_output=True, text=True)
-        os.close(theirs)
-        self.assertEqual(result.returncode, 0, (result.stdout + result.stderr)[-5000:])
-        return result.stdout + result.stderr
-
     def set_quota(self, cpus):
         """Simulates Service Quotas, which the emulator lacks for EC2."""
         answer = (200, {}, json.dumps({"Quota": {"QuotaName": "Running On-Demand instances", "Value": cpus}}))
@@ -160,7 +151,13 @@ class Account(StrictAccount):
             self.assertIn("cs-image-system bootstrap", self.cli("apply", "--yes", code=1).text)
             self.assert_account_is_empty()
         self.set_quota(32.0)
-        self.assertIn("Run `bootstrap` now", self.apply_in_terminal("y\ny\n" + "yes\n" * 3))
+        screen = on_terminal(self, "apply", answers=["y", "y", "yes"])
+        self.assertRegex(
+            screen,
+            r"(?s)Run `bootstrap` now.*Role csis-lab-us-east-2: created.*Estimated cost: \+\$.*Instance web: created.*connect \w+\s*$",
+        )
+        self.assertNotRegex(screen, r"module\.|aws_|disks|machines")
+        self.assertLess(rows_of(screen), 50, screen)  # one more row said above that the modules were copied
         self.assertEqual(yaml.safe_load(self.read(FILE))["account_id"], "123456789012")
         web, gpu = self.instance("web"), self.instance("gpu")
         self.assertTrue(web["PublicIpAddress"] and gpu["PublicIpAddress"])

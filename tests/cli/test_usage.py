@@ -3,6 +3,7 @@
 """What the command line accepts, warns about and rejects. No command is executed."""
 
 import contextlib
+import json
 import os
 import pathlib
 import re
@@ -34,7 +35,8 @@ def cli(line):
 def messages(line):
     """Without a cache, --locked stops the program after it has accepted the command line."""
     done = cli("--locked " + line)
-    assert (done.returncode, done.stdout) == (2, ""), done
+    document = {"exit": 2, "text": done.stderr.strip()} if "--json" in line and "ignores --json" not in done.stderr else None
+    assert (done.returncode, json.loads(done.stdout or "null")) == (2, document), done
     return done.stderr
 
 
@@ -60,7 +62,6 @@ class Usage(unittest.TestCase):
             "image prerequisites web --ami ami-1": "--ami",
             "dispose image ami-1 --runtime aws": "--runtime",
             "generate --state-query": "--state-query",
-            "--json review": "--json",
             "rules --undeclare instance:web": "--undeclare",
             "validate --verbose": "--verbose",
         }.items():

@@ -126,7 +126,7 @@ class Stateless(PipelineTest):
 
 
 class Terminal(PipelineTest):
-    def test_each_resource_is_reported(self):
+    def test_each_item_is_reported(self):
         self.write(INSTANCES, "instances: []\n")
         self.write(STORAGES, "storages:\n  - {name: one, groups: [research]}\n  - {name: two, groups: [research]}\n")
         self.addCleanup(self.cli, "sandbox", "stop")
@@ -142,9 +142,27 @@ class Terminal(PipelineTest):
             except OSError:  # the program closed the terminal
                 pass
         self.assertEqual(process.wait(), 0, shown)
-        self.assertIn(b"disks: 0/2 creating module.storage_", shown)
-        done = re.findall(r"(\d)/2 created module\.storage_(\w+)\.aws_ebs_volume\.this", shown.decode())
-        self.assertEqual(([count for count, _ in done], {name for _, name in done}), (["1", "2"], {"one", "two"}))
+        self.assertRegex(shown.decode(), r"(?s)Storage one: Create.*Estimated cost.*Applying… Storage.*sandbox stop")
+        self.assertCountEqual(re.findall(r"Storage (\w+): created", shown.decode()), ["one", "two"])
+        self.assertNotIn(b"module.", shown)
+        self.use_pipes()
+
+    def use_pipes(self):
+        self.env["CSIS_TARGET"] = "sandbox"
+        self.cli("plan", "--detailed-exitcode")
+        self.edit(STORAGES, "name: one,", "name: one, size: 30,")
+        planned = self.cli("plan", "storage", "--json", "--detailed-exitcode", code=2)
+        self.assertRegex(planned.stderr, r"(?s)will be updated.*Storage one: Update.*Estimated cost.*cs-image-system apply storage\n")
+        self.assertNotIn("\x1b", planned.stderr)
+        for done, is_applied in ((planned, False), (self.cli("apply", "--json", answers="yes\n"), True)):
+            document = json.loads(done.stdout)
+            self.assertEqual([(one["name"], one["action"], one["applied"]) for one in document["changes"]], [("one", "update", is_applied)])
+            self.assertEqual((document["ok"], document["gate"]["passed"], document["cost"]["monthly"]), (True, True, 0.8))
+        self.assertRegex(document["resources"][0]["id"], "^vol-")
+        self.edit(STORAGES, "name: one,", "name: one, encrypted: false,")
+        blocked = self.cli("plan", "--json", "--detailed-exitcode", code=1)
+        self.assertIs(json.loads(blocked.stdout)["gate"]["passed"], False)
+        self.assertRegex(blocked.stderr, "(?s)DESTROY NOT WHITELISTED.*storage one would be re-created empty")
 
 
 main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

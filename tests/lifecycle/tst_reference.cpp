@@ -47,6 +47,10 @@ const QList<Deviation> &deviations()
 
 bool isDecided(const QString &tree, const QString &difference)
 {
+    // These trees have a build. The reference sends its accounts after the apply, and we send them with the launch.
+    static const QRegularExpression accounts(uR"(^extra in \S+\.sh\.tftpl: "(accounts 1|(group|user|key|baked) |.* >> /etc/hosts"$))"_s);
+    if ((tree == "case-pinned"_L1 || tree == "case-decommission"_L1) && difference.contains(accounts))
+        return true;
     return std::ranges::any_of(deviations(), [&](const Deviation &deviation) {
         return deviation.tree == tree && difference.startsWith(deviation.start);
     });

@@ -62,7 +62,7 @@ class Runs(ProjectTest):
 
     def test_01_a_plan_is_short_and_downloads_once(self):
         shown = self.terminal("plan")
-        self.assertRegex(shown, r"(?s)disks: 1 to add.*\+ a\.b.*\x1b\[32m  Gate: passed")
+        self.assertRegex(shown, r"(?s)Shared resources of disks: Create.*Create a\.b.*\x1b\[1mThe gate allows")
         self.assertLess(shown.count("\n"), 20)
         self.assertEqual(self.calls(), ["init", "download", "init", "plan", "plan", "show", "show"])
         self.assertNotRegex(self.terminal("plan", NO_COLOR="1"), r"\x1b\[\d+m")
@@ -75,13 +75,15 @@ class Runs(ProjectTest):
         self.assertNotIn("LifecycleRunError", shown)
 
     def test_03_only_a_typed_yes_applies_and_unchanged_roots_only_plan(self):
-        self.assertRegex(self.terminal("apply", "yes\ny\n", code=1), "(?s)Applied: disks.*Cancelled. Not applied: shares")
+        self.assertRegex(
+            self.terminal("apply", "yes\ny\n", code=1), "(?s)of disks: created.*Cancelled. Not applied: Shared resources of shares\x1b"
+        )
         self.assertEqual(self.terminal("apply", "yes\n").count("Type yes"), 1)
         for marker in self.root.glob("_private/storage/*/*/applied"):
             marker.unlink()
         shown = self.terminal("apply", "yes\n")
         self.assertEqual(shown.count("Type yes"), 1)
-        self.assertRegex(shown, "(?s)Summary:.*disks, shares.*within the change that you approved.*Applied: disks, shares")
+        self.assertRegex(shown, "(?s)Summary:.*of disks.*of shares.*Type yes.*of disks: created.*of shares: created")
         self.calls()
         self.assertIn("No changes.", self.terminal("apply"))
         self.assertEqual(set(self.calls()), {"plan", "show"})

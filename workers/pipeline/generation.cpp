@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/generation.h"
+#include "core/base/commandhint.h"
 #include "workers/pipeline/preflight.h"
 
 #include "core/lifecycle/bakeplan.h"
@@ -55,7 +56,8 @@ StageResult Generation::prepare()
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, options);
     for (const Diagnostic &diagnostic : std::as_const(m_run.emission.diagnostics)) {
         m_run.events.send(diagnostic);
-        m_run.console.say(formatDiagnostic(forConsole(diagnostic)));
+        const QString text = formatDiagnostic(forConsole(diagnostic));
+        diagnostic.severity == Severity::Error ? m_run.console.detail(text) : m_run.console.say(text);
     }
     for (const QString &note : std::as_const(m_run.emission.notes))
         m_run.console.detail(note);
@@ -82,8 +84,8 @@ StageResult Generation::prepare()
         if (const QStringList due =
                 lifecycle::dueBuilds(*m_run.tree.configuration, m_run.tree.meta, options).keys();
             !due.isEmpty())
-            return m_run.fail(tr("base-image does not bake, and these builds are due: %1. Run `bake` first.")
-                                  .arg(due.join(u", "_s)));
+            return m_run.fail(tr("base-image does not bake, and these builds are due: %1. Run `%2` first.")
+                                  .arg(due.join(u", "_s), commandHint({u"bake"_s})));
     }
     listSteps();
     return StageResult::Done;

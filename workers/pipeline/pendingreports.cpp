@@ -36,8 +36,11 @@ void reportRemaining(const RunContext &context)
             ? readLaunchScripts(*context.emitted, context.tree.meta, context.target.environment)
             : LaunchScripts();
     const review::PendingChanges pending = pendingIn(context, scripts);
-    for (const QString &sentence : scripts.problems + pending.insideNotes())
+    for (const QString &sentence : scripts.problems)
         context.note(sentence);
+    for (const QString &sentence : pending.insideNotes())
+        context.sendNote(
+            {.text = sentence, .isDetail = context.request.stopsAtGate() && !context.plannedRoots.isEmpty()});
     if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
         return;
     review::ApplyProgress progress = context.progress;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/projectrun.h"
 
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
@@ -195,8 +196,9 @@ StageResult ProjectRun::connectTarget()
     m_run.console.say(m_request.isDryRun() ? m_run.target.description + u"; "_s + tr("dry run, not contacted")
                                            : m_run.target.description);
     if (!findSandboxRecords(m_request.root).sandbox.isEmpty())
-        m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. "
-                             "Move them with `cs-image-system sandbox move-records`."));
+        m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version "
+                             "wrote. Move them with `%1`.")
+                              .arg(commandHint({u"sandbox"_s, u"move-records"_s})));
     // This emission only names the root modules. The one that is written follows the recovery.
     if (m_request.plans())
         m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
@@ -246,7 +248,7 @@ StageResult ProjectRun::validate()
         m_run.events.send(diagnostic);
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);
-            m_run.console.say(u"validation: "_s + formatDiagnostic(forConsole(diagnostic)));
+            m_run.console.detail(u"validation: "_s + formatDiagnostic(forConsole(diagnostic)));
         } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1 ||
                    diagnostic.id == "config.not-generated"_L1 || diagnostic.id == "builder.unknown-type"_L1) {
             m_run.note(diagnostic.message);

@@ -3,6 +3,7 @@
 #include "workers/pipeline/runcontext.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/lifecycle/moves.h"
 #include "core/stateless/stamping.h"
@@ -136,7 +137,10 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
                 .arg(runtime));
     if (!account && !accounts.contains(runtime))
         console.say(tr("warning: cannot confirm the AWS account of runtime '%1': %2")
-                        .arg(runtime, account.error().message));
+                        .arg(runtime, account.error().message) +
+                    u'\n' +
+                    tr("To sign in, run `%1`. Without an account, add --target sandbox.")
+                        .arg(commandHint({u"sign-in"_s, u"PROFILE"_s})));
     accounts.insert(runtime, account.value_or(QString()));
     return {};
 }

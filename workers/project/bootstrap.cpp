@@ -4,6 +4,7 @@
 
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
+#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/config/projectedit.h"
@@ -106,7 +107,9 @@ public:
                                  : tr("bootstrap has nothing to change, but this is left:")) +
                        u'\n' + m_remarks.join(u'\n') + unchecked;
             if (*changes && unchecked.isEmpty())
-                return tr("The account is ready. Next: cs-image-system apply");
+                return m_request.precedesApply
+                           ? tr("The account is ready.")
+                           : tr("The account is ready. Next: %1").arg(commandHint({u"apply"_s}));
             return (*changes ? tr("The plan was applied.") : nothingMissing) + unchecked;
         });
     }

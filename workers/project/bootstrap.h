@@ -17,7 +17,8 @@ struct BootstrapRequest
     bool noEndpoints = false;
     bool remove = false; ///< destroy what earlier runs created
     QList<gate::GuardSanction> allowedChanges;
-    bool isShutdown = false; ///< the removal of `destroy`, which edits no file and keeps what is in use
+    bool isShutdown = false;    ///< the removal of `destroy`, which edits no file and keeps what is in use
+    bool precedesApply = false; ///< an apply has offered it, and continues by itself
 };
 
 /// Creates what a runtime needs and its account lacks, through a root module in _bootstrap/<runtime>. Exits

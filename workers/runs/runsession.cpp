@@ -83,7 +83,7 @@ bool RunSession::ask(const events::Ask &question) const
 bool RunSession::askForName(const QString &question, const QString &prompt, const QString &name) const
 {
     using enum events::Answer::Choice;
-    console.say(conceal(prompt));
+    console.detail(conceal(prompt)); // a terminal takes it from the event
     events.send(events::Ask{.id = question, .prompt = conceal(prompt), .name = conceal(name)});
     const bool matches = answers && answers->line().value_or(QByteArray()).trimmed() == name.toUtf8();
     events.send(events::Answer{question, {}, matches ? Yes : No});
@@ -93,7 +93,7 @@ bool RunSession::askForName(const QString &question, const QString &prompt, cons
 void RunSession::sendNote(events::Note note) const
 {
     note.text = conceal(note.text);
-    console.say(note.text);
+    note.isDetail ? console.detail(note.text) : console.say(note.text);
     events.send(note);
 }
 

@@ -4,13 +4,12 @@
 #include "app/cli/console.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/table.h"
-#include "app/cli/terminalview.h"
+#include "app/cli/terminalreview.h"
+#include "core/base/commandhint.h"
 #include "core/cost/costtext.h"
 #include "workers/pipeline/shutdown.h"
 
 #include <QJsonArray>
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -61,19 +60,11 @@ public:
                 return tell(global, {2, {}, {allowed.error().message}});
             m_request.allowedChanges.append(*allowed);
         }
-        TerminalView view;
         RunConsole console;
         if (!console.open(m_events))
             return 2;
-        runs::Channels channels = console.channels();
-        if (!global.verbose && ::isatty(STDERR_FILENO)) {
-            channels.console = {std::bind_front(&TerminalView::message, &view), [](const QString &) {}};
-            console.events.add([&view](const events::Event &event) {
-                // The closing line of a successful run is about `apply`.
-                if (const auto *finished = event.as<events::RunFinished>(); !finished || finished->exit != 0)
-                    events::deliver(event, view);
-            });
-        }
+        TerminalReview review(console, global);
+        runs::Channels channels = review.channels();
         QStringList said;
         channels.console.say = [&said, say = channels.console.say](const QString &text) {
             say(said.emplaceBack(text));
@@ -86,11 +77,15 @@ public:
         const std::optional<runs::Remains> &remains = shutdown.remains();
         const int code = result && (!remains || remains->problems.isEmpty()) ? 0 : 1;
         QStringList lines = remains ? describe(*remains) : QStringList();
+        QStringList again{u"destroy"_s};
+        if (m_request.keepsBootstrap || m_request.deletesState)
+            again.append(m_request.keepsBootstrap ? u"--keep-bootstrap"_s : u"--delete-state"_s);
         if (m_request.planOnly)
             lines.append(tr("Nothing was deleted."));
         else
             lines.append(result ? tr("The project is shut down.")
-                                : tr("The project is NOT shut down. Run `destroy` again to continue."));
+                                : tr("The project is NOT shut down. Run `%1` again to continue.")
+                                      .arg(commandHint(again)));
         if (global.json)
             printJson(QJsonObject{{u"exit"_s, code},
                                   {u"error"_s, result ? QJsonValue() : result.error().message},

@@ -3,9 +3,9 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/bootstraprun.h"
 #include "app/cli/console.h"
+#include "app/cli/problemtext.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/terminalreview.h"
-#include "app/cli/terminalview.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/plainmessage.h"
 #include "core/config/runtimes.h"
@@ -18,6 +18,7 @@
 #include <QDateTime>
 #include <QFileInfo>
 
+#include <QJsonDocument>
 #include <unistd.h>
 
 using namespace Qt::StringLiterals;
@@ -26,6 +27,7 @@ namespace csis::cli {
 namespace {
 
 constexpr int usage = 2;
+constexpr int exitWithChanges = 2;
 
 enum class RunKind { Generate, Plan, Apply, Run, BuildAll };
 
@@ -65,13 +67,13 @@ struct RunArguments {
     bool redeploy = false;
     bool restoreVolumes = false;
     bool speculative = false;
+    bool detailedExit = false;
     bool allowUnscopedBakes = false;
 };
 
-int refuse(const QString &text)
+QStringList deployingLifecycles()
 {
-    complain(text);
-    return usage;
+    return {u"storage"_s, u"instance-image"_s};
 }
 
 Result<QList<lifecycle::Lifecycle>> lifecycles(const RunArguments &arguments)
@@ -112,6 +114,8 @@ QString contradiction(const RunArguments &arguments)
         return tr("--ask and --until gate cannot be combined: --until gate applies nothing");
     if (arguments.dryRun && (arguments.sync || !arguments.out.isEmpty() || !arguments.approved.isEmpty()))
         return tr("--sync, --out and --approved have no meaning in a dry run, which plans nothing");
+    if (arguments.dryRun && arguments.detailedExit)
+        return tr("--detailed-exitcode and --dry-run cannot be combined: a dry run plans nothing");
     if (arguments.dryRun && arguments.speculative)
         return tr("--speculative and --dry-run cannot be combined: a dry run plans nothing and writes the generated files");
     if (arguments.noTool && !arguments.dryRun && arguments.kind != RunKind::Generate)
@@ -172,12 +176,14 @@ QString canonicalRuntime(const config::Configuration &configuration, const QStri
 }
 
 // Says how long the sessions last that the run will use. False when one is over or cannot be read: every step would fail on it.
-bool sessionsLast(const config::Configuration &configuration)
+bool sessionsLast(const config::Configuration &configuration, bool isForPerson)
 {
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     const QList<live::SessionState> sessions = cloud::sessionsOf(config::awsRuntimes(configuration), QProcessEnvironment::systemEnvironment(), now);
-    for (const live::SessionState &one : sessions)
-        complain(live::sessionLine(one, now, configuration.settings.config.expectedRunMinutes));
+    for (const live::SessionState &one : sessions) {
+        if (!isForPerson || one.kind != live::SessionState::Kind::NotJudged)
+            complain(live::sessionLine(one, now, configuration.settings.config.expectedRunMinutes));
+    }
     const QString expired = live::expiredSentence(sessions);
     if (!expired.isEmpty())
         complain(expired);
@@ -200,8 +206,44 @@ Result<void> prepareReviewFiles(const RunArguments &arguments, runs::RunRequest 
     });
 }
 
+// An apply with a wider scope, or without these confirmations, would not make the plan that was shown.
+QStringList applyArguments(const RunArguments &arguments, const GlobalOptions &global)
+{
+    QStringList words{u"apply"_s};
+    if (arguments.lifecycles != deployingLifecycles())
+        words += arguments.lifecycles;
+    const auto add = [&words](const QString &option, const QStringList &values) {
+        for (const QString &value : values) {
+            if (!value.isEmpty())
+                words += {option, value};
+        }
+    };
+    add(u"--overlay"_s, global.overlays);
+    add(u"--undeclare"_s, global.undeclare);
+    add(u"--only-runtime"_s, {arguments.onlyRuntime});
+    add(u"--apply-runtime"_s, {arguments.applyRuntime});
+    add(u"--allow-change"_s, arguments.allowChange);
+    add(u"--allow-removals"_s, {arguments.allowRemovals > 0 ? QString::number(arguments.allowRemovals) : QString()});
+    add(u"--restore-access"_s, arguments.restoreAccess);
+    add(u"--adopt"_s, arguments.adopt);
+    add(u"--discard"_s, arguments.discard);
+    add(u"--approved"_s, {arguments.out});
+    for (const auto &[flag, isSet] : {std::pair(u"--move"_s, arguments.move), {u"--no-move"_s, arguments.noMove}, {u"--redeploy"_s, arguments.redeploy},
+                                      {u"--restore-volumes"_s, arguments.restoreVolumes}}) {
+        if (isSet)
+            words.append(flag);
+    }
+    return words;
+}
+
 int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool &needsBootstrap)
 {
+    // With --detailed-exitcode, a script takes 2 for changes.
+    const int refused = arguments.detailedExit ? 1 : usage;
+    const auto refuse = [refused](const QString &text) {
+        complain(text);
+        return refused;
+    };
     const Clock::Instant started = files::SystemClock().now();
     runs::RunRequest request;
     request.root = treeRoot(global);
@@ -247,10 +289,10 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
         return 1;
     }
     if (lacksIdentity(tree->diagnostics))
-        return usage;
+        return refused;
     if (!tree->configuration || (!tree->loads && tree->configuration->settings.id.isEmpty())) {
         for (const Diagnostic &one : std::as_const(tree->diagnostics))
-            complain(runs::diagnosticLine(one));
+            printProblem(one, request.root);
         complain(u"Error reading config file : "_s + (tree->diagnostics.isEmpty() ? request.root : runs::forConsole(tree->diagnostics.first()).message));
         return 1;
     }
@@ -263,24 +305,20 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
     request.onlyRuntime = canonicalRuntime(*tree->configuration, arguments.onlyRuntime);
     request.applyRuntime = canonicalRuntime(*tree->configuration, arguments.applyRuntime);
 
-    if (request.plans() && request.target == runs::Target::Cloud && !sessionsLast(*tree->configuration))
+    if (request.plans() && request.target == runs::Target::Cloud && !sessionsLast(*tree->configuration, TerminalReview::isForPerson(global)))
         return 1;
 
-    TerminalView view;
     RunConsole console;
     if (!console.open(arguments.events))
-        return usage;
+        return refused;
     const bool toOutput = console.printsEvents();
-    const bool forPerson = !toOutput && !global.json && !global.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
-    runs::Channels channels = console.channels();
-    TerminalReview review(view, console.answers);
-    if (forPerson) {
-        channels.console = {std::bind_front(&TerminalView::message, &view), [](const QString &) {}};
-        review.addNames(*tree->configuration, tree->meta);
-        console.events.add(std::bind_front(&TerminalReview::show, &review));
-    } else if (arguments.events.isEmpty()) {
+    const bool isPlanOrApply = arguments.kind == RunKind::Plan || arguments.kind == RunKind::Apply;
+    TerminalReview review(console, global, isPlanOrApply);
+    review.addNames(*tree->configuration, tree->meta);
+    const runs::Channels channels = review.channels();
+    if (!review.isLive() && arguments.events.isEmpty()) {
         // A script that asked for no events still needs the question.
-        console.events.add([print = runs::lineSink(STDOUT_FILENO)](const events::Event &event) {
+        console.events.add([print = runs::lineSink(global.json ? STDERR_FILENO : STDOUT_FILENO)](const events::Event &event) {
             if (event.as<events::Ask>())
                 print(event);
         });
@@ -304,10 +342,21 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
     const int code = engine.emplace(request, std::move(*tree), started, channels).run();
     needsBootstrap = engine->needsBootstrap();
 
-    if (forPerson)
-        return code;
-    if (!toOutput)
-        print(QString::fromUtf8(lifecycle::encodeSummary(engine->summary())));
+    if (code == 0)
+        review.showNextStep(applyArguments(arguments, global));
+    const int exitCode = code == 0 && arguments.detailedExit && review.hasChanges() ? exitWithChanges : code;
+    if (review.isLive())
+        return exitCode;
+
+    const QByteArray summary = lifecycle::encodeSummary(engine->summary());
+    if (!toOutput && global.json && isPlanOrApply) {
+        QVariantMap document = QJsonDocument::fromJson(summary).object().toVariantMap();
+        document.insert(reviewJson(review.review()).toVariantMap());
+        document.insert(u"exit"_s, exitCode);
+        printJson(QJsonObject::fromVariantMap(document));
+    } else if (!toOutput) {
+        print(QString::fromUtf8(summary));
+    }
     if (code == 0) {
         QStringList parts;
         for (const QString &name : engine->summary().requested)
@@ -318,7 +367,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
         const QString &error = engine->summary().error;
         complain(u"Run %1 FAILED: %2"_s.arg(engine->summary().runId, runs::wantsPlainMessages() ? withoutRunErrorPrefix(error) : error));
     }
-    return code;
+    return exitCode;
 }
 
 class RunCommand : public Command
@@ -389,6 +438,7 @@ public:
         options.list("--discard", a.discard, "Replace the instance or volume with this ID, which a killed apply left");
         options.flag("--sync", a.sync, "First update meta-state, as `state sync` does");
         if (a.kind == RunKind::Plan) {
+            options.flag("--detailed-exitcode", a.detailedExit, "Exit with code 2 if an apply would change something, and with 1 for an error in the project");
             options.text("--out", a.out, "Write an approval file for `apply --approved`");
             options.flag("--speculative", a.speculative, "Plan in a temporary copy: take no lock, write no project file, and skip the drift check")
                 .excludes("--out")
@@ -435,8 +485,6 @@ public:
     }
 
 private:
-    static QStringList deployingLifecycles() { return {u"storage"_s, u"instance-image"_s}; }
-
     bool isPlanOrApply() const { return m_arguments.kind == RunKind::Plan || m_arguments.kind == RunKind::Apply; }
 
     // Expresses `plan` and `apply` in the options of `run`.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/command.h"
 #include "app/cli/console.h"
+#include "app/cli/jsonoutput.h"
 #include "app/cli/usagecheck.h"
 #include "core/secrets/markers.h"
 #include "core/secrets/opener.h"
@@ -189,7 +190,7 @@ public:
     {
         return {"decrypt", "Decrypt a value, or fields of a YAML file", CommandGroup::Secrets,
                 DryRun::rejectedWith("--file", tr("To print a value without editing the file, pass the value itself.")),
-                {Globals::RootDir | Globals::Json}, // scripts pass it the same --root-dir as encrypt
+                {Globals::RootDir | Globals::Json | Globals::AnyDirectory}, // scripts pass it the same --root-dir as encrypt
                 "decrypt --file groups/people.yaml --field email"};
     }
 
@@ -214,8 +215,10 @@ public:
             return changeFiles(command, m_input, tr("%1: %2 value(s) decrypted"),
                                [&](const QString &path) { return files::decryptInFile(path, m_input.fields); });
         }
-        if (global.json)
+        if (global.json) {
+            JsonOutput::instance().disable(); // a caller would take the members of an error document for decrypted values
             return decryptJson();
+        }
         Key key;
         const Result<QString> plain = key.open(givenValue(m_input));
         if (!plain)
@@ -275,6 +278,8 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
+        if (global.json) // inside a document, the secrets would reach the log unmasked
+            warnIgnored(fullName(), u"--json"_s);
         if (::isatty(STDOUT_FILENO) != 0)
             return refused(u"mask"_s, tr("the output contains plaintext secrets and is meant for a CI runner, not for a terminal"));
         const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/problemtext.h"
+#include "core/base/commandhint.h"
 #include "core/events/codec.h"
 #include "app/cli/usagecheck.h"
 #include "core/rules/fixes.h"
@@ -29,7 +31,7 @@ Result<QProcessEnvironment> accountEnvironment(const GlobalOptions &global, cons
     const csis::sandbox::Sandbox sandbox(treeRoot(global));
     const auto running = sandbox.status();
     if (!running)
-        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `sandbox start`"));
+        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `%1`").arg(commandHint({u"sandbox"_s, u"start"_s})));
     return sandbox.environment(own, *tree.configuration, *running);
 }
 
@@ -128,7 +130,7 @@ public:
             complain(u"Error reading config file : "_s + tree.error().message);
         else
             for (const Diagnostic &one : std::as_const(found))
-                complain(runs::diagnosticLine(one));
+                printProblem(one, treeRoot(global));
         if (!validated.silenced.isEmpty())
             complain(u"%1 silenced"_s.arg(validated.silenced.size()));
         const int ends = code();

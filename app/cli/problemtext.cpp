@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/problemtext.h"
+
+#include "app/cli/console.h"
+#include "core/base/printable.h"
+#include "core/secrets/publicsafe.h"
+#include "workers/files/diskfiles.h"
+#include "workers/runs/events.h"
+
+#include <QDir>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+
+QString problemText(const Diagnostic &problem, const QString &project)
+{
+    constexpr qsizetype widest = 160;
+    QString text = formatDiagnostic(withPlainMessage(problem));
+    if (problem.where.file.isEmpty() || problem.severity == Severity::Info ||
+        problem.id.startsWith("secrets."_L1))
+        return printable(text);
+    const auto number = problem.where.range.begin.line;
+    const QByteArray file =
+        files::DiskFiles().read(QDir(project).filePath(problem.where.file)).value_or(QByteArray());
+    const QString line = QString::fromUtf8(file.split('\n').value(number)).remove(u'\r');
+    // The message leaves out a secret that was written in plaintext, and so must its line.
+    if (!line.trimmed().isEmpty() && !line.contains("secret"_L1) && !line.contains("password"_L1) &&
+        !line.contains("token"_L1) && secrets::PublicSafe::hardLeaks({}, line.toUtf8()).isEmpty())
+        text += u"\n%1 | "_s.arg(number + 1, 5) +
+                (line.size() > widest ? QString(line.first(widest) + u'…') : line);
+    return printable(text);
+}
+
+void printProblem(const Diagnostic &problem, const QString &project)
+{
+    complain(::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO) ? problemText(problem, project)
+                                                                : runs::diagnosticLine(problem));
+}
+
+} // namespace csis::cli

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/diagnostic.h"
+
+namespace csis::cli {
+
+/// A problem for a person: its position, message and rule ID, and then its line of the file in `project`.
+QString problemText(const Diagnostic &problem, const QString &project);
+
+/// Prints that on a terminal. A pipe gets the one line that scripts know.
+void printProblem(const Diagnostic &problem, const QString &project);
+
+} // namespace csis::cli

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/cli/terminalview.h"
+
+#include <QSet>
+
+namespace csis::cli {
+
+/// Prints the changes of a run that are not applied yet, with their cost.
+class SummaryView
+{
+public:
+    explicit SummaryView(TerminalView &view) : m_view(view) {}
+
+    void show(const desk::Review &review);
+    /// After the first call, only what a later plan has added.
+    void showNews(const desk::Review &review);
+    /// The user has seen and confirmed them already.
+    void omitDeletions() { m_omitsDeletions = true; }
+
+private:
+    QStringList itemLines(const desk::Review &review);
+
+    TerminalView &m_view;
+    bool m_omitsDeletions = false;
+    QSet<std::pair<model::ItemRef, bool>> m_shown; ///< with whether its plan held more than was pending
+};
+
+} // namespace csis::cli
