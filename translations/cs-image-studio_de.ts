@@ -18863,7 +18863,7 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
         <source>The record store %1 does not exist. If the estate was applied from another clone, its records are there, because git ignores them: copy that directory to s3://BUCKET/PREFIX, and set `records` to that location in both clones. For a new estate, create the directory.</source>
-        <translation>Die Datensatzablage %1 existiert nicht. Wurde das Estate aus einem anderen Klon angewendet, liegen seine Datensätze dort, weil git sie ignoriert: Kopieren Sie jenes Verzeichnis nach s3://BUCKET/PREFIX und setzen Sie `records` in beiden Klonen auf diesen Ort. Für ein neues Estate erstellen Sie das Verzeichnis.</translation>
+        <translation>Die Datensatzablage %1 existiert nicht. Wurde der Bestand aus einem anderen Klon angewendet, liegen seine Datensätze dort, weil git sie ignoriert: Kopieren Sie jenes Verzeichnis nach s3://BUCKET/PREFIX und setzen Sie `records` in beiden Klonen auf diesen Ort. Für einen neuen Bestand erstellen Sie das Verzeichnis.</translation>
     </message>
 </context>
 <context>

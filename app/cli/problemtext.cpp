@@ -3,6 +3,7 @@
 #include "app/cli/problemtext.h"
 
 #include "app/cli/console.h"
+#include "core/base/plainmessage.h"
 #include "core/base/printable.h"
 #include "core/secrets/publicsafe.h"
 #include "workers/files/diskfiles.h"

@@ -56,6 +56,7 @@ TerminalView::TerminalView(bool isLive)
 
 void TerminalView::message(const QString &text, Color color)
 {
+    const QMutexLocker lock(&m_messagesMutex);
     m_messages.append(text);
     const QString plain = printable(text);
     complain((m_redraws ? QString(clearLine) : QString()) +
@@ -63,6 +64,12 @@ void TerminalView::message(const QString &text, Color color)
                   ? u"\x1b[%1m%2\x1b[0m"_s.arg(QString::number(int(color)), plain)
                   : plain));
     drawStatus();
+}
+
+bool TerminalView::hasSaid(const QString &text) const
+{
+    const QMutexLocker lock(&m_messagesMutex);
+    return m_messages.contains(text);
 }
 
 void TerminalView::prompt(const QString &question) const
@@ -192,8 +199,8 @@ void TerminalView::showFailure(const events::RunFinished &finished)
     if (finished.verdict == events::RunVerdict::Stopped) {
         message(tr("Stopped. Run again to continue."), Color::Yellow);
     } else if (m_failedStep.isEmpty()) {
-        message(m_messages.contains(finished.reason) ? tr("Failed, for the reason above.")
-                                                     : tr("Failed: %1").arg(finished.reason),
+        message(hasSaid(finished.reason) ? tr("Failed, for the reason above.")
+                                         : tr("Failed: %1").arg(finished.reason),
                 Color::Red);
     } else {
         const events::Step step = m_steps.value(m_failedStep);

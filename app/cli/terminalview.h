@@ -8,6 +8,7 @@
 #include <QElapsedTimer>
 #include <QHash>
 #include <QMap>
+#include <QMutex>
 
 namespace csis::cli {
 
@@ -22,7 +23,7 @@ public:
     explicit TerminalView(bool isLive);
 
     void message(const QString &text, Color color = Color::None);
-    bool hasSaid(const QString &text) const { return m_messages.contains(text); }
+    bool hasSaid(const QString &text) const;
     /// Leaves the cursor after the question.
     void prompt(const QString &question) const;
     /// Call it before the apply that changes this item.
@@ -59,6 +60,7 @@ private:
     QHash<QString, QString> m_output; ///< the end of each step's output
     QMap<QString, QString> m_status;  ///< by root module
     QList<Followed> m_followed;
+    mutable QMutex m_messagesMutex; ///< workers report from their own threads
     QStringList m_messages;
     QString m_failedStep;
 };

@@ -63,8 +63,10 @@ void stampName(const hcl::Syntax &file, const Block &block, const QByteArray &ar
     const auto unlessKept = [&](hcl::NodeId own, const QByteArray &derived) -> QByteArray { return '(' + suffix + " == \"\" ? (" + source(own) + ") : (" + derived + "))"; };
     QByteArray value = "coalesce(" + source(name) + ", format(\"%s%s\", coalesce(" + source(prefix) + ", \"terraform-\"), " + suffix + "))";
     // A resource that is created before its predecessor is destroyed needs a new name each time, so only its prefix is fixed.
+    // After an export, the block may have that prefix already.
     if (argument == "name_prefix")
-        value = '(' + source(argumentOf(file, block.body, "name")) + ") != null ? null : format(\"%s%s-\", coalesce(" + source(name) + ", \"terraform-\"), " + suffix + ')';
+        value = '(' + source(argumentOf(file, block.body, "name")) + ") != null ? null : format(\"%s%s-\", trimsuffix(coalesce(" + source(name)
+            + ", \"terraform-\"), format(\"%s-\", " + suffix + ")), " + suffix + ')';
     value = unlessKept(name, value);
     if (name)
         into.append(replacement(file, name, value));

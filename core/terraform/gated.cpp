@@ -50,7 +50,7 @@ QStringList overlayArguments(const QStringList &overlays)
 SourcedStep plan(const GatedRoot &root)
 {
     QStringList arguments{u"plan"_s, u"-input=false"_s, u"-out=tfplan"_s};
-    SourceList sources = root.toolSources;
+    SourceList sources = root.toolSources + root.applySources; // ephemeral instances are planned only if it may apply
     if (root.migrating) // a move is accepted only when the plan at the new place is clean; a change ends with 2
         arguments << u"-detailed-exitcode"_s;
     for (const Sanction &replacement : root.replacements) {

@@ -177,8 +177,10 @@ class Account(Managed):
         self.cli("start", "gpu")
         self.assertIn("has run since the snapshot", self.cli("apply", "--yes", code=1).text)
         earlier, nothing = self.intercept, (200, {}, "<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>")
-        self.intercept = lambda request: nothing if request.action == "ec2:DescribeInstances" else earlier(request)
-        self.assertIn("may have run since the snapshot", self.cli("apply", "storage", "--yes", "--no-state-query", code=1).text)
+        self.intercept = lambda request: (
+            nothing if request.action == "ec2:DescribeInstances" and b"InstanceId." not in request.body else earlier(request)
+        )
+        self.assertIn("may have run since the snapshot", self.cli("apply", "--yes", "--no-state-query", code=1).text)
         self.intercept = earlier
         self.cli(*move, "us-east-2b")
 
@@ -233,6 +235,7 @@ class NoCapacity(Managed):
             printed = self.cli("apply", "--yes").text
             self.assertRegex(printed, warning)
             self.assertNotIn("Everything is in effect", printed)
+        self.edit(FILE, "s3://open-data", "s3://other-data")
         self.intercept = lambda request: error("AccessDenied", 403) if request.action == "iam:GetRole" else None
         printed = self.cli("apply", "--yes").text
         self.assertIn("`access` may not be in effect", printed)

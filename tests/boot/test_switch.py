@@ -133,7 +133,7 @@ class Switch(Emulated, Throwaway):
     def check_the_access(self):
         for user, key in (("bob", "a"), ("ann", "b"), ("csisadmin", "a")):
             self.assert_locked_out(user, key)
-        self.assertEqual([self.output(user, "sudo -n id -un || echo denied") for user in ("ann", "cy")], ["root", "denied"])
+        self.assertEqual(["NOPASSWD" in self.sh(f"sudo -l -U {user}", None) for user in ("ann", "cy")], [True, False])
 
     def add_an_instance(self):
         self.edit(INSTANCES, '"instances": [', '"instances": [{"name": "second", "image": "workbench"},')

@@ -35,7 +35,7 @@ def cli(line):
 def messages(line):
     """Without a cache, --locked stops the program after it has accepted the command line."""
     done = cli("--locked " + line)
-    document = {"exit": 2, "text": done.stderr.strip()} if "--json" in line and "ignores --json" not in done.stderr else None
+    document = {"exit": 2, "text": done.stderr.strip()} if "--json" in done.args and "ignores --json" not in done.stderr else None
     assert (done.returncode, json.loads(done.stdout or "null")) == (2, document), done
     return done.stderr
 

@@ -52,7 +52,7 @@ resource "aws_s3_bucket_ownership_controls" "archive" {
         const Printed again = call(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(again, 0);
         QCOMPARE(again.out.trimmed(), u"No changes: estate lab matches the configuration (6 resources)."_s);
-        QCOMPARE(filesOfRoot(), QStringList{u"main.tf"_s});
+        QCOMPARE(filesOfRoot(), QStringList({u".terraform.lock.hcl"_s, u"main.tf"_s}));
     }
 };
 

@@ -115,7 +115,7 @@ class Stateless(PipelineTest):
         review = self.cli("review").stdout
         self.assertIn("Run review: Applied", review)
         self.assertIn("+ size = 2", review)
-        self.assertEqual([path.name for path in self.project.iterdir()], ["main.tf"])
+        self.assertCountEqual([path.name for path in self.project.iterdir()], [".terraform.lock.hcl", "main.tf"])
         kept = [path for path in (self.home / ".local/state").rglob("*") if path.is_file()]
         self.assertGreaterEqual(len(kept), 5)
         self.assertEqual([path for path in kept if b"hunter2" in path.read_bytes()], [])

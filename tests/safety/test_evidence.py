@@ -221,7 +221,12 @@ class Evidence(Checkout):
         self.set("storages", "old", protect=True)
         self.set("instances", "data", image="workbench")
         self.commit()
-        cases = ("old", 1, "protected"), ("data", 2, "both"), ("other", 2, "neither"), ("instance data other", 2, "neither")
+        cases = (
+            ("old", 1, "protected"),
+            ("data", 2, "storage:data, instance:data"),
+            ("other", 2, "neither"),
+            ("instance data other", 2, "neither"),
+        )
         for arguments, code, text in (*cases, ("data old --id vol-1", 2, "one name")):
             self.assertIn(text, self.cli("remove", *arguments.split(), code=code).stderr)
         self.assertEqual(self.changed_files(), [])

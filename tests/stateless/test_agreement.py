@@ -399,7 +399,7 @@ class Stores(CaseTest):
         self.stateless("apply", "--yes", self.records)
         self.assert_converged(self.records)
         files = sorted(str(path.relative_to(self.root)) for path in self.root.rglob("*") if path.is_file())
-        self.assertEqual(files, ["code.zip", "index.py", "main.tf", "out/pool.txt"])
+        self.assertEqual(files, [".terraform.lock.hcl", "code.zip", "index.py", "main.tf", "out/pool.txt"])
         pool = self.aws("client('cognito-idp').list_user_pools(MaxResults=9)['UserPools'][0]['Id']")
         self.assertEqual((self.root / "out/pool.txt").read_text(), pool)
 

@@ -246,7 +246,9 @@ class Mishaps(CaseTest):
             """.replace("ESTATE", self.estate).replace("ARCHIVE", str(self.folder / "all.zip"))
         self.write(root.replace("NAME", "old"))
         self.stateless("apply", "--yes")
-        self.assertEqual(sorted(zipfile.ZipFile(self.folder / "all.zip").namelist()), ["api.json", "conf/x/b.json", "main.tf"])
+        self.assertEqual(
+            sorted(zipfile.ZipFile(self.folder / "all.zip").namelist()), [".terraform.lock.hcl", "api.json", "conf/x/b.json", "main.tf"]
+        )
         self.assertEqual(
             self.aws("[one['logGroupName'] for one in client('logs').describe_log_groups()['logGroups']]"), ["api", "conf/x/b"]
         )

@@ -290,6 +290,10 @@ class RoundTrip(Results):
         )
         self.write(root)
         self.stateless("apply", "--yes")
+        name = self.aws("client('autoscaling').describe_launch_configurations()['LaunchConfigurations'][0]['LaunchConfigurationName']")
+        self.write(root.replace('"pool-"', f'"{name[:-26]}"'))  # as the export advises
+        self.assert_converged()
+        self.write(root)
         notes = self.continue_with_a_state("-replace=aws_apigatewayv2_integration.proxy")
         self.assertRegex(notes, r'aws_launch_configuration.pool: OpenTofu replaces it.*name_prefix = "pool-\w{26}-"')
         self.assertIn("aws_apigatewayv2_integration.proxy: OpenTofu removes the description", notes)

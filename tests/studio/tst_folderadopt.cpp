@@ -59,7 +59,7 @@ private Q_SLOTS:
         user.plan(u"No changes"_s);
         QVERIFY(!user.canApply());
         QCOMPARE(QDir(user.folder.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
-                 QStringList{u"main.tf"_s});
+                 QStringList({u".terraform.lock.hcl"_s, u"main.tf"_s}));
     }
 };
 

@@ -158,8 +158,6 @@ private:
             m_session.report(say("no resource is tagged as %1").arg(moves.last().first));
             return Status::Failed;
         }
-        if (m_job.applies && !m_job.dryRun)
-            m_planner.pinProviders();
         return Status::Ok;
     }
 
@@ -183,6 +181,7 @@ private:
         return m_planner.checkClusters()
             .and_then([&] { return access.beforeApply(m_plan.pending); })
             .and_then([this] {
+                m_planner.pinProviders();
                 return m_job.newStore ? m_job.newStore->keep(m_plan.estate.estate) : Result<void>();
             })
             .and_then([&] {

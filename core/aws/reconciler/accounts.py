@@ -81,7 +81,7 @@ def sudo_file(account: pwd.struct_passwd) -> str:
 def adopt_baked_accounts(state: State) -> None:
     """An administrator whose keys were baked loses access unless it is still declared."""
     for account in pwd.getpwall():
-        is_foreign = f"\nbaked {account.pw_name}\n" in state.text
+        is_foreign = "baked " + account.pw_name in state.text.split("\n")
         if is_foreign or os.path.exists(sudo_file(account)):
             state.from_image.append(account.pw_name)
             if read(account.pw_dir + ("/.ssh/authorized_keys" if is_foreign else "/.csis-keys")).strip():
