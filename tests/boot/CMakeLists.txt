@@ -29,7 +29,7 @@ csis_test(institution_no_capacity PYTHON test_institution.py NoCapacity NEEDS cs
 csis_test(institution_bootstrap PYTHON test_institution.py Bootstrap NEEDS cs-image-system LABELS long TIMEOUT 1200)
 csis_test(cli_output PYTHON test_output.py NEEDS cs-image-system TIMEOUT 600 LABELS slow)
 csis_test(switch_offline PYTHON test_switch_offline.py NEEDS cs-image-system TIMEOUT 600 LABELS slow)
-csis_test(switch_deployed PYTHON test_switch.py NEEDS cs-image-system LABELS long TIMEOUT 1800 COST 250)
+csis_test(reconciler_switch PYTHON test_switch.py NEEDS cs-image-system LABELS long TIMEOUT 1800 COST 250)
 csis_test(leaving PYTHON test_leaving.py NEEDS cs-image-system LABELS long TIMEOUT 1200)
 
 foreach(subject disks access boot homes launch work)

@@ -235,7 +235,6 @@ class NoCapacity(Managed):
             printed = self.cli("apply", "--yes").text
             self.assertRegex(printed, warning)
             self.assertNotIn("Everything is in effect", printed)
-        self.edit(FILE, "s3://open-data", "s3://other-data")
         self.intercept = lambda request: error("AccessDenied", 403) if request.action == "iam:GetRole" else None
         printed = self.cli("apply", "--yes").text
         self.assertIn("`access` may not be in effect", printed)

@@ -21,6 +21,7 @@
 #include "workers/runs/say.h"
 
 #include <algorithm>
+#include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
 
@@ -86,6 +87,13 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
             for (live::Shortfall &shortfall : roles.shortfalls)
                 shortfall.isWarning =
                     shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them
+            if (!compared && !needs.access.isEmpty())
+                roles.shortfalls.append(
+                    {live::Shortfall::Kind::ForeignRole,
+                     QCoreApplication::translate(
+                         "csis::cloud",
+                         "The instance role cannot be read, so `access` may not be in effect."),
+                     true});
             roles.shortfalls += cloud::budgetShortfalls(*client, needs);
             return roles;
         }
