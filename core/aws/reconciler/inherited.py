@@ -34,7 +34,7 @@ def inherit_accounts(state: State, group: str, declared: dict[str, str]) -> None
         name, keys = account.pw_name, account.pw_dir + "/.ssh/authorized_keys"
         if declared[name] in ("", str(account.pw_uid)) if name in declared else name in members and account.pw_uid >= LOWEST_UID:
             inherit_account(state, account, name in read(rules).split())
-        elif account.pw_uid >= 1000 and os.path.isfile(keys) and os.path.getsize(keys):
+        elif name not in declared and account.pw_uid >= 1000 and os.path.isfile(keys) and os.path.getsize(keys):
             state.notices[keys] = f"lets {name} log in, who is not in the group; delete it to end that"
     state.save()
     remove(rules)
