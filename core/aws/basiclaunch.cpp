@@ -26,10 +26,11 @@ constexpr auto failFunction = R"sh(fail() {
 constexpr auto accountFunctions =
     R"sh(add_group() { getent group "$1" | grep -q ":$2:" || groupadd -g "$2" "$1" || fail "cannot create group $1"; }
 in_ssh() { runuser -u "$1" -- sh -ec "umask 77; mkdir -p ~/.ssh; cd ~/.ssh; k=authorized_keys; $2" || fail "cannot write the keys of $1"; }
+set_aside() { in_ssh "$1" '[ ! -s $k ] || cat $k >>$k.unverified; :>$k'; }
 add_user() {
- id "$1" &>/dev/null || useradd -mK HOME_MODE=0700 -p '*' ${2:+-u "$2"} -g "$3" -s "$4" "$1" || fail "cannot create user $1"
+ mkhomedir_helper "$1" 077 || id "$1" || useradd -mK HOME_MODE=0700 -p '*' ${2:+-u "$2"} -g "$3" -s "$4" "$1" || fail "cannot create user $1"
  [ -z "$2" ] || [ "$(id -u "$1")" = "$2" ] || fail "user $1 has another uid"
- in_ssh "$1" '[ ! -s $k ] || cat $k >>$k.unverified; :>$k'
+ set_aside "$1"
 }
 add_keys() { in_ssh "$1" 'tee $k >>~/.csis-keys'; }
 add_sudo() { install -Dm440 /dev/stdin "/etc/sudoers.d/csis-$(id -u "$1")" <<<"$1 ALL=(ALL) NOPASSWD:ALL"; })sh"_L1;
@@ -80,9 +81,18 @@ constexpr auto nfsFunction = R"sh(mount_nfs() {
  add_mount "$1.$4:$2" "$5" "nfs4 _netdev,nfsvers=4.1,noresvport,nosuid,nodev,nofail 0 0"
 })sh"_L1;
 
+// An account that came with the image may have keys from a bake or an earlier launch, and be declared no
+// more.
+QString earlierKeysCommand(const QString &bakedAdmin)
+{
+    const QString baked = bakedAdmin.isEmpty() ? QString() : u"/home/%1/.ssh "_s.arg(shellQuote(bakedAdmin));
+    return uR"sh(for u in $(find /home/*/.csis-keys %1-prune -size +1c -uid +999 ! -nouser -printf '%u '); do set_aside $u; done)sh"_s
+        .arg(baked);
+}
+
 QString accountCommands(const AccountList &accounts)
 {
-    QStringList lines{accountFunctions};
+    QStringList lines;
     if (!accounts.group.isEmpty())
         lines.append(u"add_group %1 %2"_s.arg(shellQuote(accounts.group), QString::number(accounts.gid)));
     for (const Login &login : accounts.logins) {
@@ -135,11 +145,14 @@ QList<ScriptPart> basicLaunchCommands(const InstanceView &instance)
     add(types.contains("ebs"_L1), ebsFunctions);
     add(types.contains("efs"_L1), efsFunction);
     add(types.contains("nfs"_L1), nfsFunction);
+    add(hasAccounts, accountFunctions);
+    add(hasAccounts && boot.image == StockImage(), earlierKeysCommand(boot.bakedAdmin));
     // Accounts come first, so that someone can log in after a failure, unless a mount would hide their homes.
     add(hasAccounts && !mountsHomes, accountCommands(boot.accounts));
     add(hasAccounts && boot.bakedAdmin.isEmpty(), prerequisiteScript(boot.osType, types, boot.agentRegion));
     for (const MountView &mount : std::as_const(mounts))
         parts.append({mountCommand(instance, mount), mountSources(instance, mount) + groupSources(instance)});
+    add(hasAccounts && mountsHomes, earlierKeysCommand({}));
     add(hasAccounts && mountsHomes, accountCommands(boot.accounts));
     add(hasMounts || hasAccounts, u"rm -f /var/lib/csis/launch-failed"_s);
     add(!instance.packages.isEmpty(),

@@ -4,7 +4,9 @@
 
 import base64
 import gzip
+import json
 import random
+import re
 import shutil
 
 from support import SOURCE
@@ -68,6 +70,27 @@ class Launch(Throwaway):
         self.sh(f"umount /home && wipefs -a {self.disks['homes']}")
         self.storages["homes"] = {"snapshot_id": "snap-0123456789abcdef0"}
         self.assertIn("was not formatted", self.launch(code=75))
+
+    def test_the_basic_script_drops_the_keys_of_a_bake(self):
+        self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
+        self.edit("cfg/builders.yml", "stock_image:", "# stock_image:")
+        self.settings = {"userdata": noise(10000)}
+        image = "useradd -m -p '*' {0}; runuser -u {0} -- sh -c 'cd; umask 77; mkdir .ssh; tee {1} >.ssh/authorized_keys' <<'END'\n{2}\nEND"
+        for admin, scheme, record in (("csisadmin", {}, ""), ("former", {"fingerprint_scheme": 2}, ".csis-keys")):
+            build = {"build_id": "ami-0c1", "series": "workbench", "input_fingerprint": "0" * 64} | scheme
+            self.write("meta-state/lineage.yaml", json.dumps({"builds": [build]}))
+            self.assertIn("add_user", self.declare())
+            self.launch(image=image.format(admin, record, self.key("baked")))
+            self.assert_locked_out(admin, "baked")
+            self.assertEqual(self.output("bob", "cat /ran"), "ran")
+
+        self.mounts, settings = {"homes": "/home"}, self.read("cfg/_config.yml")
+        self.edit("cfg/_config.yml", "admin_public_keys:", f"admin_public_keys:\n    - {self.key('later')}")
+        self.launch(image="useradd -m -p '*' csisadmin")
+        self.assertEqual(self.output("csisadmin", "pwd", "later"), "/home/csisadmin")
+        self.write("cfg/_config.yml", re.sub(r"admin_public_keys:.*(\n    .*)*", "admin_public_keys: []", settings))
+        self.launch(image="useradd -m -p '*' csisadmin")
+        self.assert_locked_out("csisadmin", "later")
 
     def test_what_a_release_could_launch_still_fits(self):
         """tests/data/launch-sizes.txt has the largest `userdata` that each of them accepted."""
