@@ -110,11 +110,9 @@ Result<Report> check(const ServerSettings &settings)
     const auto [users, problems] = checkServer(settings);
     for (const QString &problem : problems)
         Server::say(problem);
-    QStringList lines{problems.isEmpty() ? u"The check passed."_s
-                                         : u"The check failed. Problems: %1."_s.arg(problems.size())};
-    if (!users.isEmpty())
-        lines.prepend(u"Users: "_s + users.join(u", "));
-    return Report{.lines = lines,
+    Server::say(problems.isEmpty() ? u"The check passed."_s
+                                   : u"The check failed. Problems: %1."_s.arg(problems.size()));
+    return Report{.lines = users,
                   .json = {{u"users"_s, QJsonArray::fromStringList(users)},
                            {u"problems"_s, QJsonArray::fromStringList(problems)}},
                   .exitCode = problems.isEmpty() ? 0 : 1};

@@ -185,6 +185,8 @@ void addRestore(CommandLine &cli)
         command.text("--identity", "An age identity file that decrypts the key in the archive");
     const auto unit = command.text("--unit", "A systemd unit to stop before the restore and start after it");
     const auto dropsNewer = command.flag("--drop-newer", "Do not keep the states that the backup lacks");
+    const auto isKeyLost =
+        command.flag("--key-lost", "Restore although no server has the database's current key");
     const auto isDryRun = command.flag("--dry-run", "Check the backup and name the states that would change");
     const auto states = command.list("--state", "Restore only the state at this path; can be repeated", {});
     cli.onAuditedRun(command, [=](const ServerSettings &settings) -> Result<Report> {
@@ -197,6 +199,7 @@ void addRestore(CommandLine &cli)
                                   .unit = *unit,
                                   .fromBucket = *fromBucket,
                                   .dropsNewer = *dropsNewer,
+                                  .isKeyLost = *isKeyLost,
                                   .isDryRun = *isDryRun,
                                   .states = *states})
             .transform([&](const Restored &restored) { return restoreReport(restored, *isDryRun); });

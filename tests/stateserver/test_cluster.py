@@ -161,7 +161,9 @@ class Cluster(Case):
 
         stranger = Server(self, **self.database)  # has only the key of the backup
         self.assertIn("needs the key", stranger.cli(*restore, "--state", "team/web", code=1))
-        self.assertEqual(stranger.json(*restore)["dropped"], sorted(written))
+        self.assertIn("--key-lost", stranger.cli(*restore, code=1))
+        self.assertEqual(self.second.read(written[0]), state(1))
+        self.assertEqual(stranger.json(*restore, "--key-lost")["dropped"], sorted(written))
         self.second.await_health("a key is missing")
 
     def test_migration_in_both_directions(self):

@@ -37,14 +37,14 @@ class AccessRules(Case):
         server = Server(self, access=[EVERYTHING], upper_case=True).start()
         for path in ("app/web-prod", "team-data/web", "old/db", "new/Web"):
             server.write(path, state(1))
-        self.assertEqual(server.cli("check"), "Users: cd, operator, workstation-a\nThe check passed.\n")
+        self.assertEqual(server.cli("check"), "cd\noperator\nworkstation-a\n")
         for settings, path in [
             ({"access": [EVERYTHING, {"users": ["bob"], "all": ["app-web/<path>"]}]}, "app/web-prod"),
             ({"access": [EVERYTHING, {"users": ["bob"], "all": ["team/<path>"]}]}, "team-data/web"),
             ({"access": [EVERYTHING | {"never": ["old/<path>"]}]}, "old/db"),
             ({"access": [EVERYTHING], "upper_case": False}, "new/Web"),
         ]:
-            [result, problem] = server.configure(**settings).cli("check", code=1).splitlines()[1:]
+            [problem, result] = server.configure(**settings).cli("check", code=1).splitlines()[3:]
             self.assertEqual(result, "The check failed. Problems: 1.")
             self.assertIn(f"the state {path} is unreachable", problem)
             self.assertIn(problem, server.kill().start().log.read_text())

@@ -40,6 +40,7 @@ struct RestoreOptions {
     QString unit;     ///< the systemd unit to stop before and to start after
     bool fromBucket = false; ///< `archive` is the name of a backup in the bucket, or "latest"
     bool dropsNewer = false; ///< states that the backup lacks are not kept
+    bool isKeyLost = false;  ///< see RestoreScope
     bool isDryRun = false;   ///< only report what would change
     QStringList states = {}; ///< the paths to restore; empty for all
 };

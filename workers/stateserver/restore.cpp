@@ -92,7 +92,7 @@ Result<SecretBytes> keysFor(const statestore::Manifest &manifest, const ArchiveF
 // A state that is restored by name must be readable in the backup.
 Result<RestoreScope> scopeOf(const statestore::ServerSettings &settings, const RestoreOptions &options, const DiskStorage &backup, const statestore::KeyRing &keys)
 {
-    RestoreScope scope{.dropsNewer = options.dropsNewer};
+    RestoreScope scope{.dropsNewer = options.dropsNewer, .isKeyLost = options.isKeyLost};
     for (const QString &text : options.states) {
         const auto path = statestore::readPath(text.toUtf8(), settings.upperCase);
         if (!path)

@@ -320,10 +320,15 @@ Result<RestoreChanges> mergeIntoBackup(Storage &store, const ArchiveFolder &back
                                        const statestore::ServerSettings &settings,
                                        const statestore::KeyRing &keys)
 {
-    // Restoring all states is the way to recover from the loss of the shared key.
+    // A key that this server lacks may still be on another one, with states that are newer than the backup.
     const auto shared = sharedKey(settings, store, keys);
-    if (!shared && !scope.ids.isEmpty())
+    if (!shared && shared.error().id != "server.key"_L1)
         return std::unexpected(shared.error());
+    if (!shared && !(scope.ids.isEmpty() && (scope.isKeyLost || scope.dropsNewer)))
+        return failure(
+            u"server.key"_s,
+            u"nothing was changed, because %1. If no server has it, restore all states with --key-lost"_s.arg(
+                shared.error().message));
     const statestore::StateKey *key = shared.value_or(nullptr);
     const QStringList inaccessible = inaccessibleFolders(store);
     if (!inaccessible.isEmpty() && !scope.ids.isEmpty())

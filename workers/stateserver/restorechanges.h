@@ -29,6 +29,7 @@ struct RestoreScope
 {
     QStringList ids;         ///< empty for all states
     bool dropsNewer = false; ///< states that the backup lacks are removed
+    bool isKeyLost = false;  ///< the user gives up what only the database's current key can read
 
     bool includes(const QString &id) const { return ids.isEmpty() || ids.contains(id); }
 };
