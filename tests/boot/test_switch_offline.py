@@ -28,6 +28,7 @@ class Offline(BakingProject):
                 for options in ([], ["--tree", "."], ["--staged", "--tree", str(self.project)]):
                     self.cli("public-safe", *options)
         self.cli("public-safe", "--tree", "_private", code=1)
+        self.assertIn("_private/decrypted", self.cli("public-safe", "--tree", ".", "--include-ignored", code=1).text)
         self.write("untracked", ACCESS_KEY)
         self.assertIn("untracked: aws-access-key", self.cli("public-safe", "--tree", ".", code=1).text)
 

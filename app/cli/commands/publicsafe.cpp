@@ -59,7 +59,7 @@ Result<files::PublicSearch> searchTree(const QString &folder, const secrets::Pub
         if (entry.isFile())
             names.append(name);
     }
-    complain(tr("Files that git ignores are not scanned."));
+    complain(tr("Files that git ignores are not scanned. To scan them too, pass --include-ignored."));
     return files::searchFiles(names, [&](const QString &name) { return files::DiskFiles().read(folder + u'/' + name); }, rules);
 }
 
@@ -76,6 +76,8 @@ public:
     {
         options.flag("--staged", m_staged, "Scan the files staged for the next commit");
         options.text("--tree", m_tree, "Scan this directory; in a repository or project, only what git does not ignore");
+        options.flag("--include-ignored", m_includesIgnored, "Also scan what git ignores, as you should before you publish an archive")
+            .needs("--tree").excludes("--staged");
         options.text("--config", m_configFile, "Read public_safe.allow from this YAML file");
     }
 
@@ -96,6 +98,7 @@ public:
         const secrets::PublicSafe rules(allowed);
         const auto search = m_staged ? searchStaged(root, rules)
             : m_tree.isEmpty()       ? searchTracked(root, rules)
+            : m_includesIgnored      ? files::searchFolder(absolutePath(m_tree), rules)
                                      : searchTree(absolutePath(m_tree), rules);
         if (!search)
             return refuse(search.error().message);
@@ -126,6 +129,7 @@ public:
     }
 
 private:
+    bool m_includesIgnored = false;
     bool m_staged = false;
     QString m_tree;
     QString m_configFile;
