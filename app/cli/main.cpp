@@ -83,8 +83,7 @@ int main(int argc, char **argv)
         return csis::providers::hostApply(words.sliced(2));
     // A usage error needs its document too, so this does not wait for the parser.
     csis::cli::JsonOutput &json = csis::cli::JsonOutput::instance();
-    if (const QStringList words = QCoreApplication::arguments(); words.mid(0, words.indexOf(u"--")).contains(u"--json")
-        && !qEnvironmentVariableIsSet(csis::plainMessagesVariable)) // Studio takes any document for a result
+    if (const QStringList words = QCoreApplication::arguments(); words.mid(0, words.indexOf(u"--")).contains(u"--json"))
         json.enable();
     return json.finish(runCommand(argc, argv));
 }

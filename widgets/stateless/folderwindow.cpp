@@ -310,7 +310,7 @@ void FolderWindow::finishRun()
 
 void FolderWindow::finishExport()
 {
-    if (!m_checkOutput.isEmpty()) // it prints only after it has written the file
+    if (m_follower->state().exitCode == 0)
         showResult(Kind::Ok,
                    tr("Exported the state to %1. It can contain secrets. Load it with `tofu state push`.")
                        .arg(m_stateFile));
