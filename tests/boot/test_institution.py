@@ -238,6 +238,7 @@ class NoCapacity(Managed):
         self.intercept = lambda request: error("AccessDenied", 403) if request.action == "iam:GetRole" else None
         printed = self.cli("apply", "--yes").text
         self.assertIn("`access` may not be in effect", printed)
+        self.assertIn("`permissions_boundary` may not be in effect", printed)
         self.assertNotIn("Everything is in effect", printed)
 
 

@@ -60,12 +60,8 @@ public:
             note(tr("the state bucket"), checkBuckets());
         note(tr("the roles"), checkRoles());
         const Result<QList<live::Shortfall>> policies = policyShortfalls(m_client, m_needs);
-        if (note(tr("the policies of the roles"), policies.transform([](const auto &) {})))
-            m_result.shortfalls += *policies;
-        else if (!m_needs.access.isEmpty())
-            m_result.shortfalls.append(
-                {ShortfallKind::ForeignRole,
-                 tr("The instance role cannot be read, so `access` may not be in effect."), true});
+        note(tr("the policies of the roles"), policies.transform([](const auto &) {}));
+        m_result.shortfalls += policies.value_or(unreadRoleShortfalls(m_needs));
         m_result.shortfalls += budgetShortfalls(m_client, m_needs);
         if (m_needs.instances.isEmpty() || m_needs.subnet.isEmpty() ||
             !note(tr("the instances, their routes and quotas"), readInstances()))

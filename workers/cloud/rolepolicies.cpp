@@ -214,4 +214,18 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
     return found;
 }
 
+QList<live::Shortfall> unreadRoleShortfalls(const aws::BootstrapInputs &needs)
+{
+    QList<live::Shortfall> found;
+    const auto warn = [&found](const QString &key) {
+        found.append({live::Shortfall::Kind::ForeignRole,
+                      tr("The instance role cannot be read, so `%1` may not be in effect.").arg(key), true});
+    };
+    if (!needs.access.isEmpty())
+        warn(u"access"_s);
+    if (!needs.boundary.isEmpty())
+        warn(u"permissions_boundary"_s);
+    return found;
+}
+
 } // namespace csis::cloud

@@ -21,7 +21,6 @@
 #include "workers/runs/say.h"
 
 #include <algorithm>
-#include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
 
@@ -80,20 +79,13 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
         const auto client = context.clientOf(runtime);
         if (client && !hasChanges) {
             const auto compared = cloud::policyShortfalls(*client, needs);
-            live::Readiness roles{compared.value_or(QList<live::Shortfall>()), {}};
-            if (!compared && !(needs.access.isEmpty() && needs.boundary.isEmpty()))
+            live::Readiness roles{compared.value_or(cloud::unreadRoleShortfalls(needs)), {}};
+            if (!compared && !roles.shortfalls.isEmpty())
                 roles.unchecked.append(
                     u"`access`, `permissions_boundary` (%1)"_s.arg(compared.error().message));
             for (live::Shortfall &shortfall : roles.shortfalls)
                 shortfall.isWarning =
                     shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them
-            if (!compared && !needs.access.isEmpty())
-                roles.shortfalls.append(
-                    {live::Shortfall::Kind::ForeignRole,
-                     QCoreApplication::translate(
-                         "csis::cloud",
-                         "The instance role cannot be read, so `access` may not be in effect."),
-                     true});
             roles.shortfalls += cloud::budgetShortfalls(*client, needs);
             return roles;
         }
@@ -203,9 +195,11 @@ StageResult checkReadiness(RunContext &context)
     for (const live::Shortfall &shortfall : std::as_const(blocking))
         lines.append(context.conceal(shortfall.message));
     QList<gate::Remedy> remedies;
-    context.needsBootstrap = std::ranges::any_of(blocking, &live::Shortfall::needsBootstrap);
-    if (context.needsBootstrap)
+    if (std::ranges::any_of(blocking, &live::Shortfall::needsBootstrap)) {
         remedies.append({gate::Remedy::Kind::Bootstrap, {u"bootstrap"_s}, tr("Prepare the account")});
+        // Without credentials, an offer to run it now could only fail.
+        context.needsBootstrap = !context.accounts.values().contains(QString());
+    }
     if (std::ranges::none_of(blocking, &live::Shortfall::stopsEveryPlan)) {
         lines.append(tr("If this check is wrong for your account, pass --no-readiness-check."));
         remedies.append({gate::Remedy::Kind::RunAgain, {u"--no-readiness-check"_s}, tr("Continue anyway")});

@@ -56,7 +56,7 @@ struct RunContext : RunSession
     QMap<model::ItemRef, aws::Leftover> leftovers; ///< those that it takes over
     bool followsKilledApply = false;
     bool hasRevoked = false;
-    bool needsBootstrap = false; ///< that is why the run was blocked
+    bool needsBootstrap = false; ///< that is why the run was blocked, and it could run now
     bool isBehind = false;       ///< likewise; then no tracked file is changed, so that the user can pull
 
     StageResult blockFor(const lifecycle::Block &why)
