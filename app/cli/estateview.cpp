@@ -3,6 +3,7 @@
 #include "app/cli/estateview.h"
 
 #include "app/cli/console.h"
+#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/events/codec.h"
 #include "core/gate/valuediff.h"
@@ -74,7 +75,7 @@ void showEstateChange(const events::EstateChange &change)
     }
 }
 
-void showRemedy(const gate::Remedy &remedy, const gate::Block &block)
+void showRemedy(const gate::Remedy &remedy, const gate::Block &block, const QStringList &scope)
 {
     using enum gate::Remedy::Kind;
     const auto quoted = [](QString text) { return u"'%1'"_s.arg(text.replace(u'\'', u"'\\''"_s)); };
@@ -86,9 +87,10 @@ void showRemedy(const gate::Remedy &remedy, const gate::Block &block)
     else if (remedy.kind == Ignore)
         complain(tr("If someone else manages it, pass --foreign %1.").arg(quoted(value)));
     else if (const QString from = block.arguments[u"from"_s]; remedy.kind == Move)
-        complain((from == block.address ? tr("If you renamed it, run: stateless mv %1 %2")
-                                        : tr("If you renamed the module, run: stateless mv %1 %2"))
-                     .arg(quoted(from), quoted(block.arguments[u"to"_s])));
+        complain((from == block.address ? tr("If you renamed it, run: %1")
+                                        : tr("If you renamed the module, run: %1"))
+                     .arg(commandHint(QStringList{u"stateless"_s, u"mv"_s, from, block.arguments[u"to"_s]} +
+                                      scope)));
 }
 
 QString adoptionHint(const events::AdoptionCandidate &candidate)
@@ -138,7 +140,7 @@ void EstateView::take(const events::Gate &gate)
     for (const gate::Block &block : gate.blocks) {
         complain(block.message);
         for (const gate::Remedy &remedy : block.remedies)
-            showRemedy(remedy, block);
+            showRemedy(remedy, block, m_scope);
     }
 }
 

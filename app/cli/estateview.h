@@ -13,8 +13,11 @@ namespace csis::cli {
 class EstateView
 {
 public:
-    /// With `printsPlan` false, only the question is printed.
-    EstateView(bool printsPlan, bool destroys) : m_printsPlan(printsPlan), m_destroys(destroys) {}
+    /// With `printsPlan` false, only the question is printed. `scope` ends each suggested command.
+    EstateView(bool printsPlan, bool destroys, QStringList scope)
+        : m_printsPlan(printsPlan), m_destroys(destroys), m_scope(std::move(scope))
+    {
+    }
 
     void take(const events::Estate &estate) { m_estate = estate; }
     void take(const events::Gate &gate);
@@ -28,6 +31,7 @@ private:
 
     bool m_printsPlan;
     bool m_destroys;
+    QStringList m_scope;
     events::Estate m_estate;
     std::optional<events::GateReport> m_gate;
 };

@@ -6,6 +6,7 @@
 #include "core/base/commandhint.h"
 
 #include <QDir>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -22,6 +23,7 @@ struct HintContext
     QString shellTarget; ///< empty if it is not known
     QString target;
     QString directory; ///< empty if the shell is in the project
+    QStringList overlays;
 };
 
 HintContext hintContextOf(const DeclaredCommand &running, const GlobalOptions &global)
@@ -33,7 +35,8 @@ HintContext hintContextOf(const DeclaredCommand &running, const GlobalOptions &g
         // A step of a run has another working directory, and may work on a copy of the project.
         const bool isStep = isForScripts && parent.contains("directory"_L1);
         return {parent["shellTarget"_L1].toString(), target,
-                isStep ? parent["directory"_L1].toString() : treeRoot(global)};
+                isStep ? parent["directory"_L1].toString() : treeRoot(global),
+                isStep ? parent["overlays"_L1].toVariant().toStringList() : global.overlays};
     }
     const QFileInfo project(treeRoot(global));
     const bool isInProject = project == QFileInfo(QDir::currentPath()) ||
@@ -41,7 +44,7 @@ HintContext hintContextOf(const DeclaredCommand &running, const GlobalOptions &g
     // A runner script sets CSIS_TARGET only for itself.
     const bool isShellKnown = !isForScripts || runs::defaultTarget() == runs::Target::Cloud;
     return {isShellKnown ? runs::targetName(runs::defaultTarget()) : QString(), target,
-            isInProject ? QString() : global.rootDir};
+            isInProject ? QString() : global.rootDir, global.overlays};
 }
 
 QStringList completedHint(const HintContext &context, const QHash<QString, unsigned> &globalsByName,
@@ -56,9 +59,12 @@ QStringList completedHint(const HintContext &context, const QHash<QString, unsig
     }
     if ((globals & Globals::Target) != 0 && target != context.shellTarget)
         arguments << u"--target"_s << target;
-    if ((globals & Globals::RootDir) != 0 && !context.directory.isEmpty() &&
-        !arguments.contains("--root-dir"_L1))
+    if (arguments.contains("--root-dir"_L1)) // another project
+        return arguments;
+    if ((globals & Globals::RootDir) != 0 && !context.directory.isEmpty())
         arguments << u"--root-dir"_s << context.directory;
+    for (const QString &overlay : (globals & Globals::Overlay) != 0 ? context.overlays : QStringList())
+        arguments << u"--overlay"_s << overlay;
     return arguments;
 }
 
@@ -76,8 +82,10 @@ void installHintContext(const DeclaredCommands &commands, const DeclaredCommand 
             globalsByName.insert(name + u' ' + QLatin1StringView(action.name), action.globals.used);
     }
     const HintContext context = hintContextOf(running, global);
-    setHintCompleter(std::bind_front(completedHint, context, globalsByName), context.directory);
-    QJsonObject inherited{{u"shellTarget"_s, context.shellTarget}};
+    setHintCompleter(std::bind_front(completedHint, context, globalsByName), context.directory,
+                     context.overlays);
+    QJsonObject inherited{{u"shellTarget"_s, context.shellTarget},
+                          {u"overlays"_s, QJsonArray::fromStringList(context.overlays)}};
     if ((running.action()->globals.used & Globals::RootDir) != 0)
         inherited.insert("directory"_L1, context.directory);
     qputenv(hintContextVariable, QJsonDocument(inherited).toJson(QJsonDocument::Compact));

@@ -6,8 +6,8 @@
 
 namespace csis::cli {
 
-/// Makes commandHint() add this run's --target and --root-dir, here and in child processes. Call it while
-/// CSIS_TARGET still has the value of the user's shell.
+/// Makes commandHint() add this run's --target, --root-dir and --overlay, here and in child processes. Call
+/// it while CSIS_TARGET still has the value of the user's shell.
 void installHintContext(const DeclaredCommands &commands, const DeclaredCommand &running,
                         const GlobalOptions &global);
 

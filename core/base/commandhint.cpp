@@ -15,6 +15,7 @@ struct HintSettings
     QMutex mutex;
     HintCompleter completer;
     QString directory;
+    QStringList overlays;
 };
 
 HintSettings &hintSettings()
@@ -35,19 +36,23 @@ QString commandHint(const QStringList &arguments)
     return line;
 }
 
-void setHintCompleter(HintCompleter completer, const QString &directory)
+void setHintCompleter(HintCompleter completer, const QString &directory, const QStringList &overlays)
 {
     HintSettings &settings = hintSettings();
     const QMutexLocker lock(&settings.mutex);
     settings.completer = std::move(completer);
     settings.directory = directory;
+    settings.overlays = overlays;
 }
 
 QString withoutHintDirectory(QString message)
 {
     HintSettings &settings = hintSettings();
     const QMutexLocker lock(&settings.mutex);
-    return message.remove(QStringLiteral(" --root-dir ") + shellQuote(settings.directory));
+    QString overlays;
+    for (const QString &overlay : std::as_const(settings.overlays))
+        overlays += QStringLiteral(" --overlay ") + shellQuote(overlay);
+    return message.remove(overlays).remove(QStringLiteral(" --root-dir ") + shellQuote(settings.directory));
 }
 
 } // namespace csis

@@ -16,10 +16,12 @@ QString commandHint(const QStringList &arguments);
 /// Returns the arguments of a hint with the global options that it needs.
 using HintCompleter = std::function<QStringList(QStringList arguments)>;
 
-/// Without a completer, hints have only their own arguments. `directory` is the --root-dir that it adds.
-void setHintCompleter(HintCompleter completer, const QString &directory = {});
+/// Without a completer, hints have only their own arguments. `directory` and `overlays` are the paths that it
+/// adds.
+void setHintCompleter(HintCompleter completer, const QString &directory = {},
+                      const QStringList &overlays = {});
 
-/// Removes that --root-dir from a message that goes into the generated files or meta-state.
+/// Removes those paths from a message that goes into the generated files or meta-state.
 QString withoutHintDirectory(QString message);
 
 } // namespace csis

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/reviewtext.h"
 
+#include "core/base/text.h"
 #include "core/cost/costtext.h"
 #include "core/desk/changesummary.h"
 #include "core/gate/valuediff.h"
@@ -79,6 +80,15 @@ QStringList markdownItem(const ItemChanges &item)
         parts.append(markdownDiff(ReviewText::action(change.action) + u' ' + change.address,
                                   ReviewText::relevantAttributes(change)));
     return parts << u"</details>"_s;
+}
+
+// A review is shared, so its commands name the run's target and no directory.
+QString commandText(const Review &review, const QStringList &arguments)
+{
+    QString line = u"cs-image-system"_s;
+    for (const QString &argument : arguments)
+        line += u' ' + shellQuote(argument);
+    return review.sandbox ? QString(line + u" --target sandbox"_s) : line;
 }
 
 } // namespace
@@ -287,12 +297,6 @@ QList<gate::Attribute> ReviewText::relevantAttributes(const ResourceChange &chan
     return attributes;
 }
 
-QString ReviewText::connectCommand(const DeployedResource &resource)
-{
-    return resource.item.kind == "instances"_L1 ? u"cs-image-system connect "_s + resource.item.name
-                                                : QString();
-}
-
 QString ReviewText::markdown(const Review &review)
 {
     QStringList totals;
@@ -309,9 +313,7 @@ QString ReviewText::markdown(const Review &review)
         QStringList advice = block.advice;
         for (const Remedy &remedy : block.remedies) {
             if (remedy.kind == gate::Remedy::Kind::Command || remedy.kind == gate::Remedy::Kind::Bootstrap)
-                advice.append(
-                    u"%1: cs-image-system %2%3"_s.arg(remedy.title, remedy.arguments.join(u' '),
-                                                      review.sandbox ? u" --target sandbox"_s : QString()));
+                advice.append(remedy.title + u": "_s + commandText(review, remedy.arguments));
             else if (!remedy.arguments.isEmpty())
                 advice.append(tr("%1: run again with %2").arg(remedy.title, remedy.arguments.join(u' ')));
         }
@@ -341,9 +343,11 @@ QString ReviewText::markdown(const Review &review)
             u"| %1 | %2 | %3 | %4 |"_s.arg(tr("Item"), tr("ID"), tr("Private address"), tr("Connect")),
             u"| --- | --- | --- | --- |"_s};
         for (const DeployedResource &one : review.resources)
-            rows.append(u"| %1 | %2 | %3 | %4 |"_s.arg(markdownText(item(one.item)), markdownText(one.id),
-                                                       markdownText(one.address),
-                                                       markdownText(connectCommand(one))));
+            rows.append(u"| %1 | %2 | %3 | %4 |"_s.arg(
+                markdownText(item(one.item)), markdownText(one.id), markdownText(one.address),
+                one.item.kind == "instances"_L1
+                    ? markdownText(commandText(review, {u"connect"_s, one.item.name}))
+                    : QString()));
         parts << u"## "_s + resourcesTitle(review) << rows.join(u'\n');
     }
     parts.removeAll(QString());

@@ -40,8 +40,6 @@ public:
     /// The attributes worth reading: those that force a replacement first, without the computed ones of a new
     /// resource.
     static QList<gate::Attribute> relevantAttributes(const ResourceChange &change);
-    /// The command that opens a shell on an instance. Empty for a storage.
-    static QString connectCommand(const DeployedResource &resource);
     /// GitHub-flavoured Markdown. Names and values cannot inject markup.
     static QString markdown(const Review &review);
 };

@@ -42,8 +42,11 @@ QString destroyWords(const Change &change)
     const QString storage = labelBehind(change.address, "module.storage_"_L1);
     const QString instance = labelBehind(change.address, "module.instance_"_L1);
     const QString why = because(change);
-    // An address has only a label, which can differ from the name.
-    const QString remove = commandHint({u"remove"_s, u"NAME"_s});
+    // An address has only a label, in which an underscore can stand for another character of the name.
+    const QString label = storage + instance;
+    const QString name = label.contains(u'_') ? u"NAME"_s : label;
+    const QString kind = storage.isEmpty() ? u"instance"_s : u"storage"_s;
+    const QString remove = commandHint({u"remove"_s, kind, name});
     if (!storage.isEmpty() && change.replaces()) {
         return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
             + u"declare a second storage, copy the data, and then remove storage '%1' with `%2`."_s.arg(storage, remove);
@@ -56,17 +59,17 @@ QString destroyWords(const Change &change)
     if (!storage.isEmpty())
         return u"To keep storage '%1' and its data, restore its entry. If you renamed it, use `%2` or list "
                "the old name under `moved_from`. `state: archived` keeps an EBS volume as a snapshot. To delete the storage, "
-               "run `%3` or set `state: destroyed`."_s.arg(storage, commandHint({u"rename"_s, u"storage"_s, u"OLD"_s, u"NEW"_s}), remove);
+               "run `%3` or set `state: destroyed`."_s.arg(storage, commandHint({u"rename"_s, u"storage"_s, name, u"NEW"_s}), remove);
     if (!instance.isEmpty() && change.type == "aws_volume_attachment"_L1)
         return attachmentWords(instance, change.address);
     if (!instance.isEmpty() && change.replaces()) {
         return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
             + u"request the replacement of instance '%1' with `%2`, `upgrade instance` or `image_policy: follow`."_s
-                .arg(instance, commandHint({u"replace"_s, u"NAME"_s}));
+                .arg(instance, commandHint({u"replace"_s, name}));
     }
     if (!instance.isEmpty())
         return u"To keep instance '%1', revert the change. If you renamed it, use `%2` or `moved_from`. To"
-               " terminate it, run `%3`."_s.arg(instance, commandHint({u"rename"_s, u"instance"_s, u"OLD"_s, u"NEW"_s}), remove);
+               " terminate it, run `%3`."_s.arg(instance, commandHint({u"rename"_s, u"instance"_s, name, u"NEW"_s}), remove);
     if (change.address == "aws_security_group.csis_instances"_L1)
         return u"This security group can only be destroyed with the last instance of its root module."_s;
     return u"Nothing in the configuration requests this destroy. Revert the change to keep the resource, or pass "

@@ -144,8 +144,8 @@ private:
         m_review.blocks.append(
             {u"snapshot"_s,
              tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `%4`, or "
-                "run again with --restore-volumes for all such volumes. To create the volume without that"
-                " data, run again with --allow-change %3=recreate.")
+                "apply with --restore-volumes for all such volumes. To create the volume without that"
+                " data, apply with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module,
                       commandHint({u"undelete"_s, u"storage"_s, item.name})),
              {item},

@@ -19,15 +19,15 @@ struct RefusalText
 
 } // namespace
 
-QString adviceAfter(const QString &error)
+QString adviceAfter(const QString &error, const QString &instance)
 {
     if (error.contains("InsufficientInstanceCapacity"_L1))
         return RefusalText::
             tr("AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` "
                "keeps trying), apply another `machine_type`, or run `%2`. A small type is enough to reach "
                "the files. Its storages are kept.")
-                .arg(commandHint({u"start"_s, u"NAME"_s, u"--wait"_s, u"30m"_s}),
-                     commandHint({u"move"_s, u"NAME"_s, u"--zone"_s, u"ZONE"_s}));
+                .arg(commandHint({u"start"_s, instance, u"--wait"_s, u"30m"_s}),
+                     commandHint({u"move"_s, instance, u"--zone"_s, u"ZONE"_s}));
     if (error.contains("VcpuLimitExceeded"_L1))
         return RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
                                "vCPU quota in Service Quotas. Then try again.");

@@ -8,6 +8,6 @@ namespace csis::live {
 
 /// The ways on after one of AWS's common refusals. `error` is AWS's or its provider's text. Empty for any
 /// other.
-QString adviceAfter(const QString &error);
+QString adviceAfter(const QString &error, const QString &instance = QStringLiteral("NAME"));
 
 } // namespace csis::live

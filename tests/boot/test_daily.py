@@ -79,7 +79,7 @@ class Power(LaunchedInstance):
         self.ec2.stop_instances(InstanceIds=[self.instance])
         refusals = [(400, "<Response><Errors><Error><Code>InsufficientInstanceCapacity</Code></Error></Errors></Response>")] * 2
         self.intercept(lambda request: "StartInstances" in request and refusals and refusals.pop())
-        self.assertIn("move NAME --zone", self.cli("start", "analysis", code=1).text)
+        self.assertIn("move analysis --zone", self.cli("start", "analysis", code=1).text)
         self.assertIn("such as 30m", self.cli("start", "analysis", "--wait", "soon", code=2).text)
         self.assertIn("Waiting until AWS has capacity", self.cli("start", "analysis", "--wait", "5m").text)
         self.assertEqual(self.state(self.instance), "running")

@@ -88,6 +88,7 @@ class Pasted(ProjectTest):
         self.project = self.home
 
     def test_only_what_differs_from_the_shell_is_added(self):
+        (self.lab / "my trial.yaml").write_text("instances: [{name: web, machine_type: t3.large}]")
         for folder, shell, given, added in [
             (self.lab, "", [], ""),
             (self.lab, "", ["--root-dir", self.lab], ""),
@@ -95,10 +96,14 @@ class Pasted(ProjectTest):
             (self.lab, "", ["--target", "sandbox"], " --target sandbox"),
             (self.lab, "sandbox", [], ""),
             (self.lab, "sandbox", ["--target", "cloud"], " --target cloud"),
+            (self.lab, "", ["--overlay", "my trial.yaml"], " --overlay 'my trial.yaml'"),
             (self.home, "", ["--root-dir", self.NAME], r" --root-dir 'ann'\''s lab'"),
         ]:
             self.project, self.env["CSIS_TARGET"] = folder, shell
             self.assertEqual(self.hint("start", "web", *given), "cs-image-system apply" + added)
+
+    def test_a_misspelled_instance(self):
+        self.assertRegex(self.cli("--root-dir", self.NAME, "stop", "webb", code=1).text, "(?i)did you mean .web.")
 
     def test_undelete_takes_a_removal_back(self):
         self.deploy_in_sandbox()
@@ -131,7 +136,9 @@ class Pasted(ProjectTest):
     def test_the_directory_is_not_recorded(self):
         self.cli("--root-dir", "project", "generate", "--no-tool")
         self.edit("project/storages/storages.yaml", "- name: results\n", "- name: results\n    snapshot_id: x\n")
-        self.assertIn("snapshot list --root-dir project", self.cli("--root-dir", "project", "generate", "--no-tool", code=1).stderr)
+        self.write("trial.yaml", "config: {}")
+        options = ["--root-dir", "project", "--overlay", str(self.home / "trial.yaml")]
+        self.assertIn("snapshot list " + " ".join(options), self.cli(*options, "generate", "--no-tool", code=1).stderr)
         recorded = self.read("project/generated/*.json") + self.read("project/meta-state/*.yaml")
         self.assertIn("snapshot list`", recorded)
         self.assertNotIn("--root-dir", recorded)
@@ -146,7 +153,7 @@ class Pasted(ProjectTest):
         volume = {"address": "module.storage_data.aws_ebs_volume.this", "mode": "managed", "type": "aws_ebs_volume", "change": change}
         self.write("plan.json", json.dumps({"format_version": "1.2", "resource_changes": [volume]}))
         text = self.cli("gate-plan", "plan.json", "--explain", code=3).text
-        self.assertIn("`cs-image-system remove NAME`", text)
+        self.assertIn("`cs-image-system remove storage data`", text)
         self.assertNotRegex(text, "--allow-change|slower")
 
 

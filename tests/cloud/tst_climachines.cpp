@@ -194,7 +194,9 @@ private Q_SLOTS:
         m_machine->id.clear();
         Printed printed = unmount();
         QCOMPARE(printed.exit, 1);
-        QCOMPARE(printed.err, u"unmount of /mnt/results on analysis failed: the account has no instance named 'analysis'; if it is already unmounted, run `unmount storage --confirm`\n"_s);
+        QCOMPARE(printed.err, u"unmount of /mnt/results on analysis failed: the account has no instance named 'analysis'; if it is already unmounted, run "
+                              "`cs-image-system unmount storage --confirm --instance analysis --storage results --mount-point /mnt/results "
+                              "--workdir %1 --root-dir %2`\n"_s.arg(m_root, m_tree));
         QVERIFY(receipt().isEmpty());
         printed = unmount(u"results"_s, u"/mnt/results"_s, {u"--confirm"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
@@ -229,7 +231,7 @@ private Q_SLOTS:
         QVERIFY(confirmed(now.addSecs(-25 * 3600)));
         const Printed printed = unmount();
         QCOMPARE(printed.exit, 1);
-        QVERIFY2(printed.err.contains(u"if it is already unmounted, run `unmount storage --confirm`"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"if it is already unmounted, run `cs-image-system unmount storage --confirm "_s), qPrintable(printed.err));
         QVERIFY(receipt().isEmpty());
         QCOMPARE(gate(), 3);
     }

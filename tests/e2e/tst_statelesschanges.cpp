@@ -99,7 +99,7 @@ resource "aws_ebs_volume" "pool" {
         QVERIFY(edit(m_root + u"/main.tf"_s, "\"data\" {", "\"renamed\" {"));
         const Printed planned = call(u"plan"_s);
         CSIS_ENDS_WITH(planned, 3); // this would destroy one resource and create another
-        QVERIFY2(planned.err.contains(u"stateless mv 'aws_ebs_volume.data' 'aws_ebs_volume.renamed'"_s),
+        QVERIFY2(planned.err.contains(u"stateless mv aws_ebs_volume.data aws_ebs_volume.renamed"_s),
                  ending(planned.err).constData());
         const Printed moved = call(u"mv"_s, {u"aws_ebs_volume.data"_s, u"aws_ebs_volume.renamed"_s});
         CSIS_ENDS_WITH(moved, 0);

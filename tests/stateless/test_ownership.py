@@ -4,6 +4,8 @@
 
 import json
 import os
+import re
+import shlex
 import subprocess
 import time
 
@@ -107,8 +109,10 @@ class Policies(OwnershipTest):
         self.write(PROVIDER + 'module "new" { source = "./m" }\nresource "aws_iam_user" "a" { name = "a" }\n')
         self.write('policy { foreign = ["aws_iam_user_policy.undeclared"] }\n', SETTINGS)
         error = self.stateless("plan", code=3).stderr
-        self.assertIn("stateless mv 'module.old' 'module.new'", error)
         self.assertNotIn("theirs", error)
+        hint = re.search(r"run: cs-image-system (stateless mv module.old module.new .*)", error)[1]
+        self.execute(os.environ["CSIS_PROGRAM"], *shlex.split(hint), "--yes")
+        self.assertIn("module.new.aws_vpc.a", str(self.aws("client('ec2').describe_tags()['Tags']")))
 
     def test_wrong_adoptions_are_rejected(self):
         theirs = self.create_vpc(1, {"tofu-estate": "theirs", "tofu-address": "aws_vpc.a"})

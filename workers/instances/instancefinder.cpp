@@ -3,6 +3,8 @@
 #include "workers/instances/instancefinder.h"
 
 #include "core/base/commandhint.h"
+#include "core/base/names.h"
+#include "core/base/suggest.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -27,8 +29,13 @@ InstanceFinder::InstanceFinder(QString command, const LoadedTree &tree, SessionU
 Result<FoundInstance> InstanceFinder::find(const QString &name)
 {
     const model::Instance *instance = m_tree.configuration->instance(declaredName(name));
-    if (!instance)
-        return std::unexpected(named({u"machine.unknown"_s, tr("instance '%1' is not declared").arg(name)}));
+    if (!instance) {
+        QStringList names;
+        for (const model::Instance &declared : m_tree.configuration->instances)
+            names.append(declared.name);
+        return std::unexpected(named({u"machine.unknown"_s, tr("instance '%1' is not declared").arg(name) +
+                                                                didYouMeanText(didYouMean(name, names))}));
+    }
     if (!m_tree.meta.launchParams.value(instance->name).launched)
         return std::unexpected(named({u"machine.not-launched"_s, notLaunchedText(instance->name)}));
     if (!m_listingByBuilder.contains(instance->type))
@@ -37,10 +44,13 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
         const MachineAccess access{instance, listing.access.runtime, listing.access.client};
         return cloud::machineAmong(listing.machines, instance->name, access.recordedId(m_tree.meta))
             .transform([&](const live::Machine &machine) { return FoundInstance{access, machine}; })
-            .transform_error([this](const Error &error) {
-                return named({error.id, error.message + u". "_s +
-                                            tr("If another checkout replaced it, pull or run `%1`.")
-                                                .arg(commandHint({u"state"_s, u"sync"_s}))});
+            .transform_error([&](Error error) {
+                error.message += u". "_s + tr("If another checkout replaced it, pull or run `%1`.")
+                                               .arg(commandHint({u"state"_s, u"sync"_s}));
+                if (error.id == "machine.absent"_L1)
+                    error.message += u' ' + tr("If it was terminated, run `%1` and apply.")
+                                                .arg(commandHint({u"replace"_s, instance->name}));
+                return named(error);
             });
     });
 }

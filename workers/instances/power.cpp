@@ -43,8 +43,9 @@ Result<void> stop(const FoundInstance &found, const cloud::Progress &progress)
 Result<void> start(const FoundInstance &found, const cloud::Progress &progress)
 {
     return cloud::startInstance(found.access.client, found.machine.id, progress)
-        .transform_error([](Error error) {
-            if (const QString advice = live::adviceAfter(error.message); !advice.isEmpty())
+        .transform_error([&found](Error error) {
+            if (const QString advice = live::adviceAfter(error.message, found.access.instance->name);
+                !advice.isEmpty())
                 error.message += u'\n' + advice;
             return error;
         });

@@ -3,6 +3,7 @@
 #include "workers/instances/unmount.h"
 
 #include "core/aws/volumemoves.h"
+#include "core/base/commandhint.h"
 #include "core/gate/receipts.h"
 #include "core/operations/unmount.h"
 #include "core/secrets/markers.h"
@@ -110,8 +111,9 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     if (!access)
         return refusal(access.error().message);
     const auto failed = [&](const QString &why) {
-        return refusal(tr("unmount of %1 on %2 failed: %3; if it is already unmounted, run `unmount storage --confirm`")
-                          .arg(request.mountPoint, request.instance, why));
+        const QString confirm = commandHint({u"unmount"_s, u"storage"_s, u"--confirm"_s, u"--instance"_s, request.instance, u"--storage"_s, request.storage,
+                                             u"--mount-point"_s, request.mountPoint, u"--workdir"_s, QDir(request.workdir).absolutePath()});
+        return refusal(tr("unmount of %1 on %2 failed: %3; if it is already unmounted, run `%4`").arg(request.mountPoint, request.instance, why, confirm));
     };
     const Result<live::Machine> machine = access->machine(tree->meta);
     if (!machine)

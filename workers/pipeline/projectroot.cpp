@@ -146,7 +146,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         m_context.note(
             tr("These instances have an unencrypted root volume: %1. `%2` launches a new instance with an"
                " encrypted one; the files on the old one are lost.")
-                .arg(names.join(u", "_s), commandHint({u"replace"_s, u"NAME"_s})));
+                .arg(names.join(u", "_s),
+                     commandHint({u"replace"_s, names.size() == 1 ? names.first() : u"NAME"_s})));
     for (const QString &note :
          checks().backupNotes() + operations::foreignTagNotes(m_gatedPlan, m_context.tree.meta))
         m_context.note(note);

@@ -218,7 +218,6 @@ QStringList applyArguments(const RunArguments &arguments, const GlobalOptions &g
                 words += {option, value};
         }
     };
-    add(u"--overlay"_s, global.overlays);
     add(u"--undeclare"_s, global.undeclare);
     add(u"--only-runtime"_s, {arguments.onlyRuntime});
     add(u"--apply-runtime"_s, {arguments.applyRuntime});
@@ -229,7 +228,8 @@ QStringList applyArguments(const RunArguments &arguments, const GlobalOptions &g
     add(u"--discard"_s, arguments.discard);
     add(u"--approved"_s, {arguments.out});
     for (const auto &[flag, isSet] : {std::pair(u"--move"_s, arguments.move), {u"--no-move"_s, arguments.noMove}, {u"--redeploy"_s, arguments.redeploy},
-                                      {u"--restore-volumes"_s, arguments.restoreVolumes}}) {
+                                      {u"--restore-volumes"_s, arguments.restoreVolumes}, {u"--no-state-query"_s, !arguments.stateQuery},
+                                      {u"--no-readiness-check"_s, arguments.noReadinessCheck}}) {
         if (isSet)
             words.append(flag);
     }

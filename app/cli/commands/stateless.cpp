@@ -74,6 +74,28 @@ qsizetype subjectCount(const QString &action)
     return action == "mv"_L1 ? 2 : action.endsWith("-state"_L1) ? 1 : 0;
 }
 
+// What makes a suggested command act on the same estate. The value of a variable may be a secret, so it is left for the user to fill in.
+QStringList scopeArguments(const StatelessOptions &arguments)
+{
+    QStringList words = arguments.operands.mid(subjectCount(arguments.action), 1);
+    if (!arguments.estate.isEmpty())
+        words << u"--estate"_s << arguments.estate;
+    if (!arguments.records.isEmpty())
+        words << u"--records"_s << arguments.records;
+    if (arguments.tool != StatelessOptions().tool)
+        words << u"--tofu"_s << arguments.tool;
+    for (const QString &file : arguments.variableFiles)
+        words << u"--var-file"_s << file;
+    for (const QString &variable : arguments.variables)
+        words << u"--var"_s << variable.section(u'=', 0, 0) + u"=VALUE"_s;
+    for (const auto &[flag, isSet] : {std::pair(u"--lease"_s, arguments.lease), {u"--cloud-control"_s, arguments.cloudControl},
+                                      {u"--allow-unrecorded"_s, arguments.allowUnrecorded}}) {
+        if (isSet)
+            words.append(flag);
+    }
+    return words;
+}
+
 int giveUp(const Error &error)
 {
     complain(u"stateless: "_s + stateless::withRuleId(error).message);
@@ -265,7 +287,7 @@ int runEstate(const stateless::EstateRequest &request, const StatelessOptions &a
                                    .dryRun = arguments.dryRun, .ask = !arguments.yes, .onlyTags = subjectCount(arguments.action) > 0,
                                    .approvalOut = path(arguments.approvalOut), .approved = path(arguments.approved),
                                    .outputs = path(arguments.outputs), .newStore = newStore};
-    EstateView view(!arguments.json, request.destroys);
+    EstateView view(!arguments.json, request.destroys, scopeArguments(arguments));
     RunConsole console;
     if (!console.open(arguments.events))
         return exitUsage;
@@ -341,7 +363,8 @@ int onboard(const StatelessOptions &arguments)
     if (!found)
         return giveUp(found.error());
     if (hasErrors(found->inspection.findings))
-        return giveUp({u"stateless.lint"_s, tr("This root module cannot run in stateless mode yet. Run `stateless check` to see why.")});
+        return giveUp({u"stateless.lint"_s, tr("This root module cannot run in stateless mode yet. Run `%1` to see why.")
+                                                .arg(commandHint(QStringList{u"stateless"_s, u"check"_s} + scopeArguments(arguments)))});
     stateless::EstateSettings settings = *request;
     // A directory name such as "prod" is rarely unique in an account.
     const QString suggested = found->estates.isEmpty() ? stateless::estateNameFor(found->source.root.section(u'/', -3)) : QString();
@@ -442,7 +465,8 @@ int checkSource(const StatelessOptions &arguments)
     else if (!advice.isEmpty())
         printLine(advice);
     else if (sound && !undecided.isEmpty())
-        printLine(tr("No errors, %1 undecided. Run `stateless plan` to decide.").arg(undecided.size()));
+        printLine(tr("No errors, %1 undecided. Run `%2` to decide.").arg(undecided.size())
+                      .arg(commandHint(QStringList{u"stateless"_s, u"plan"_s} + scopeArguments(arguments))));
     else
         printLine(sound ? tr("This root module can run in stateless mode.") : tr("This root module cannot run in stateless mode."));
     return sound && (undecided.isEmpty() || !request->strict) ? 0 : exitFailed;
