@@ -788,10 +788,6 @@
         <translation>Ungeklärt:</translation>
     </message>
     <message>
-        <source>No errors, %1 undecided. Run `stateless plan` to decide.</source>
-        <translation>Keine Fehler, %1 ungeklärt. Führen Sie zur Klärung `stateless plan` aus.</translation>
-    </message>
-    <message>
         <source>This root module can run in stateless mode.</source>
         <translation>Dieses Root-Modul eignet sich für den zustandslosen Modus.</translation>
     </message>
@@ -874,10 +870,6 @@
     <message>
         <source>Log: %1</source>
         <translation>Protokoll: %1</translation>
-    </message>
-    <message>
-        <source>This root module cannot run in stateless mode yet. Run `stateless check` to see why.</source>
-        <translation>Dieses Root-Modul eignet sich noch nicht für den zustandslosen Modus. `stateless check` nennt die Gründe.</translation>
     </message>
     <message>
         <source>This root module is already set up for stateless mode.</source>
@@ -1118,14 +1110,6 @@
     <message>
         <source>If someone else manages it, pass --foreign %1.</source>
         <translation>Wenn jemand anderes sie verwaltet, geben Sie --foreign %1 an.</translation>
-    </message>
-    <message>
-        <source>If you renamed it, run: stateless mv %1 %2</source>
-        <translation>Wenn Sie sie umbenannt haben, führen Sie aus: stateless mv %1 %2</translation>
-    </message>
-    <message>
-        <source>If you renamed the module, run: stateless mv %1 %2</source>
-        <translation>Wenn Sie das Modul umbenannt haben, führen Sie aus: stateless mv %1 %2</translation>
     </message>
     <message>
         <source>--json and --events - both use standard output. Write the events to a file.</source>
@@ -1644,10 +1628,6 @@
         <translation>das Projekt ist nicht lesbar; führen Sie `%1` aus</translation>
     </message>
     <message>
-        <source>Files that git ignores are not scanned.</source>
-        <translation>Dateien, die git ignoriert, werden nicht geprüft.</translation>
-    </message>
-    <message>
         <source>--detailed-exitcode and --dry-run cannot be combined: a dry run plans nothing</source>
         <translation>--detailed-exitcode und --dry-run lassen sich nicht kombinieren: Ein Probelauf plant nichts</translation>
     </message>
@@ -1786,6 +1766,26 @@
     <message>
         <source>not finished</source>
         <translation>nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Files that git ignores are not scanned. To scan them too, pass --include-ignored.</source>
+        <translation>Dateien, die git ignoriert, werden nicht geprüft. Mit --include-ignored werden auch sie geprüft.</translation>
+    </message>
+    <message>
+        <source>This root module cannot run in stateless mode yet. Run `%1` to see why.</source>
+        <translation>Dieses Root-Modul kann noch nicht im zustandslosen Modus laufen. `%1` nennt den Grund.</translation>
+    </message>
+    <message>
+        <source>No errors, %1 undecided. Run `%2` to decide.</source>
+        <translation>Keine Fehler, %1 ungeklärt. Führen Sie zur Klärung `%2` aus.</translation>
+    </message>
+    <message>
+        <source>If you renamed it, run: %1</source>
+        <translation>Wenn Sie die Ressource umbenannt haben, führen Sie aus: %1</translation>
+    </message>
+    <message>
+        <source>If you renamed the module, run: %1</source>
+        <translation>Wenn Sie das Modul umbenannt haben, führen Sie aus: %1</translation>
     </message>
 </context>
 <context>
@@ -2207,10 +2207,6 @@
         <translation>Die Endpunkte bleiben erhalten, weil ein anderes Projekt Instanzen in %1 hat. `%2` entfernt sie trotzdem.</translation>
     </message>
     <message>
-        <source>The instance role cannot be read, so `access` may not be in effect.</source>
-        <translation>Die Instanzrolle ist nicht lesbar, daher ist `access` möglicherweise nicht wirksam.</translation>
-    </message>
-    <message>
         <source>The state bucket %1 does not exist. For a new project, run `%2`. Otherwise check its name and the account.</source>
         <translation>Der Zustands-Bucket %1 existiert nicht. Führen Sie bei einem neuen Projekt `%2` aus. Prüfen Sie andernfalls seinen Namen und das Konto.</translation>
     </message>
@@ -2245,6 +2241,10 @@
     <message>
         <source>The role %1 still has access to s3://%2. Run `%3` to take it away.</source>
         <translation>Die Rolle %1 hat noch Zugriff auf s3://%2. Führen Sie `%3` aus, um ihn zu entziehen.</translation>
+    </message>
+    <message>
+        <source>The instance role cannot be read, so `%1` may not be in effect.</source>
+        <translation>Die Instanzrolle kann nicht gelesen werden, daher ist `%1` möglicherweise nicht wirksam.</translation>
     </message>
 </context>
 <context>
@@ -2483,7 +2483,7 @@
     </message>
     <message>
         <source>Instance &apos;%1&apos; attaches storage &apos;%2&apos;, which is not declared</source>
-        <translation>Die Instanz &apos;%1&apos; bindet den Speicher &apos;%2&apos; ein, der nicht deklariert ist</translation>
+        <translation>Die Instanz „%1“ bindet den Speicher &apos;%2&apos; ein, der nicht deklariert ist</translation>
     </message>
     <message>
         <source>%1 has no key `%2`</source>
@@ -4704,12 +4704,12 @@
         <translation>Die Instanz „%1“ könnte kein neues Volume für „%2“ einhängen. Wenden Sie zuerst mit Live-Aktualisierungen an, während sie läuft, oder stellen Sie den Snapshot mit --as wieder her.</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `%4`, or run again with --restore-volumes for all such volumes. To create the volume without that data, run again with --allow-change %3=recreate.</source>
-        <translation>Der Speicher „%1“ wurde gelöscht; seine Daten liegen im Snapshot %2. Stellen Sie ihn mit `%4` wieder her, oder alle solchen Volumes mit --restore-volumes. Um das Volume ohne diese Daten anzulegen, starten Sie erneut mit --allow-change %3=recreate.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%2&apos; would leave the zone without instance &apos;%1&apos;. Run `%3`.</source>
         <translation>Der Speicher „%2“ würde die Zone ohne die Instanz „%1“ verlassen. Führen Sie `%3` aus.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `%4`, or apply with --restore-volumes for all such volumes. To create the volume without that data, apply with --allow-change %3=recreate.</source>
+        <translation>Der Speicher „%1“ wurde gelöscht, und seine Daten liegen im Snapshot %2. Führen Sie `%4` aus, um ihn wiederherzustellen, oder wenden Sie für alle solchen Volumes mit --restore-volumes an. Um das Volume ohne diese Daten zu erstellen, wenden Sie mit --allow-change %3=recreate an.</translation>
     </message>
 </context>
 <context>
@@ -8032,6 +8032,37 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
 </context>
 <context>
+    <name>csis::operations::DriftText</name>
+    <message>
+        <source>Drift of %1 %2: %3</source>
+        <translation>Abweichung bei %1 %2: %3</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; was not found in this account and region.</source>
+        <translation>Die Instanz „%1“ wurde in diesem Konto und dieser Region nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was not found in this account and region.</source>
+        <translation>Der Speicher „%1“ wurde in diesem Konto und dieser Region nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Not checked for drift: %1</source>
+        <translation>Nicht auf Abweichungen geprüft: %1</translation>
+    </message>
+    <message>
+        <source>The check found no drift.</source>
+        <translation>Die Prüfung hat keine Abweichung gefunden.</translation>
+    </message>
+    <message>
+        <source>Note: %1</source>
+        <translation>Hinweis: %1</translation>
+    </message>
+    <message>
+        <source>Only a plan compares %1.</source>
+        <translation>Nur ein Plan vergleicht: %1.</translation>
+    </message>
+</context>
+<context>
     <name>csis::operations::EffectResolver</name>
     <message>
         <source>Check that no instance uses %1</source>
@@ -9206,10 +9237,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>%1, which no apply does</source>
-        <translation>%1, was das Anwenden nicht umsetzt</translation>
-    </message>
-    <message>
         <source>%1, which restarts it if it runs</source>
         <translation>%1, wodurch sie neu startet, falls sie läuft</translation>
     </message>
@@ -9274,10 +9301,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Das Gate hat das blockiert.</translation>
     </message>
     <message>
-        <source>This run did not finish applying %1. Fix what ended it, and apply again.</source>
-        <translation>Dieser Lauf hat %1 nicht vollständig angewendet. Beheben Sie die Ursache und wenden Sie erneut an.</translation>
-    </message>
-    <message>
         <source>This run did not apply %1. Run an apply that includes and allows it.</source>
         <translation>Dieser Lauf hat %1 nicht angewendet. Starten Sie einen Lauf, der es einschließt und erlaubt.</translation>
     </message>
@@ -9304,6 +9327,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The applied state does not have that. Apply again; if it stays, check the project&apos;s modules with `%1`.</source>
         <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; bleibt es dabei, prüfen Sie die Module des Projekts mit `%1`.</translation>
+    </message>
+    <message>
+        <source>%1, which cannot be applied</source>
+        <translation>%1, was sich nicht anwenden lässt</translation>
+    </message>
+    <message>
+        <source>The run ended before it finished that. Apply again.</source>
+        <translation>Der Lauf endete, bevor das erledigt war. Wenden Sie erneut an.</translation>
     </message>
 </context>
 <context>
@@ -9639,6 +9670,22 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>%1 cannot be reverted by itself. Undo the edit, or write the applied value: %2</source>
         <translation>%1 lässt sich nicht einzeln zurücknehmen. Machen Sie die Änderung rückgängig, oder tragen Sie den angewendeten Wert ein: %2</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; was not found in this account and region. If it was terminated, `%2` launches it again with its storages, and `%3` removes it. Then apply.</source>
+        <translation>Die Instanz „%1“ wurde in diesem Konto und dieser Region nicht gefunden. Wenn sie beendet wurde, erstellt `%2` sie mit ihren Speichern neu, und `%3` entfernt sie. Wenden Sie danach an.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was not found in this account and region.</source>
+        <translation>Der Speicher „%1“ wurde in diesem Konto und dieser Region nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>`%1` restores it from its newest snapshot, %2.</source>
+        <translation>`%1` stellt ihn aus seinem neuesten Snapshot %2 wieder her.</translation>
+    </message>
+    <message>
+        <source>If you do not need its data, `%1` creates an empty one, and `%2` removes it.</source>
+        <translation>Wenn Sie seine Daten nicht brauchen, erstellt `%1` einen leeren, und `%2` entfernt ihn.</translation>
     </message>
 </context>
 <context>
@@ -10931,10 +10978,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>a bucket is not mounted: %1 needs no unmount for %2</source>
         <translation>ein Bucket wird nicht eingehängt: %1 muss %2 nicht aushängen</translation>
-    </message>
-    <message>
-        <source>unmount of %1 on %2 failed: %3; if it is already unmounted, run `unmount storage --confirm`</source>
-        <translation>das Aushängen von %1 auf %2 ist fehlgeschlagen: %3; ist es bereits ausgehängt, führen Sie `unmount storage --confirm` aus</translation>
     </message>
     <message>
         <source>the instance is %1</source>
@@ -12709,6 +12752,18 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>The backend settings have errors. Run `%1` to see them.</source>
         <translation>Die Backend-Einstellungen enthalten Fehler. `%1` zeigt sie an.</translation>
+    </message>
+    <message>
+        <source>If it was terminated, run `%1` and apply.</source>
+        <translation>Wenn sie beendet wurde, führen Sie `%1` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>unmount of %1 on %2 failed: %3; if it is already unmounted, run `%4`</source>
+        <translation>Das Aushängen von %1 auf %2 ist fehlgeschlagen: %3; wenn es bereits ausgehängt ist, führen Sie `%4` aus</translation>
+    </message>
+    <message>
+        <source>What will be deleted has an estimated cost of %1. Snapshots that are kept are still billed.</source>
+        <translation>Was gelöscht wird, kostet geschätzt %1. Snapshots, die erhalten bleiben, werden weiter berechnet.</translation>
     </message>
 </context>
 <context>

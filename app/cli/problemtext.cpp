@@ -11,6 +11,7 @@
 
 #include <QDir>
 
+#include <QRegularExpression>
 #include <unistd.h>
 
 using namespace Qt::StringLiterals;
@@ -29,8 +30,10 @@ QString problemText(const Diagnostic &problem, const QString &project)
         files::DiskFiles().read(QDir(project).filePath(problem.where.file)).value_or(QByteArray());
     const QString line = QString::fromUtf8(file.split('\n').value(number)).remove(u'\r');
     // The message leaves out a secret that was written in plaintext, and so must its line.
-    if (!line.trimmed().isEmpty() && !line.contains("secret"_L1) && !line.contains("password"_L1) &&
-        !line.contains("token"_L1) && secrets::PublicSafe::hardLeaks({}, line.toUtf8()).isEmpty())
+    static const QRegularExpression secretLike(
+        uR"((?i)secret|pass|token|credential|authorization|userdata|\w=|://[^/ ]*@)"_s);
+    if (!line.trimmed().isEmpty() && !line.contains(secretLike) &&
+        secrets::PublicSafe::hardLeaks({}, line.toUtf8()).isEmpty())
         text += u"\n%1 | "_s.arg(number + 1, 5) +
                 (line.size() > widest ? QString(line.first(widest) + u'…') : line);
     return printable(text);

@@ -93,9 +93,12 @@ void SummaryView::showNews(const desk::Review &review)
         desk::Review priced = review;
         if (review.cost && review.cost->monthly == 0)
             priced.priceSources.clear();
-        lines.append(desk::ReviewText::costSummary(priced));
+        if (!m_omitsDeletions)
+            lines.append(desk::ReviewText::costSummary(priced));
         lines.removeAll(QString());
     }
+    if (lines.isEmpty())
+        return;
     m_view.message(isFirst ? tr("Summary:") : tr("The next plan adds:"), TerminalView::Color::Bold);
     for (const QString &line : std::as_const(lines))
         m_view.message(u"  "_s + line);

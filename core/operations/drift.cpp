@@ -39,7 +39,10 @@ QJsonObject tagsObject(const live::AwsTags &tags)
 
 QJsonObject driftObject(const Drift &one)
 {
-    return {{u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"drift"_s, one.drift}, {u"detail"_s, withoutHintDirectory(one.detail)}, {u"hard"_s, one.hard}};
+    QJsonObject object{{u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"drift"_s, one.drift}, {u"detail"_s, withoutHintDirectory(one.detail)}, {u"hard"_s, one.hard}};
+    if (!one.snapshot.isEmpty())
+        object.insert(u"snapshot"_s, one.snapshot);
+    return object;
 }
 
 /// One comparison, a kind of record after the other.
@@ -182,10 +185,11 @@ private:
                     && resource.snapshot.complete && resource.snapshot.volume == resource.id;
                 const bool isWanted = declared && declared->state != "destroyed"_L1 && !isArchiving;
                 QString detail = u"recorded %1 but not found in reality"_s.arg(record->state);
-                if (const QString snapshot = m_reality.newestSnapshots.value(name); isWanted && !snapshot.isEmpty())
+                const QString snapshot = m_reality.newestSnapshots.value(name);
+                if (isWanted && !snapshot.isEmpty())
                     detail += u"; `%2` restores it from its newest snapshot, %1"_s
                               .arg(snapshot, commandHint({u"undelete"_s, u"storage"_s, name}));
-                add(u"storage"_s, name, missing, detail, isWanted);
+                m_report.drift.append({u"storage"_s, name, missing, detail, isWanted, snapshot});
             }
             told.insert(name, entry);
         }
@@ -399,7 +403,7 @@ QByteArray withRecordsOf(const StateReport &now, const QByteArray &older)
     merged.reality = before[u"reality"_s].toObject();
     for (const QJsonValue &value : before[u"drift"_s].toArray()) {
         const Drift one{value[u"kind"_s].toString(), value[u"name"_s].toString(), value[u"drift"_s].toString(), value[u"detail"_s].toString(),
-                        value[u"hard"_s].toBool()};
+                        value[u"hard"_s].toBool(), value[u"snapshot"_s].toString()};
         // Pins, and how they stand to the builds, are judged by the records alone.
         if (one.kind != "pin"_L1 && !(one.kind == "image"_L1 && one.drift == stale))
             merged.drift.append(one);

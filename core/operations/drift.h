@@ -16,6 +16,7 @@ struct Drift {
     QString drift; ///< "missing", "foreign", "changed", "stale"
     QString detail;
     bool hard = false; ///< no run goes on with it
+    QString snapshot = {}; ///< the newest one of a missing volume
 
     friend bool operator==(const Drift &, const Drift &) = default;
 };
@@ -36,7 +37,7 @@ struct StateReport {
 
     /// generated/state-report.json.
     QByteArray encode() const;
-    /// The report as people read it.
+    /// The report for a pipe. A terminal gets DriftText.
     QStringList lines() const;
     /// The counts, for the summary of a run.
     QJsonObject counts() const;

@@ -75,7 +75,7 @@ QString ChangeText::setting(const SettingChange &change)
 {
     QString text = u"%1: %2 → %3"_s.arg(key(change), change.before, change.after);
     if (!change.obstacle.isEmpty())
-        return tr("%1, which no apply does").arg(text);
+        return tr("%1, which cannot be applied").arg(text);
     switch (change.consequence) {
     case Consequence::Restart:
         return tr("%1, which restarts it if it runs").arg(text);

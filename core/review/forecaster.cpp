@@ -101,9 +101,7 @@ events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaSta
                  !cause.isEmpty())
             item.obstacle = cause;
         else if (!roots.contains(item.root) && progress.hasFailed)
-            item.obstacle =
-                ChangeText::tr("This run did not finish applying %1. Fix what ended it, and apply again.")
-                    .arg(item.root);
+            item.obstacle = ChangeText::tr("The run ended before it finished that. Apply again.");
         else if (!roots.contains(item.root))
             item.obstacle =
                 ChangeText::tr("This run did not apply %1. Run an apply that includes and allows it.")

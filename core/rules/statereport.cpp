@@ -3,7 +3,9 @@
 // Hard drift that the last state query found.
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
+#include "core/rules/missingitem.h"
 
+#include "core/base/plainmessage.h"
 #include "core/config/sourcetree.h"
 
 #include <QJsonArray>
@@ -48,10 +50,13 @@ void judgeReport(const Subject &subject, Findings &findings)
             = u"state: %1 %2 %3: %4 (from state-report.json; re-run 'state query' after fixing)"_s.arg(
                 entry[u"drift"_s].toString(), kind, name, entry[u"detail"_s].toString());
         const model::ItemRef item = itemOf(kind, name);
-        if (subject.configuration.item(item))
-            findings.add(item, u"name"_s, message);
-        else
+        if (!subject.configuration.item(item)) {
             findings.add(message).where.file = config::stateReportFile;
+            continue;
+        }
+        Diagnostic &problem = findings.add(item, u"name"_s, message);
+        if (const QString plain = missingItemMessage({kind + u's', name}, entry[u"snapshot"_s].toString()); !plain.isEmpty())
+            setPlainMessage(problem, plain);
     }
 }
 

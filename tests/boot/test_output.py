@@ -32,8 +32,20 @@ class Output(ProjectTest):
             self.assertEqual(screen.count("[schema.unknown-key]"), 1)
         self.assertRegex(self.cli("validate", code=1).stderr, r"(?m)^ - instances/instances.yaml:4:5: instance")
 
+    def test_a_missing_volume_is_explained_with_its_snapshot(self):
+        drift = {"kind": "storage", "name": "results", "drift": "missing", "hard": True, "snapshot": "snap-01"}
+        self.write("generated/state-report.json", json.dumps({"drift": [drift]}))
+        for command in ("validate", "generate"):
+            self.assertRegex(on_terminal(self, command, code=1), "'results' was not found.*undelete storage results`.*snap-01")
+
     def test_the_line_of_a_secret_is_left_out(self):
         self.edit("cfg/aws.yml", "profile_name: quickstart", "aws_secret_acess_key: hunter2")
+        self.assertNotIn("hunter2", on_terminal(self, "validate", code=1))
+
+    def test_the_line_of_a_script_is_left_out(self):
+        self.write(
+            INSTANCES, "instances:\n  - name: web\n    image: workbench\n    userdata: 'DB_PASSWORD=hunter2 docker ps --format {{.ID}}'\n"
+        )
         self.assertNotIn("hunter2", on_terminal(self, "validate", code=1))
 
 

@@ -141,10 +141,11 @@ class Account(StrictAccount):
         self.intercept = lambda request: answer if request.action.endswith(":GetServiceQuota") else None
 
     def test_from_the_first_apply_to_destroy(self):
-        self.env["AWS_PROFILE"] = "expiring"
         self.project = self.home / "lab"
         self.write(FILE, README_PROJECT)
         self.git("init", "-q")
+        self.assertIn("sign-in", on_terminal(self, "apply", code=1))  # and no question
+        self.env["AWS_PROFILE"] = "expiring"
         ec2 = self.aws("ec2")
 
         with self.subTest("nothing is created before the account is ready"):
@@ -209,6 +210,17 @@ class Account(StrictAccount):
             self.cli("bootstrap", "--yes")
             self.assertEqual(iam.list_attached_role_policies(RoleName=role)["AttachedPolicies"], attached)
 
+        with self.subTest("an instance that AWS no longer lists is reported once, with the ways on"):
+            self.assertRegex(on_terminal(self, "drift"), r"\AThe check found no drift")
+            intercept, nothing = self.intercept, (200, {}, "<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>")
+            self.intercept = lambda request: nothing if request.action == "ec2:DescribeInstances" else None
+            screens = [on_terminal(self, command, code=1) for command in ("drift", "plan", "status")]
+            self.intercept = intercept
+            for screen in screens:
+                self.assertEqual(screen.count("`cs-image-system replace web`"), 1, screen)
+                self.assertNotRegex(screen, r"HARD|state-report|module\.|NOT JUDGED")
+            self.cli("drift")
+
         self.cli("write-defaults")
         self.assertEqual(self.changes(roots=3), [])
 
@@ -219,7 +231,8 @@ class Account(StrictAccount):
         self.assertTrue(denied_by(member, [shell], tags))
 
         policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
-        self.cli("destroy", "--yes", "--delete-state")
+        screen = on_terminal(self, "destroy", "--delete-state", answers=["lab"])
+        self.assertRegex(screen, r"estimated cost of \$\d{3}.*\nType the project's name.*\n  Instance \w+: destroyed")
         for snapshot in ec2.describe_snapshots(Filters=[{"Name": "tag:csis_config", "Values": ["lab"]}])["Snapshots"]:
             ec2.delete_snapshot(SnapshotId=snapshot["SnapshotId"])
         self.assert_account_is_empty()

@@ -40,8 +40,9 @@ private Q_SLOTS:
         const SimulatedProject lab(labProject());
         QCOMPARE(conclusionOf(lab.apply()), inEffect);
         lab.edit("backup: true", "backup: true, encrypted: false");
-        VERIFY_HAS(shownViews(lab.validate())["Problems"],
-                   "csis.yaml:8:47: warning: Storage data – encrypted: true → false, which no apply does.");
+        VERIFY_HAS(
+            shownViews(lab.validate())["Problems"],
+            "csis.yaml:8:47: warning: Storage data – encrypted: true → false, which cannot be applied.");
         lab.edit("  - {name: web", "# - {name: web");
         rules::Verdict verdict = lab.validate();
         VERIFY_HAS(shownViews(verdict)["Problems"],

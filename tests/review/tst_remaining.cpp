@@ -104,7 +104,8 @@ private Q_SLOTS:
         const SimulatedRun run = m_lab->apply();
         QCOMPARE(run.exit, 0);
         QCOMPARE(desk::ReviewText::headline(run.review), u"Not everything is in effect"_s);
-        VERIFY_HAS(conclusionOf(run), "iops: 4000 → 3000, which no apply does. Without `iops`, AWS keeps");
+        VERIFY_HAS(conclusionOf(run),
+                   "iops: 4000 → 3000, which cannot be applied. Without `iops`, AWS keeps");
     }
 
     void aFailedApplyNamesWhatIsLeft()
@@ -129,7 +130,7 @@ private Q_SLOTS:
         VERIFY_HAS(conclusion,
                    "backup.keep_days: 14 → 3, which lowers its protection. The gate blocked that.");
         VERIFY_HAS(conclusion, "--allow-change");
-        VERIFY_HAS(conclusion, "This run did not finish applying machines.");
+        VERIFY_HAS(conclusion, "The run ended before it finished that.");
     }
 
     void withoutLiveUpdatesAnUnmountNeedsARunningInstance()
@@ -247,7 +248,7 @@ private Q_SLOTS:
         for (const QString &file : {u"csis.yaml"_s, u"meta-state/launch-params.yaml"_s})
             m_lab->edit("image: gpu", "image: ubuntu-24.04", file);
         const QJsonValue id = instanceNamed(u"gpu"_s).value(u"id");
-        VERIFY_HAS(conclusionOf(m_lab->apply()), "image: gpu → ubuntu-24.04, which no apply does");
+        VERIFY_HAS(conclusionOf(m_lab->apply()), "image: gpu → ubuntu-24.04, which cannot be applied");
         QCOMPARE(instanceNamed(u"gpu"_s).value(u"id"), id);
         QCOMPARE(m_lab->command("replace gpu").exit, 0);
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);

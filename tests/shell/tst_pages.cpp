@@ -594,7 +594,7 @@ private Q_SLOTS:
         openActive(studio);
         const QStringList effects = studio.window().editPage()->effect()->sentences();
         QVERIFY(effects.value(0).startsWith(
-            u"Storage results – encrypted: false → true, which no apply does; size: 10 → 20."));
+            u"Storage results – encrypted: false → true, which cannot be applied; size: 10 → 20."));
         const QTableWidget *table = studio.window().statePage()->view()->storages();
         QCOMPARE(table->rowCount(), 1);
         QCOMPARE(table->item(0, 5)->text(), u"29 Nov 2026, 17:02"_s);

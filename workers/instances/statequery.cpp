@@ -6,12 +6,14 @@
 #include "core/aws/projecttag.h"
 #include "core/config/runtimes.h"
 #include "core/config/sourcetree.h"
+#include "core/operations/drifttext.h"
 #include "core/review/pendingchanges.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/storageimport.h"
+#include "workers/runs/events.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -306,7 +308,9 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     const Result<operations::StateReport> report = queryState(*tree, runId(started), *environment, true);
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
-    answer.out = report->lines();
+    answer.out = wantsPlainMessages() ? operations::DriftText::whole(*report) : report->lines();
+    if (wantsPlainMessages() && lasting)
+        answer.err.clear();
     const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
     answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
     if (json)

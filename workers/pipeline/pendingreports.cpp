@@ -39,8 +39,9 @@ void reportRemaining(const RunContext &context)
     for (const QString &sentence : scripts.problems)
         context.note(sentence);
     for (const QString &sentence : pending.insideNotes())
-        context.sendNote(
-            {.text = sentence, .isDetail = context.request.stopsAtGate() && !context.plannedRoots.isEmpty()});
+        context.sendNote({.text = sentence,
+                          .isDetail = (context.request.stopsAtGate() || context.stopped()) &&
+                                      !context.plannedRoots.isEmpty()});
     if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
         return;
     review::ApplyProgress progress = context.progress;

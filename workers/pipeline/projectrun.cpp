@@ -6,6 +6,7 @@
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
+#include "core/operations/drifttext.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/atomic.h"
 #include "workers/instances/images.h"
@@ -232,11 +233,12 @@ void ProjectRun::queryState()
         m_run.summary.state.insert(one.key(), one->toInt());
     if (!contact)
         m_run.console.detail(tr("state query: checking meta-state only; the account is not contacted"));
-    if (contact || !report->drift.isEmpty()) {
-        for (const QString &line : report->lines())
-            report->drift.isEmpty() && report->unavailable.isEmpty() ? m_run.console.detail(line)
-                                                                     : m_run.console.say(line);
-    }
+    const bool isPlain = wantsPlainMessages();
+    const bool isDetail = isPlain || (report->drift.isEmpty() && report->unavailable.isEmpty());
+    for (const QString &line : contact || !report->drift.isEmpty() ? report->lines() : QStringList())
+        isDetail ? m_run.console.detail(line) : m_run.console.say(line);
+    for (const QString &line : isPlain ? operations::DriftText::duringRun(*report) : QStringList())
+        m_run.console.say(line);
 }
 
 StageResult ProjectRun::validate()

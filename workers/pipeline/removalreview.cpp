@@ -4,8 +4,10 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/commandhint.h"
+#include "core/cost/costtext.h"
 #include "core/lifecycle/revocations.h"
 #include "core/meta/resources.h"
+#include "workers/cloud/pricelist.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
@@ -151,9 +153,12 @@ StageResult RemovalReview::requestAll()
 StageResult RemovalReview::confirmShutdown()
 {
     const meta::MetaState &meta = m_run.tree.meta;
+    QList<model::ItemRef> deleted;
     for (const model::ItemRef &item : lifecycle::deployedItems(meta)) {
         lifecycle::RemovalDecision decision =
             lifecycle::decideRemoval(*m_run.emitted, meta, m_run.options(), item);
+        if (decision.outcome == RemovalOutcome::Destroy)
+            deleted.append(item);
         decision.reason.clear();
         events::Note note = removalNote(m_run, decision);
         note.isFinal = lifecycle::isFinalLoss(*m_run.emitted, meta, decision);
@@ -170,6 +175,11 @@ StageResult RemovalReview::confirmShutdown()
             m_run.note(tr("The AMI %1 of image '%2' will be deleted, unless it is released or in use.")
                            .arg(build.buildId, build.series));
     }
+    const cost::Estimate saved = cost::estimateApplied(*m_run.emitted, meta, cloud::cachedPrices(), deleted);
+    if (m_run.request.asksForNames && !saved.items.isEmpty())
+        m_run.note(
+            tr("What will be deleted has an estimated cost of %1. Snapshots that are kept are still billed.")
+                .arg(cost::CostText::amount(saved)));
     const QString &id = m_run.emitted->settings.id;
     if (!m_run.request.asksForNames ||
         m_run.askForName(events::Ask::shutdown, tr("Type the project's name, %1, to shut it down:").arg(id),

@@ -325,8 +325,8 @@ bool RootRun::confirm() const
     if (m_terms)
         question.fingerprint = gate::fingerprintOf(*m_terms);
     const bool yes = m_session.ask(question);
-    if (!yes)
-        m_session.console.say(tr("%1 is not applied: the answer was no").arg(name()));
+    if (!yes && !m_session.stopped())
+        m_session.console.detail(tr("%1 is not applied: the answer was no").arg(name()));
     return yes;
 }
 

@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/operations/drift.h"
+
+#include <QCoreApplication>
+
+namespace csis::operations {
+
+/// The result of a drift check for a person, on a terminal or in Studio.
+class DriftText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::operations::DriftText)
+public:
+    static QStringList whole(const StateReport &report);
+    /// Leaves out what stops the run, because its validation reports that.
+    static QStringList duringRun(const StateReport &report);
+
+private:
+    static QString sentence(const Drift &drift);
+};
+
+} // namespace csis::operations

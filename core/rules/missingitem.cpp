@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/rules/missingitem.h"
+
+#include "core/aws/addresses.h"
+#include "core/base/commandhint.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+
+QString missingItemMessage(const model::ItemRef &item, const QString &snapshot)
+{
+    if (item.kind == aws::instancesKind)
+        return QCoreApplication::translate(
+                   "csis::rules",
+                   "Instance '%1' was not found in this account and region. If it was terminated, `%2` "
+                   "launches it again with its storages, and `%3` removes it. Then apply.")
+            .arg(item.name, commandHint({u"replace"_s, item.name}),
+                 commandHint({u"remove"_s, u"instance"_s, item.name}));
+    if (item.kind != aws::storagesKind)
+        return {};
+    const QString recreate = aws::moduleAddress(item) + u"=recreate"_s;
+    QStringList sentences{
+        QCoreApplication::translate("csis::rules", "Storage '%1' was not found in this account and region.")
+            .arg(item.name)};
+    if (!snapshot.isEmpty())
+        sentences.append(
+            QCoreApplication::translate("csis::rules", "`%1` restores it from its newest snapshot, %2.")
+                .arg(commandHint({u"undelete"_s, u"storage"_s, item.name}), snapshot));
+    sentences.append(
+        QCoreApplication::translate(
+            "csis::rules", "If you do not need its data, `%1` creates an empty one, and `%2` removes it.")
+            .arg(commandHint({u"apply"_s, u"--allow-change"_s, recreate}),
+                 commandHint({u"remove"_s, u"storage"_s, item.name})));
+    return sentences.join(u' ');
+}
+
+} // namespace csis::rules
