@@ -68,6 +68,13 @@ class Boot(Throwaway):
             self.assert_locked_out(name, "baked")
         self.assertEqual(self.sh("echo ~csisadmin"), "/var/lib/csis-home/csisadmin")
 
+    def test_inheriting_names_an_open_home_and_skips_another_uid(self):
+        self.launch()
+        self.sh("useradd -mu 6050 -G research open; chown root ~open; useradd -mu 6060 -G research other; chmod 755 ~other")
+        report = self.request(inherits=["research", {"open": "6050", "other": "6051"}])
+        self.assertIn("cannot make /home/open private", str(report["problems"]))
+        self.assertEqual(self.sh("stat -c %a ~other; getent shadow other | cut -d: -f8"), "755")
+
     def test_the_report_shows_changes_by_hand(self):
         self.launch()
         self.sh("echo more >>/etc/ssh/csis-keys/bob")

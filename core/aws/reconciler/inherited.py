@@ -7,7 +7,7 @@ import pwd
 
 from .accounts import as_user, sudo_file
 from .state import State
-from .system import read, remove, run, write
+from .system import Problem, read, remove, run, write
 
 LOWEST_UID = 1024  # that program accepts no lower one
 
@@ -18,7 +18,9 @@ def inherit_account(state: State, account: pwd.struct_passwd, had_sudo: bool) ->
     if had_sudo:
         write(sudo_file(account), account.pw_name + " ALL=(ALL) NOPASSWD:ALL\n", 0o440)
     # Its private group gives way to the shared one, which must not open the home to the other members.
-    as_user(account, lambda: os.chmod(account.pw_dir, 0o700))
+    with state.step("user", account.pw_name):
+        if os.path.isdir(account.pw_dir) and not as_user(account, lambda: os.chmod(account.pw_dir, 0o700)):
+            raise Problem(f"cannot make {account.pw_dir} private; give it to its user, with mode 700")
 
 
 def inherit_accounts(state: State, group: str, declared: dict[str, str]) -> None:
@@ -32,7 +34,9 @@ def inherit_accounts(state: State, group: str, declared: dict[str, str]) -> None
     rules = "/etc/sudoers.d/60-csis-" + group
     for account in pwd.getpwall():
         name, keys = account.pw_name, account.pw_dir + "/.ssh/authorized_keys"
-        if declared[name] in ("", str(account.pw_uid)) if name in declared else name in members and account.pw_uid >= LOWEST_UID:
+        is_declared = declared.get(name) in ("", str(account.pw_uid))
+        was_dropped = name not in declared and name in members and account.pw_uid >= LOWEST_UID
+        if is_declared or was_dropped:
             inherit_account(state, account, name in read(rules).split())
         elif name not in declared and account.pw_uid >= 1000 and os.path.isfile(keys) and os.path.getsize(keys):
             state.notices[keys] = f"lets {name} log in, who is not in the group; delete it to end that"
