@@ -33,6 +33,11 @@
   </branding>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="0.5.0" date="2027-01-01" type="development">
+      <description>
+        <p>One list of pending changes in every view, an apply that orders its own steps, and keys for accounts that others manage.</p>
+      </description>
+    </release>
     <release version="0.4.0" date="2026-12-30" type="development">
       <description>
         <p>A portable bundle, instances for daily work, access for members, and managing a project from Studio alone.</p>
