@@ -177,9 +177,10 @@ StageResult RemovalReview::confirmShutdown()
     }
     const cost::Estimate saved = cost::estimateApplied(*m_run.emitted, meta, cloud::cachedPrices(), deleted);
     if (m_run.request.asksForNames && !saved.items.isEmpty())
-        m_run.note(
-            tr("What will be deleted has an estimated cost of %1. Snapshots that are kept are still billed.")
-                .arg(cost::CostText::amount(saved)));
+        m_run.sendNote({.text = tr("What will be deleted has an estimated cost of %1. Snapshots that are "
+                                   "kept are still billed.")
+                                    .arg(cost::CostText::amount(saved)),
+                        .isDetail = true});
     const QString &id = m_run.emitted->settings.id;
     if (!m_run.request.asksForNames ||
         m_run.askForName(events::Ask::shutdown, tr("Type the project's name, %1, to shut it down:").arg(id),
