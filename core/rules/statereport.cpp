@@ -46,6 +46,8 @@ void judgeReport(const Subject &subject, Findings &findings)
             continue;
         const QString kind = entry[u"kind"_s].toString();
         const QString name = entry[u"name"_s].toString();
+        if (kind == "instance"_L1 && subject.meta.pins.pendingReplacements.contains(name))
+            continue; // `replace` has answered it since
         const QString message
             = u"state: %1 %2 %3: %4 (from state-report.json; re-run 'state query' after fixing)"_s.arg(
                 entry[u"drift"_s].toString(), kind, name, entry[u"detail"_s].toString());

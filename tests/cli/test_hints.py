@@ -105,6 +105,16 @@ class Pasted(ProjectTest):
     def test_a_misspelled_instance(self):
         self.assertRegex(self.cli("--root-dir", self.NAME, "stop", "webb", code=1).text, "(?i)did you mean .web.")
 
+    def test_replace_clears_the_error_of_a_terminated_instance(self):
+        self.project, self.env["CSIS_PLAIN_MESSAGES"] = self.lab, "1"
+        self.generate()
+        self.mark_launched(name="web")
+        self.write(
+            "generated/state-report.json", json.dumps({"drift": [{"kind": "instance", "name": "web", "drift": "missing", "hard": True}]})
+        )
+        self.paste(re.search("`(cs-image-system replace web)`", self.cli("validate", code=1).text)[1])
+        self.cli("validate")
+
     def test_undelete_takes_a_removal_back(self):
         self.deploy_in_sandbox()
         before = (self.lab / "csis.yaml").read_text()

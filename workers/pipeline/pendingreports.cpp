@@ -38,10 +38,9 @@ void reportRemaining(const RunContext &context)
     const review::PendingChanges pending = pendingIn(context, scripts);
     for (const QString &sentence : scripts.problems)
         context.note(sentence);
+    // A plan has these in its summary, and an apply in what is left.
     for (const QString &sentence : pending.insideNotes())
-        context.sendNote({.text = sentence,
-                          .isDetail = (context.request.stopsAtGate() || context.stopped()) &&
-                                      !context.plannedRoots.isEmpty()});
+        context.sendNote({.text = sentence, .isDetail = !context.plannedRoots.isEmpty()});
     if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
         return;
     review::ApplyProgress progress = context.progress;

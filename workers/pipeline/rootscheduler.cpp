@@ -205,7 +205,7 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
     for (const auto &[address, reason] : root.sanctions.asKeyValueRange())
         waiting.destroys.append({address, m_context.conceal(reason)});
     m_context.events.send(waiting);
-    m_context.console.say(
+    m_context.console.detail(
         tr("%1 can be planned only after applying %2").arg(root.name, producers.join(u", "_s)));
     QStringList reasons = root.sanctions.values();
     reasons.removeDuplicates();
