@@ -29,7 +29,7 @@ in_ssh() { runuser -u "$1" -- sh -ec "umask 77; mkdir -p ~/.ssh; cd ~/.ssh; k=au
 set_aside() { in_ssh "$1" '[ ! -s $k ] || cat $k >>$k.unverified; :>$k'; }
 add_user() {
  mkhomedir_helper "$1" 077 || id "$1" || useradd -mK HOME_MODE=0700 -p '*' ${2:+-u "$2"} -g "$3" -s "$4" "$1" || fail "cannot create user $1"
- [ -z "$2" ] || [ "$(id -u "$1")" = "$2" ] || fail "user $1 has another uid"
+ [[ ! $2 || $(id -u "$1") = "$2" ]] || fail "user $1 has another uid"
  set_aside "$1"
 }
 add_keys() { in_ssh "$1" 'tee $k >>~/.csis-keys'; }
@@ -81,12 +81,12 @@ constexpr auto nfsFunction = R"sh(mount_nfs() {
  add_mount "$1.$4:$2" "$5" "nfs4 _netdev,nfsvers=4.1,noresvport,nosuid,nodev,nofail 0 0"
 })sh"_L1;
 
-// An account that came with the image may have keys from a bake or an earlier launch, and be declared no
-// more.
+// An undeclared account of the image may still have keys from a bake or an earlier launch.
 QString earlierKeysCommand(const QString &bakedAdmin)
 {
-    const QString baked = bakedAdmin.isEmpty() ? QString() : u"/home/%1/.ssh "_s.arg(shellQuote(bakedAdmin));
-    return uR"sh(for u in $(find /home/*/.csis-keys %1-prune -size +1c -uid +999 ! -nouser -printf '%u '); do set_aside $u; done)sh"_s
+    const QString baked =
+        bakedAdmin.isEmpty() ? QString() : u"/home/%1/.ssh -prune "_s.arg(shellQuote(bakedAdmin));
+    return uR"sh(for u in $(find /home/*/.csis-keys %1-size +1c ! -nouser -printf '%u ');do set_aside $u;done)sh"_s
         .arg(baked);
 }
 

@@ -95,7 +95,8 @@ class Launch(Throwaway):
     def test_what_a_release_could_launch_still_fits(self):
         """tests/data/launch-sizes.txt has the largest `userdata` that each of them accepted."""
         original = self.project
-        for row in (SOURCE / "tests/data/launch-sizes.txt").read_text().splitlines():
+        rows = (SOURCE / "tests/data/launch-sizes.txt").read_text().splitlines()
+        for row in rows + [row.replace("debian", "baked") for row in rows if "debian" in row]:
             if row.startswith("#"):
                 continue
             with self.subTest(row):
@@ -111,7 +112,11 @@ class Launch(Throwaway):
     def shape(self, image, live, users, mounts, size):
         self.edit("cfg/_config.yml", "live_updates: true", f"live_updates: {live}")
         self.edit("cfg/builders.yml", "type: debian", "type: amazon" if image == "amazon" else "type: debian")
-        if image == "own":
+        if image == "baked":
+            self.write(
+                "meta-state/lineage.yaml", json.dumps({"builds": [{"build_id": "ami-0c1", "series": "workbench", "fingerprint_scheme": 2}]})
+            )
+        if image in ("own", "baked"):
             self.edit("cfg/builders.yml", "stock_image:", "# stock_image:")
         self.users = {f"u{number}": {"uid": 6002 + number, "keys": ["a"]} for number in range(users)}
         self.mounts = {name: "/" + name for name in mounts.strip("-")}

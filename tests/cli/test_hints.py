@@ -107,6 +107,8 @@ class Pasted(ProjectTest):
 
     def test_replace_clears_the_error_of_a_terminated_instance(self):
         self.project, self.env["CSIS_PLAIN_MESSAGES"] = self.lab, "1"
+        self.write("meta-state/lineage.yaml", json.dumps({"builds": [{"build_id": "ami-0c1", "series": "linux"}]}))
+        self.write("meta-state/pins.yaml", json.dumps({"instances": {"web": "ami-0c1"}}))
         self.generate()
         self.mark_launched(name="web")
         self.write(
