@@ -38,6 +38,7 @@ class AccessRules(Case):
         for path in ("app/web-prod", "team-data/web", "old/db", "new/Web"):
             server.write(path, state(1))
         self.assertEqual(server.cli("check"), "cd\noperator\nworkstation-a\n")
+        self.assertEqual(run("sh", "-c", '"$@" 2>&1 >/dev/null', "sh", PROGRAM, "-c", server.config, "check"), "The check passed.\n")
         for settings, path in [
             ({"access": [EVERYTHING, {"users": ["bob"], "all": ["app-web/<path>"]}]}, "app/web-prod"),
             ({"access": [EVERYTHING, {"users": ["bob"], "all": ["team/<path>"]}]}, "team-data/web"),
