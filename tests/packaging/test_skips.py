@@ -48,6 +48,12 @@ class Skips(unittest.TestCase):
         self.assert_unexpected(self.report(PARTLY_SKIPPED, "--strict", arguments="-v"), "some_test test_needs_tool: no such tool")
         self.assert_unexpected(self.report(PARTLY_SKIPPED, "--strict"), "some_test: unittest gave no reason")
 
+    def test_unittest_function_with_docstring(self):
+        script = PARTLY_SKIPPED.replace("(self): ", "(self): 'A description.'; ")
+        done = self.report(script, "--strict", arguments="-v")
+        self.assert_unexpected(done, "some_test test_needs_tool: no such tool")
+        self.assertEqual(done.stdout.count("UNEXPECTED"), 1)
+
     def test_expected_skip_is_listed_and_passes(self):
         done = self.report("print('SKIP   : Case::all() root reads everything')", "--strict", name="cli_some")
         self.assertEqual(done.returncode, 0)

@@ -18,8 +18,8 @@ from typing import NamedTuple
 
 EXPECTED = Path(__file__).resolve().parents[1] / "expected-skips.txt"
 QT_TEST = re.compile(r"^SKIP +: \w+::(\w+\(.*?\)) (.*)$", re.MULTILINE)
-# A server that the test started can print on the same line.
-UNITTEST = re.compile(r"^(?:(\w+) \(.*)?(?:\.\.\. )?skipped ['\"](.*)['\"]", re.MULTILINE)
+# A server that the test started can print on the same line. A docstring moves the result to a second line.
+UNITTEST = re.compile(r"^(?:(\w+) \((?:[\w.]+\)\n)?.*)?(?:\.\.\. )?skipped ['\"](.*)['\"]", re.MULTILINE)
 UNITTEST_TOTAL = re.compile(r"^OK \(skipped=(\d+)", re.MULTILINE)
 
 
