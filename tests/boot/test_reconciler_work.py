@@ -14,6 +14,9 @@ YUM = """case "$*" in
 *install*) echo "$3 $(cat /etc/dnf/vars/releasever)" >>/order; while [ -e /slow ]; do sleep 0.1; done; cp /bin/dash "/bin/$3";;
 *upgrade*) echo updates >>/order;;
 esac"""
+APT_GET = """case "$*" in
+*install*) touch /tried; while [ -e /slow ]; do sleep 0.1; done; [ ! -e /offline ] && cp /bin/true "/bin/${4%s}";;
+esac"""
 SHOWPKG = r"""echo "Package: $2"; echo 'Versions: '
 case $2 in
 mentioned) printf '\nReverse Depends: \n  other,mentioned\nDependencies: \nProvides: \nReverse Provides: \n';;
@@ -39,6 +42,32 @@ class SlowWork(Throwaway):
         self.assertIn("restart csis-idle.service", self.sh("cat /systemctl.log"))
         self.wait_for(lambda: "updates" in self.sh("cat /order"))
         self.assertEqual(self.sh("cat /order"), "tool latest\nuserdata 1\nupdates")
+
+    def assert_first_update_succeeds(self):
+        self.wait_for(self.path("/var/lib/csis/updates.json").exists)
+        self.assertEqual(list(json.loads(self.sh("cat /var/lib/csis/updates.json"))), ["time"])
+
+    def test_updates_that_are_turned_on_during_an_installation_wait_for_their_package(self):
+        self.launch(image=stand_ins(apt_get=APT_GET, docker=":") + "groupadd -r docker; touch /slow")
+        self.settings = {"docker": True}
+        self.declare()
+        self.request()
+        self.wait_for(self.path("/tried").exists)
+        self.settings["updates"] = "security"
+        self.declare()
+        self.request(attempt=2)
+        self.sh("rm /slow")
+        self.assert_first_update_succeeds()
+
+    def test_updates_run_as_soon_as_a_second_attempt_installs_their_package(self):
+        self.launch(image=stand_ins(apt_get=APT_GET) + "touch /offline")
+        self.settings = {"updates": "security"}
+        self.declare()
+        self.wait_for(lambda: not self.request()["problems"][0].get("working"))
+        self.assertEqual(self.request()["problems"][0]["name"], "unattended-upgrade")
+        self.sh("rm /offline")
+        self.request(attempt=2)
+        self.assert_first_update_succeeds()
 
     def test_an_installation_outlives_the_command_and_holds_up_no_revocation(self):
         self.launch(image=AMAZON + "touch /slow")

@@ -18,6 +18,7 @@ from .system import STATE, Problem, read, run, try_run, write
 GPU_PACKAGES = ("kernel", "kmod-nvidia", "linux-", "nvidia", "libnvidia", "cuda")
 LAST_ATTEMPT = "/run/csis/updated"
 GPU_HOLD = "/etc/apt/apt.conf.d/51csis-gpu"
+UPDATER = "unattended-upgrade"
 
 
 def install_security_updates() -> None:
@@ -27,7 +28,7 @@ def install_security_updates() -> None:
             write(GPU_HOLD, "".join(f'Unattended-Upgrade::Package-Blacklist:: "{name}";\n' for name in held))
         try_run("dpkg", "--force-confold", "--configure", "-a")
         run("apt-get", "-qq", "-o", "APT::Update::Error-Mode=any", "update")
-        run("unattended-upgrade")
+        run(UPDATER)
         return
     run("yum", "-qy", *[f"--exclude={name}*" for name in held], "upgrade", "--security")
 
@@ -49,6 +50,11 @@ def last_update() -> dict[str, str]:
     return dict(json.loads(read(STATE + "updates.json") or "{}"))
 
 
+def awaits_updater() -> bool:
+    """The missing package is reported as a problem. An attempt without it would fail, and postpone the next one."""
+    return UPDATER in dict(Declaration(State().text).entries("package", 2)) and not shutil.which(UPDATER)
+
+
 def are_updates_due() -> bool:
     """After each start and then daily. The SSM agent uses the same package manager, so a failure is retried sooner."""
     pause = 3000 if "error" in last_update() else 86000
@@ -56,7 +62,7 @@ def are_updates_due() -> bool:
 
 
 def update_if_due() -> None:
-    if not are_updates_due():
+    if not are_updates_due() or awaits_updater():
         return
     write(LAST_ATTEMPT, str(time.monotonic()))
     try:
