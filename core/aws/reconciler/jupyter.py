@@ -16,7 +16,10 @@ def check_kernels(home: str, pid: str, since: float) -> None:
     server = json.loads(read(glob.glob(f"{home}/.local/share/jupyter/runtime/*server-{pid}.json")[0]))
     url = "http://localhost:{port:d}/{0}api/kernels?no_track_activity=1".format(server["base_url"][1:], **server)
     request = urllib.request.Request(url, None, {"Authorization": "token " + server["token"]})
-    kernels = json.load(urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=10))
+    # The default opener loads every CA certificate, and the watch would count that CPU time as load.
+    opener = urllib.request.OpenerDirector()
+    opener.add_handler(urllib.request.HTTPHandler())
+    kernels = json.load(opener.open(request, timeout=10))
     if all(kernel["last_activity"][:19] < utc(since)[:19] for kernel in kernels):
         raise Problem("idle")
 
