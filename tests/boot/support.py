@@ -17,6 +17,9 @@ import threading
 import time
 import unittest
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from scenario import Scenario
+
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 PROGRAM = os.environ["CSIS_PROGRAM"]
 TOFU = shutil.which("tofu")
@@ -54,7 +57,7 @@ def main(**requirements):
     unittest.main()
 
 
-class ProjectTest(unittest.TestCase):
+class ProjectTest(Scenario):
     """Each test gets its own home directory and a copy of the quickstart."""
 
     def setUp(self):
@@ -92,7 +95,7 @@ class ProjectTest(unittest.TestCase):
         path.write_text(text)
 
     def edit(self, name, old, new):
-        self.assertIn(old, self.read(name))
+        assert old in self.read(name), f"{name} does not have {old!r}"
         self.write(name, self.read(name).replace(old, new, 1))
 
     def program(self, name, script):

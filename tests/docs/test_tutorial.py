@@ -13,8 +13,11 @@ import unittest
 import yaml
 from pages import PROGRAM, TUTORIAL, cli, shell_lines
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from scenario import Scenario
 
-class Tutorial(unittest.TestCase):
+
+class Tutorial(Scenario):
     def run_line(self, line, folder):
         """A line that ends in `# fails: TEXT` must exit with code 1 and print TEXT."""
         print("$", line, flush=True)

@@ -89,7 +89,7 @@ private Q_SLOTS:
     {
         const Printed printed = call({u"run"_s, u"instance-image"_s, u"--no-tool"_s});
         CSIS_ENDS_WITH(printed, 0);
-        QVERIFY2(printed.err.contains(u"Instance analysis: would take alias 'heron' from the pool for analysis-001 (dry run)"_s), ending(printed.err).constData());
+        CHECK_TEXT(printed.err.contains(u"Instance analysis: would take alias 'heron' from the pool for analysis-001 (dry run)"_s), ending(printed.err).constData());
         QCOMPARE(record(u"aliases.txt"_s), "# birds\nheron\nplover\nwren\n"_ba);
     }
 
@@ -126,11 +126,11 @@ private Q_SLOTS:
         // Until the gate nothing on a machine is touched.
         printed = real({u"instance-image"_s}, {u"--target"_s, u"sandbox"_s, u"--until"_s, u"gate"_s});
         CSIS_ENDS_WITH(printed, 0);
-        QVERIFY(!printed.err.contains(u"unmounted /mnt/results"_s));
+        CHECK_TEXT(!printed.err.contains(u"unmounted /mnt/results"_s), qPrintable(printed.err));
 
         printed = real({u"instance-image"_s});
         CSIS_ENDS_WITH(printed, 0);
-        QVERIFY2(printed.err.contains(u"unmounted /mnt/results on analysis"_s), ending(printed.err).constData());
+        CHECK_TEXT(printed.err.contains(u"unmounted /mnt/results on analysis"_s), ending(printed.err).constData());
         const QByteArray launched = record(u"launch-params.yaml"_s);
         QVERIFY(!launched.contains("storage: results"));
         // An apply uses its receipts up.
@@ -149,7 +149,7 @@ private Q_SLOTS:
     {
         const Printed printed = call({u"state"_s, u"query"_s, u"--target"_s, u"sandbox"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
-        QVERIFY2(!printed.out.contains(u"unavailable"_s) && !printed.out.contains(u"storage "_s) && !printed.out.contains(u"instance "_s), qPrintable(printed.out));
+        CHECK_TEXT(!printed.out.contains(u"unavailable"_s) && !printed.out.contains(u"storage "_s) && !printed.out.contains(u"instance "_s), qPrintable(printed.out));
     }
 
     void aBuildThatNothingStandsOnIsDisposed()
@@ -184,10 +184,10 @@ private Q_SLOTS:
         Printed printed = real({u"instance-image"_s}, {u"--no-state-query"_s}, cloud);
         const QString sentence = u"instance probe failed verification: data disks mounted: 0 mount(s), 1 declared; not mounted: /mnt/x"_s;
         CSIS_ENDS_WITH(printed, 1);
-        QVERIFY2(printed.err.contains(sentence), ending(printed.err).constData());
+        CHECK_TEXT(printed.err.contains(sentence), ending(printed.err).constData());
         QVERIFY(record(u"launch-params.yaml"_s).contains("probe:"));
         printed = call({u"state"_s, u"query"_s}, cloud);
-        QVERIFY2(printed.out.contains(u"probe: ephemeral instance is STANDING (booted ami-0aaa0002); verification failed at "_s), qPrintable(printed.all()));
+        CHECK_TEXT(printed.out.contains(u"probe: ephemeral instance is STANDING (booted ami-0aaa0002); verification failed at "_s), qPrintable(printed.all()));
 
         // Under `teardown` it goes all the same, and its verdict fails the run afterwards. So does one that left the tree.
         CSIS_ENDS_WITH(call({u"forget"_s, u"instance"_s, u"notebook"_s}), 2);
@@ -195,7 +195,7 @@ private Q_SLOTS:
         QVERIFY(edit(u"instances/instances.yaml"_s, "    ephemeral: true\n", "    ephemeral: true\n    on_failure: teardown\n"));
         printed = real({u"instance-image"_s}, {u"--no-state-query"_s}, cloud);
         CSIS_ENDS_WITH(printed, 1);
-        QVERIFY2(printed.err.contains(u"FAILED: LifecycleRunError: "_s + sentence), ending(printed.err).constData());
+        CHECK_TEXT(printed.err.contains(u"FAILED: LifecycleRunError: "_s + sentence), ending(printed.err).constData());
         QVERIFY(!record(u"launch-params.yaml"_s).contains("probe:"));
         QVERIFY(!record(u"launch-params.yaml"_s).contains("notebook:"));
         QVERIFY(record(u"instance-state.yaml"_s).contains("why: decommission"));

@@ -108,8 +108,8 @@ private Q_SLOTS:
         for (const Call &call : made)
             QVERIFY2(call.folder.startsWith(m_tree + u"/_private/storage/"_s), qPrintable(call.folder));
         QCOMPARE(made.first().arguments.mid(0, 3), (QStringList{u"init"_s, u"-input=false"_s, u"-reconfigure"_s}));
-        QVERIFY2(ran.out.contains(u"apply_storage allows root 'disks'; proceeding."_s), qPrintable(ran.out));
-        QVERIFY2(ran.out.contains(u"Plan passes the apply gate."_s), qPrintable(ran.out));
+        CHECK_TEXT(ran.out.contains(u"apply_storage allows root 'disks'; proceeding."_s), qPrintable(ran.out));
+        CHECK_TEXT(ran.out.contains(u"Plan passes the apply gate."_s), qPrintable(ran.out));
     }
 
     void aTreeThatMovedStillRuns()
@@ -123,8 +123,8 @@ private Q_SLOTS:
         m_tree = moved;
         const Printed ran = script(m_tree + u"/generated/final_execution.sh"_s, {}, m_folder.path());
         QVERIFY2(ran.exit == 0, qPrintable(ran.all()));
-        QVERIFY2(ran.out.contains(u"== lifecycle identity: no runner script; skipping"_s), qPrintable(ran.out));
-        QVERIFY(ran.out.contains(u"== lifecycle storage: running storage/run-storage.sh"_s));
+        CHECK_TEXT(ran.out.contains(u"== lifecycle identity: no runner script; skipping"_s), qPrintable(ran.out));
+        CHECK_TEXT(ran.out.contains(u"== lifecycle storage: running storage/run-storage.sh"_s), qPrintable(ran.out));
         const QList<Call> made = calls();
         QCOMPARE(verbs(made, u"machines"_s), (QStringList{u"init"_s, u"plan"_s, u"show"_s, u"apply"_s}));
         for (const Call &call : made)
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(m_overlay));
         const Printed ran = script(m_tree + u"/generated/storage/run-storage.sh"_s);
         CSIS_ENDS_WITH(ran, 3);
-        QVERIFY2(ran.err.contains(u"apply-check: overlay %1 is gone; refusing to apply"_s.arg(m_overlay)), qPrintable(ran.err));
+        CHECK_TEXT(ran.err.contains(u"apply-check: overlay %1 is gone; refusing to apply"_s.arg(m_overlay)), qPrintable(ran.err));
         for (const Call &call : calls())
             QVERIFY(call.arguments.first() != "apply"_L1);
     }
@@ -164,10 +164,10 @@ private Q_SLOTS:
         const Printed second = first.exit == 0 ? script(m_tree + u"/generated/storage/run-storage.sh"_s, variables) : Printed();
         CSIS_ENDS_WITH(call({u"sandbox"_s, u"stop"_s}), 0);
         QVERIFY2(first.exit == 0, qPrintable(first.all().right(8000)));
-        QVERIFY2(first.out.contains(u"Apply complete!"_s), qPrintable(first.out.right(4000)));
+        CHECK_TEXT(first.out.contains(u"Apply complete!"_s), qPrintable(first.out.right(4000)));
         QVERIFY(QFile::exists(m_tree + u"/state/disks.tfstate"_s));
         QVERIFY2(second.exit == 0, qPrintable(second.all().right(8000)));
-        QVERIFY2(second.out.contains(u"No changes."_s), qPrintable(second.out.right(4000)));
+        CHECK_TEXT(second.out.contains(u"No changes."_s), qPrintable(second.out.right(4000)));
     }
 };
 

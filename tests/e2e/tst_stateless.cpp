@@ -47,7 +47,7 @@ resource "aws_s3_bucket_ownership_controls" "archive" {
         QCOMPARE(volumes(), u"0"_s);
         const Printed applied = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(applied, 0);
-        QVERIFY2(applied.out.contains(u"Estate lab: 6 to create, 0 to change, 0 to replace, 0 to destroy."_s), ending(applied.out).constData());
+        CHECK_TEXT(applied.out.contains(u"Estate lab: 6 to create, 0 to change, 0 to replace, 0 to destroy."_s), ending(applied.out).constData());
         QCOMPARE(volumes(), u"4"_s);
         const Printed again = call(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(again, 0);

@@ -49,9 +49,10 @@ private Q_SLOTS:
         QVERIFY(edit(m_root + u"/pool.tf"_s, "count = 3", "count = 2"));
         const Printed refused = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(refused, 3);
-        QVERIFY2(refused.out.contains(u"  - aws_ebs_volume.pool[2] ("_s + highest + u')'),
-                 ending(refused.all()).constData());
-        QVERIFY(refused.err.contains(u"DESTROY NOT WHITELISTED: aws_ebs_volume.pool[2]"_s));
+        CHECK_TEXT(refused.out.contains(u"  - aws_ebs_volume.pool[2] ("_s + highest + u')'),
+                   ending(refused.all()).constData());
+        CHECK_TEXT(refused.err.contains(u"DESTROY NOT WHITELISTED: aws_ebs_volume.pool[2]"_s),
+                   qPrintable(refused.err));
         QCOMPARE(volumes(), u"4"_s);
         const Printed applied =
             call(u"apply"_s, {u"--yes"_s, u"--allow-destroy"_s, u"aws_ebs_volume.pool[2]"_s});
@@ -99,8 +100,8 @@ resource "aws_ebs_volume" "pool" {
         QVERIFY(edit(m_root + u"/main.tf"_s, "\"data\" {", "\"renamed\" {"));
         const Printed planned = call(u"plan"_s);
         CSIS_ENDS_WITH(planned, 3); // this would destroy one resource and create another
-        QVERIFY2(planned.err.contains(u"stateless mv aws_ebs_volume.data aws_ebs_volume.renamed"_s),
-                 ending(planned.err).constData());
+        CHECK_TEXT(planned.err.contains(u"stateless mv aws_ebs_volume.data aws_ebs_volume.renamed"_s),
+                   ending(planned.err).constData());
         const Printed moved = call(u"mv"_s, {u"aws_ebs_volume.data"_s, u"aws_ebs_volume.renamed"_s});
         CSIS_ENDS_WITH(moved, 0);
         const Printed plan = call(u"plan"_s, {u"--detailed-exitcode"_s});
@@ -126,8 +127,8 @@ resource "aws_ebs_volume" "pool" {
                 .arg(foreign));
         const Printed refused = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(refused, 1);
-        QVERIFY2(refused.err.contains(foreign) && refused.err.contains(u"[stateless.duplicate-marker]"_s),
-                 ending(refused.err).constData());
+        CHECK_TEXT(refused.err.contains(foreign) && refused.err.contains(u"[stateless.duplicate-marker]"_s),
+                   ending(refused.err).constData());
         aws(u"ec2.delete_tags(Resources=['%1'], Tags=[{'Key': 'tofu-estate'}, {'Key': 'tofu-address'}])"_s
                 .arg(foreign));
         // An existing name is not adopted automatically either.
@@ -136,7 +137,7 @@ resource "aws_ebs_volume" "pool" {
                            "resource \"aws_s3_bucket\" \"more\" {\n  bucket = \"somebody-elses\"\n}\n"));
         const Printed unowned = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(unowned, 1);
-        QVERIFY2(unowned.err.contains(u"[stateless.unowned]"_s), ending(unowned.err).constData());
+        CHECK_TEXT(unowned.err.contains(u"[stateless.unowned]"_s), ending(unowned.err).constData());
         const Printed adopted = call(u"apply"_s, {u"--yes"_s, u"--adopt"_s, u"aws_s3_bucket.more"_s});
         CSIS_ENDS_WITH(adopted, 0);
         CSIS_ENDS_WITH(call(u"plan"_s, {u"--detailed-exitcode"_s}), 0);
@@ -155,7 +156,7 @@ resource "aws_ebs_volume" "pool" {
         QVERIFY(edit(m_root + u"/main.tf"_s, "Name = \"approved\"", "Name = \"another\""));
         const Printed refused = call(u"apply"_s, {u"--approved"_s, approval});
         CSIS_ENDS_WITH(refused, 3);
-        QVERIFY2(refused.err.contains(u"aws_ebs_volume.data"_s), ending(refused.err).constData());
+        CHECK_TEXT(refused.err.contains(u"aws_ebs_volume.data"_s), ending(refused.err).constData());
         QVERIFY(edit(m_root + u"/main.tf"_s, "Name = \"another\"", "Name = \"approved\""));
         const Printed applied = call(u"apply"_s, {u"--approved"_s, approval});
         CSIS_ENDS_WITH(applied, 0);

@@ -88,7 +88,7 @@ resource "aws_volume_attachment" "data" {
         QVERIFY(writeBytes(root + u"/main.tf"_s, providers + machine));
         const Printed refused = ask(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(refused, 3);
-        QVERIFY2(refused.out.contains(u"  - aws_volume_attachment.undeclared[\"/dev/sdf:vol-"_s), ending(refused.all()).constData());
+        CHECK_TEXT(refused.out.contains(u"  - aws_volume_attachment.undeclared[\"/dev/sdf:vol-"_s), ending(refused.all()).constData());
         const Printed detached = ask(u"apply"_s, {u"--yes"_s, u"--allow-destroy"_s, u"aws_volume_attachment.undeclared"_s});
         CSIS_ENDS_WITH(detached, 0);
         CSIS_ENDS_WITH(ask(u"plan"_s, {u"--detailed-exitcode"_s}), 0);

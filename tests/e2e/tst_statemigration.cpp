@@ -214,7 +214,8 @@ private Q_SLOTS:
         QVERIFY(apply());
         QVERIFY(declare("moved") && place("moved"));
         const Printed again = begin(u"local://moved/disks.tfstate"_s);
-        QVERIFY2(again.exit == 0 && !again.err.contains(u"already"_s), qPrintable(again.all()));
+        CSIS_ENDS_WITH(again, 0);
+        CHECK_TEXT(!again.err.contains(u"already"_s), qPrintable(again.all()));
         QVERIFY(initialise({u"-migrate-state"_s, u"-force-copy"_s}));
         QCOMPARE(plan(), 0);
         CSIS_ENDS_WITH(migration(u"finish"_s), 0);
@@ -255,7 +256,7 @@ private Q_SLOTS:
         const QByteArray before = fileBytes(m_tree + u"/state/disks.tfstate"_s);
         const Printed refused = begin(u"local://moved/disks.tfstate"_s);
         CSIS_ENDS_WITH(refused, 1);
-        QVERIFY2(refused.err.contains(u"state-migration begin: the new location local://moved/disks.tfstate already holds state "
+        CHECK_TEXT(refused.err.contains(u"state-migration begin: the new location local://moved/disks.tfstate already holds state "
                                       "(lineage 11111111-2222-3333-4444-555555555555) that is not this workspace's: a collision, refused. The old state is untouched."_s),
                  qPrintable(refused.err));
         QCOMPARE(fileBytes(m_tree + u"/state/disks.tfstate"_s), before);
@@ -269,7 +270,7 @@ private Q_SLOTS:
         QVERIFY(initialise({u"-reconfigure"_s})); // at the new place, and nothing was copied
         const Printed refused = migration(u"finish"_s);
         CSIS_ENDS_WITH(refused, 1);
-        QVERIFY2(refused.err.contains(u"does not contain the migrated state"_s), qPrintable(refused.err));
+        CHECK_TEXT(refused.err.contains(u"does not contain the migrated state"_s), qPrintable(refused.err));
         QCOMPARE(location(), u"local://state/disks.tfstate"_s);
         QVERIFY(QFile::exists(m_root + u"/disks.state-migration.json"_s));
     }
@@ -279,7 +280,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(m_tree + u"/state/disks.tfstate"_s));
         const Printed begun = begin(u"local://moved/disks.tfstate"_s);
         QVERIFY2(begun.exit == 0, qPrintable(begun.all()));
-        QVERIFY2(begun.err.contains(u"only the binding"_s), qPrintable(begun.err));
+        CHECK_TEXT(begun.err.contains(u"only the binding"_s), qPrintable(begun.err));
         CSIS_ENDS_WITH(migration(u"finish"_s), 0);
         QCOMPARE(location(), u"local://moved/disks.tfstate"_s);
         QVERIFY(locations()[u"migrations"_s].list()[0][u"backup"_s].isNull());
@@ -305,11 +306,11 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(m_tree + u"/state/disks.tfstate"_s));
         const Printed empty = migration(u"backup"_s, {u"--tofu"_s, tool()});
         CSIS_ENDS_WITH(empty, 1);
-        QVERIFY2(empty.err.contains(u"state backup for workspace 'disks' REFUSED: the location holds no state, yet a state rm is due"_s), qPrintable(empty.err));
+        CHECK_TEXT(empty.err.contains(u"state backup for workspace 'disks' REFUSED: the location holds no state, yet a state rm is due"_s), qPrintable(empty.err));
         QVERIFY(QDir(m_root + u"/.terraform"_s).removeRecursively());
         const Printed bare = migration(u"backup"_s, {u"--tofu"_s, tool()});
         CSIS_ENDS_WITH(bare, 1);
-        QVERIFY2(bare.err.contains(u"is not an initialised terraform root"_s), qPrintable(bare.err));
+        CHECK_TEXT(bare.err.contains(u"is not an initialised terraform root"_s), qPrintable(bare.err));
     }
 
     void anEncryptedSettingIsOpenedInTheMirrorAlone()
@@ -363,7 +364,7 @@ private Q_SLOTS:
         QVERIFY(declare("moved"));
         const Printed refused = real({});
         CSIS_ENDS_WITH(refused, 1);
-        QVERIFY2(refused.err.contains(u"--migrate-state disks"_s), qPrintable(refused.err.right(4000)));
+        CHECK_TEXT(refused.err.contains(u"--migrate-state disks"_s), qPrintable(refused.err.right(4000)));
         QVERIFY(!QFile::exists(m_tree + u"/moved"_s));
         const Printed moved = real({u"--migrate-state"_s, u"disks"_s});
         QVERIFY2(moved.exit == 0, qPrintable(moved.err.right(6000)));
@@ -399,7 +400,8 @@ private Q_SLOTS:
         QVERIFY(initialise({u"-migrate-state"_s, u"-force-copy"_s}));
         // Broken off here, it goes on, though the copy is a line of its own.
         const Printed again = begin(u"s3://states/pre/disks.tfstate"_s);
-        QVERIFY2(again.exit == 0 && again.err.contains(u"already moved"_s), qPrintable(again.all()));
+        CSIS_ENDS_WITH(again, 0);
+        CHECK_TEXT(again.err.contains(u"already moved"_s), qPrintable(again.all()));
         // Work goes on at the old place; the older copy, of a line of its own, gives way.
         QVERIFY(writeBytes(m_root + u"/main.tf"_s, rootText("local", "second")));
         QVERIFY(writeBytes(m_root + u'/' + backend, "path = \"../../../../state/disks.tfstate\"\n"));
@@ -408,7 +410,8 @@ private Q_SLOTS:
         QVERIFY(writeBytes(m_root + u"/main.tf"_s, rootText("s3", "second")));
         QVERIFY(writeBytes(m_root + u'/' + backend, bucket));
         const Printed newer = begin(u"s3://states/pre/disks.tfstate"_s);
-        QVERIFY2(newer.exit == 0 && newer.err.contains(u"moves from"_s), qPrintable(newer.all()));
+        CSIS_ENDS_WITH(newer, 0);
+        CHECK_TEXT(newer.err.contains(u"moves from"_s), qPrintable(newer.all()));
         QVERIFY(initialise({u"-migrate-state"_s, u"-force-copy"_s}));
         QCOMPARE(plan(), 0);
         CSIS_ENDS_WITH(migration(u"finish"_s), 0);

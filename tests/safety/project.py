@@ -8,11 +8,14 @@ import os
 import pathlib
 import shutil
 import subprocess
+import sys
 import tempfile
-import unittest
 
 import boto3
 import yaml
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from scenario import Scenario
 
 PROGRAM = os.environ["CSIS_PROGRAM"]
 
@@ -35,7 +38,7 @@ class Run:
         return [event["reason"] for event in self.named("blocked")]
 
 
-class ProjectTest(unittest.TestCase):
+class ProjectTest(Scenario):
     """The tests of a class are the steps of one story, and run in the order of their names."""
 
     target = "sandbox"
@@ -103,7 +106,7 @@ class ProjectTest(unittest.TestCase):
     def edited(self, file, before, after):
         path = self.root / file
         text = path.read_text()
-        self.assertIn(before, text)
+        assert before in text, f"{file} does not have {before!r}"
         path.write_text(text.replace(before, after))
         try:
             yield

@@ -6,8 +6,11 @@ import json
 import os
 import pathlib
 import subprocess
+import sys
 import tempfile
-import unittest
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+from scenario import Scenario
 
 ROOT = """
 variable "word" { default = "one" }
@@ -21,7 +24,7 @@ plan { method = method.aes_gcm.sealed }
 """
 
 
-class Gate(unittest.TestCase):
+class Gate(Scenario):
     def setUp(self):
         top = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.root, self.environment = top / "root", dict(os.environ)

@@ -15,12 +15,11 @@ import subprocess
 import sys
 import tempfile
 import time
-import unittest
 
 import yaml
 from accountview import AccountView
 from lab import REFUSALS, Lab
-from project import PROGRAM, Run
+from project import PROGRAM, Run, Scenario
 
 HISTORIES = 20
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI{}txDJHRPDui7bWMs6y1zeIJpG"
@@ -306,7 +305,7 @@ class UnluckyUser(User):
         return bool(refused)
 
 
-class HistoryTest(unittest.TestCase):
+class HistoryTest(Scenario):
     maxDiff = None
 
     def compare_with_a_fresh_account(self, user):

@@ -272,7 +272,7 @@ private Q_SLOTS:
         screenshot(u"blocked"_s);
         QCOMPARE(review().totals.value(desk::ReviewAction::Replace), 1);
         CSIS_SHOWS(window(), u"Nothing was touched."_s);
-        QVERIFY(!visibleText(window()).contains(u"WHITELISTED"_s));
+        CHECK_TEXT(!visibleText(window()).contains(u"WHITELISTED"_s), "");
         click(window(), u"Plan details"_s);
         CSIS_SHOWS(window(), u"DESTROY NOT WHITELISTED"_s);
         CSIS_SHOWS(window(), u"forces replacement"_s);
@@ -300,7 +300,7 @@ private Q_SLOTS:
         QCOMPARE(review().approvable.keys(), QStringList{u"disks"_s});
         QVERIFY(!button(window(), u"Apply"_s)->isEnabled());
         QTest::keyClicks(window().focusWidget(), u"scratch"_s);
-        QVERIFY(!visibleText(*window().runsPage()).contains(u"will be deleted"_s)); // the summary says it
+        CHECK_TEXT(!visibleText(*window().runsPage()).contains(u"will be deleted"_s), "the summary says it");
         screenshot(u"destroy"_s);
         click(window(), u"Apply"_s);
         awaitStatus(Status::Applied);
@@ -378,7 +378,7 @@ private Q_SLOTS:
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         approve();
         const QString text = desk::ReviewText::markdown(review());
-        QVERIFY2(text.contains("trainee"_L1), qPrintable(text));
+        CHECK_TEXT(text.contains("trainee"_L1), qPrintable(text));
         press(window(), Qt::Key_4, Qt::ControlModifier);
         awaitCell(u"data"_s, Column::Type, u"EBS 140 GiB"_s);
     }

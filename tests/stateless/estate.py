@@ -13,11 +13,14 @@ from pathlib import Path
 
 from emulator import empty_emulator
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from scenario import Scenario
+
 SOURCE = Path(__file__).resolve().parents[2]
 PROVIDER = 'provider "aws" {\n  region = "us-east-2"\n}\n'
 
 
-class RootTest(unittest.TestCase):
+class RootTest(Scenario):
     maxDiff = None
 
     def setUp(self):

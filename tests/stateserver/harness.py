@@ -20,6 +20,9 @@ import unittest
 from functools import cache
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from scenario import Scenario
+
 PROGRAM = os.environ["CSIS_STATE_SERVER"]
 PASSWORD = "test password"
 ENVIRONMENT = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "AWS_EC2_METADATA_DISABLED": "true", "CHECKPOINT_DISABLE": "1"}
@@ -78,7 +81,7 @@ def password_hash():
     return json.loads(run(PROGRAM, "--json", "password", "cd", "--cost", "10", input=PASSWORD))["hash"]
 
 
-class Case(unittest.TestCase):
+class Case(Scenario):
     def folder(self):
         return Path(self.enterContext(tempfile.TemporaryDirectory()))
 

@@ -128,10 +128,11 @@ private Q_SLOTS:
         QVERIFY(isHeld(first) && isLocked("team/web"));
         const Printed refused = apply(second, "workstation-ada", "team/web");
         QCOMPARE(refused.exit, 1);
-        QVERIFY2(refused.err.contains("Error acquiring the state lock"_L1) && refused.err.contains("already locked"_L1), qPrintable(refused.all()));
+        CHECK_TEXT(refused.err.contains("Error acquiring the state lock"_L1) && refused.err.contains("already locked"_L1), qPrintable(refused.all()));
         QVERIFY(release(first));
         const Printed waited = apply(second, "workstation-ada", "team/web", {u"-lock-timeout=60s"_s});
-        QVERIFY2(waited.exit == 0 && waited.out.contains("No changes"_L1), qPrintable(waited.all())); // it sees what the first made
+        CSIS_ENDS_WITH(waited, 0);
+        CHECK_TEXT(waited.out.contains("No changes"_L1), qPrintable(waited.all())); // it sees what the first made
         QVERIFY(running->waitForFinished(60000));
         QCOMPARE(running->exitCode(), 0);
     }
@@ -255,13 +256,14 @@ private Q_SLOTS:
         QCOMPARE(apply(provider, "cd", hosting).exit, 0);
         const Printed refused = call(provider, {u"plan"_s, u"-no-color"_s}, "operator", hosting);
         QCOMPARE(refused.exit, 1);
-        QVERIFY2(refused.err.contains("invalid auth"_L1), qPrintable(refused.err));
+        CHECK_TEXT(refused.err.contains("invalid auth"_L1), qPrintable(refused.err));
         const QString early = m_stand->file(u"early"_s); // before the document is there, its readers stop
         QVERIFY(writeBytes(early + u"/main.tf"_s, "data \"terraform_remote_state\" \"hosting\" {\n  backend = \"http\"\n  config = {\n    address = \"" + m_stand->url().toString().toUtf8()
                                                       + "/state/" + hosting + "-addresses\"\n  }\n}\n"));
         QCOMPARE(call(early, {u"init"_s}, "operator", deployment).exit, 0);
         const Printed missing = call(early, {u"plan"_s, u"-no-color"_s}, "operator", deployment);
-        QVERIFY2(missing.exit == 1 && missing.err.contains("Unable to find remote state"_L1), qPrintable(missing.all()));
+        CSIS_ENDS_WITH(missing, 1);
+        CHECK_TEXT(missing.err.contains("Unable to find remote state"_L1), qPrintable(missing.all()));
         const QByteArray document = R"({"version":4,"terraform_version":"1.11.4","serial":1,"lineage":"3f1c8a52-0000-4000-8000-000000000009",)"
                                     R"("outputs":{"ipv4":{"value":"192.0.2.7","type":"string"}},"resources":[]})";
         QCOMPARE(m_stand->cd("POST", hosting + "-addresses", document).status, 200);

@@ -62,7 +62,18 @@ bool isPlatformNoise(const QString &text)
     return text.contains("This plugin does not support"_L1) || text.contains("QStandardPaths: "_L1);
 }
 
+int wrongTexts = 0;
+
 } // namespace
+
+// Qt Test is not told, because it would stop waiting in every later QTRY_VERIFY.
+void checkText(bool holds, const char *condition, const char *details, const char *file, int line)
+{
+    if (holds)
+        return;
+    ++wrongTexts;
+    std::fprintf(stderr, "FAIL!  : wrong text at %s:%d: %s\n%s\n", file, line, condition, details);
+}
 
 int run(QObject &test, int argc, char **argv)
 {
@@ -87,7 +98,9 @@ int run(QObject &test, int argc, char **argv)
     }
     if (failures != 0)
         return failures > 125 ? 125 : failures;
-    if (unexpected != 0)
+    if (wrongTexts != 0)
+        std::fprintf(stderr, "%d checks of text failed; see above\n", wrongTexts);
+    if (unexpected != 0 || wrongTexts != 0)
         return 1;
     return counts.passed == 0 ? skipCode : 0;
 }

@@ -25,6 +25,9 @@ inline constexpr int skipCode = 77;
 /// every test function was skipped ends with skipCode, never green.
 int run(QObject &test, int argc, char **argv);
 
+/// See CHECK_TEXT.
+void checkText(bool holds, const char *condition, const char *details, const char *file, int line);
+
 /// The source folder and the build folder of this test run.
 QString sourceDir();
 QString buildDir();
@@ -36,6 +39,9 @@ QString environment(const char *name);
 QString tool();
 
 } // namespace csis::test
+
+/// For the wording in a scenario, which goes on after a failure. The test fails at its end.
+#define CHECK_TEXT(condition, details) csis::test::checkText(condition, #condition, details, __FILE__, __LINE__)
 
 /// main() of a test that needs no window.
 #define CSIS_TEST_MAIN(Class)                                                                                \
