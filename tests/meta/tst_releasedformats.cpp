@@ -31,7 +31,7 @@ private Q_SLOTS:
     void roundTrip_data()
     {
         QTest::addColumn<int>("format");
-        for (const int format : {1, 2, 3, 4})
+        for (const int format : {1, 2, 3, 4, 5})
             QTest::addRow("format %d", format) << format;
     }
     void roundTrip()
