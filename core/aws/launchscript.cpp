@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/launchscript.h"
 
-#include "core/aws/basiclaunch.h"
 #include "core/aws/declaration.h"
 #include "core/aws/publishedprogram.h"
 #include "core/aws/reconciler.h"
@@ -26,15 +25,17 @@ public:
     {
     }
 
-    LaunchScript basic()
+    LaunchScript basic(BasicScript kind)
     {
         writeHead();
-        for (const ScriptPart &part : basicLaunchCommands(m_instance))
+        for (const ScriptPart &part : basicLaunchCommands(m_instance, kind))
             m_text.line(part.text, part.sources);
         add(u"export HOME=/root"_s, m_self);
         writeFirstBoot();
         add(u"mkdir -p /var/lib/csis\ndate -u +%FT%TZ >/var/lib/csis/launch-applied"_s, m_self);
-        return finish(nullptr);
+        LaunchScript script = finish(nullptr);
+        script.basic = kind;
+        return script;
     }
 
     LaunchScript with(const ReconcilerProgram &program, bool hasAllAccounts = true)
@@ -181,8 +182,14 @@ LaunchScript LaunchScript::of(const InstanceRootView &root, const InstanceView &
         script = LaunchScriptWriter(root, instance).with(program, false);
     if (loads || fits(script))
         return script;
-    const LaunchScript basic = LaunchScriptWriter(root, instance).basic();
-    return fits(basic) || !script.fits() ? basic : script;
+    QList<LaunchScript> choices{script};
+    for (const BasicScript kind : {BasicScript::Complete, BasicScript::Short, BasicScript::Smallest}) {
+        if (fits(choices.emplace_back(LaunchScriptWriter(root, instance).basic(kind))))
+            return choices.last();
+    }
+    // A remote module may take a compressed script after all.
+    const auto compressed = std::ranges::find_if(choices, &LaunchScript::fits);
+    return compressed == choices.end() ? choices.last() : *compressed;
 }
 
 qsizetype LaunchScript::size() const
@@ -193,7 +200,9 @@ qsizetype LaunchScript::size() const
 
 qsizetype LaunchScript::compressedSize() const
 {
-    constexpr qsizetype margin = 200; // for the IDs, and for OpenTofu's own compressor
+    // For the IDs, and for OpenTofu's own compressor. It is a little below the 200 of the releases, because
+    // the digest in the loader does not always compress as well as theirs.
+    constexpr qsizetype margin = 192;
     // Text in the same block keeps base64 from shrinking back to its own size.
     return qCompress(plaintext).size() + margin + (program ? program->compressedSize * 103 / 100 : 0);
 }

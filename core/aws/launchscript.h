@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/basiclaunch.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/reconciler.h"
 
@@ -17,6 +18,7 @@ struct LaunchScript
     terraform::EmittedFile file;
     QByteArray plaintext;                       ///< of the template, with the encrypted values opened
     const ReconcilerProgram *program = nullptr; ///< null for the basic script
+    BasicScript basic = BasicScript::Complete;  ///< its form, if it is the basic script
 
     /// The best one that fits, or else the smallest.
     static LaunchScript of(const InstanceRootView &root, const InstanceView &instance);

@@ -7,12 +7,6 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::aws {
-namespace {
-
-// cloud-init needs one of these. RHEL 8 has only the second.
-constexpr auto guestPython = "$(command -v /usr/bin/python3 || echo /usr/libexec/platform-python)"_L1;
-
-} // namespace
 
 QByteArray ReconcilerProgram::encoded() const
 {

@@ -32,6 +32,9 @@ struct ReconcilerProgram
 };
 
 inline constexpr QLatin1StringView reconcilerPath{"/usr/local/sbin/csis-reconcile"};
+/// cloud-init needs one of these. RHEL 8 has only the second.
+inline constexpr QLatin1StringView guestPython{
+    "$(command -v /usr/bin/python3 || echo /usr/libexec/platform-python)"};
 
 /// Lines of a template that install its variable `program` at that path.
 QString reconcilerInstaller(const QString &path);

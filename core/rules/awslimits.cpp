@@ -256,6 +256,25 @@ void checkProfileNames(const Subject &subject, Findings &findings)
         check(group, u"iam_role"_s, identity::iamRoleOf(group));
 }
 
+QString basicScriptWarning(const aws::InstanceView &view, aws::BasicScript kind, bool canCompress)
+{
+    qsizetype keys = 0;
+    for (const aws::Login &login : view.firstBoot.value_or(aws::FirstBoot()).accounts.logins)
+        keys += login.keys.join(u'\n').size();
+    QString fix = keys > view.userdata.size() ? u"use live updates or declare fewer or shorter SSH keys"_s
+                                              : u"use live updates or shorten `userdata`"_s;
+    if (!canCompress)
+        fix = u"run `%1`"_s.arg(commandHint({u"upgrade-modules"_s, u"--write"_s}));
+    QString limits;
+    if (kind != aws::BasicScript::Complete)
+        limits =
+            u"; it hides the image's files at a mount point, does not make new files writable for the group, and sets aside the SSH keys in a kept home"_s;
+    if (kind == aws::BasicScript::Smallest && std::ranges::any_of(view.mounts, &aws::MountView::mayFormat))
+        limits += u"; it also formats a new volume without sampling it for data"_s;
+    return u"instance '%1': its launch script has no room for the reconciler, so a basic script sets it up once%2; to get the reconciler, %3"_s
+        .arg(view.name, limits, fix);
+}
+
 void checkUserDataSize(const Subject &subject, Findings &findings)
 {
     // Generating every script would be slow, so only those that could be too large are generated.
@@ -285,12 +304,7 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
             if (!script.program && !view.isKept() &&
                 (canCompress ? script.fits() : !script.needsCompression()))
                 findings
-                    .add(
-                        instance->ref(), u"userdata"_s,
-                        u"instance '%1': its launch script has no room for the reconciler, so a basic script sets it up once; to get the reconciler, %2"_s
-                            .arg(instance->name, canCompress ? u"use live updates or shorten `userdata`"_s
-                                                             : u"run `%1`"_s.arg(commandHint(
-                                                                   {u"upgrade-modules"_s, u"--write"_s}))))
+                    .add(instance->ref(), u"userdata"_s, basicScriptWarning(view, script.basic, canCompress))
                     .severity = Severity::Warning;
             if (!script.needsCompression())
                 continue;

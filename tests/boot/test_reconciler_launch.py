@@ -5,9 +5,12 @@
 import base64
 import gzip
 import json
+import os
 import random
 import re
+import shlex
 import shutil
+import subprocess
 
 from support import SOURCE
 from throwaway import Throwaway, main_with_root
@@ -71,6 +74,69 @@ class Launch(Throwaway):
         self.storages["homes"] = {"snapshot_id": "snap-0123456789abcdef0"}
         self.assertIn("was not formatted", self.launch(code=75))
 
+    def test_what_had_the_reconciler_of_0_4_keeps_its_behavior(self):
+        """With the largest `userdata` of that release, and with the modules that cannot compress it."""
+        self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
+        self.users["eve"] = {"uid": 6003, "keys": ["a"], "shell": "zsh"}
+        self.mounts = {"homes": "/home", "data": "/srv/data", "own": "/home/eve/scratch", "shared": "/mnt/shared"}
+        self.storages = {"shared": {"type": "shares"}}
+        image = "mkdir /srv/data; echo image | tee /srv/data/file /srv/data/.hidden; useradd -m -p '*' ec2-user"
+        for release, size in (("format4", 8330), ("format3", 2000)):
+            shutil.copytree(SOURCE / f"tests/data/{release}/project/tfmodules", self.project / "tfmodules", dirs_exist_ok=True)
+            self.settings = {"userdata": noise(size)}
+            self.users["bob"]["keys"] = ["a"]
+            self.launch(image=image)
+            self.assertEqual(self.output("bob", "cat /srv/data/file /srv/data/.hidden /ran").split(), ["image", "image", "ran"])
+            files = f"/srv/data/research/{release} /mnt/shared/{release}"
+            self.output("bob", f"touch {files}; echo {shlex.quote(self.key('own'))} >>.ssh/authorized_keys")
+            self.assertEqual(self.output("eve", f"echo $SHELL | tee -a {files} mine"), "/bin/bash")
+            key = " ".join(self.key("left").split()[:2])
+            self.sh(f"runuser -u ec2-user -- sh -c 'cd; umask 77; mkdir -p .ssh; echo {key} >.ssh/authorized_keys'")
+
+            self.users["bob"]["keys"] = ["b"]
+            self.launch(image=image)
+            self.assert_locked_out("bob", "a")
+            self.assert_locked_out("ec2-user", "left")
+            for key in ("b", "own"):
+                self.assertEqual(self.output("bob", f"cat /srv/data/research/{release}", key), "/bin/bash")
+
+    def test_the_reconciler_keeps_own_keys_in_a_home_of_the_basic_script(self):
+        self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
+        self.mounts, self.settings = {"homes": "/home"}, {"userdata": noise(17500)}
+        self.assertIn("tee $k >>~/.csis-keys", self.declare())
+        self.launch()
+        self.output("bob", f"echo {shlex.quote(self.key('own'))} >>.ssh/authorized_keys")
+        self.users["bob"]["keys"], self.settings = ["b"], {}
+        self.launch()
+        self.assert_locked_out("bob", "a")
+        self.output("bob", "true", "own")
+
+    def test_the_basic_script_formats_only_what_reads_as_unused(self):
+        self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
+        self.mounts = {"data": "/data"}
+        disk, size = self.disk("data"), 320 << 20
+        damaged, encrypted = {size // 2: b"results\n" * 512}, {size // 16 * part: os.urandom(1 << 18) for part in range(16)}
+        encrypted[0] = bytes(1) + random.Random(2).randbytes((1 << 18) - 1)  # other noise could pass for a partition table
+        for userdata in (10000, 17200):
+            self.settings = {"userdata": noise(userdata)}
+            self.write_project()
+            self.assertEqual("hides the image's files" in self.cli("validate").text, userdata > 10000)
+            for contents, code in ((damaged, 75), (dict(list(encrypted.items())[:8]), 75), (encrypted, 0), ({}, 0)):
+                self.power_off()
+                subprocess.run(["blkdiscard", "-qf", disk], check=True)
+                with open(disk, "r+b") as file:
+                    for offset, data in contents.items():
+                        os.pwrite(file.fileno(), data, offset)
+                    os.fsync(file)
+                self.assertEqual("was not formatted" in self.launch(code=code), bool(code))
+                self.sh(f"blkid -p {disk}", 2 if code else 0)
+
+    def test_the_warning_names_the_keys_if_they_are_the_cause(self):
+        self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
+        self.mounts, self.users["bob"]["keys"] = {"data": "/data"}, [f"k{number}" for number in range(110)]
+        self.write_project()
+        self.assertRegex(self.cli("validate").text, "once; to get the reconciler, use live updates or declare fewer or shorter SSH keys")
+
     def test_the_basic_script_drops_the_keys_of_a_bake(self):
         self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
         self.edit("cfg/builders.yml", "stock_image:", "# stock_image:")
@@ -96,7 +162,7 @@ class Launch(Throwaway):
         """tests/data/launch-sizes.txt has the largest `userdata` that each of them accepted."""
         original = self.project
         rows = (SOURCE / "tests/data/launch-sizes.txt").read_text().splitlines()
-        for row in rows + [row.replace("debian", "baked") for row in rows if "debian" in row]:
+        for row in rows + [row.replace("debian", "baked") for row in rows if "debian" in row and "format5" not in row]:
             if row.startswith("#"):
                 continue
             with self.subTest(row):
@@ -107,6 +173,8 @@ class Launch(Throwaway):
                 script = self.declare().encode()
                 is_compressed = "user_data_base64" in self.read("generated/*/*/*/*-instance-analysis.tf")
                 self.assertFalse(is_compressed and release == "format3")
+                if release == "format4":
+                    self.assertNotIn("hides the image's files", self.cli("validate").text)
                 self.assertLessEqual(len(gzip.compress(script) if is_compressed else script), 16384)
 
     def shape(self, image, live, users, mounts, size):

@@ -40,7 +40,7 @@ def remove_managed_keys(home: str, declared: set[str], earlier: set[str], origin
     any list may hold a revoked key that looks like the user's own, so its other keys are set aside.
     """
     path, record = home + "/.ssh/authorized_keys", home + "/.csis-keys"
-    managed = set(read(record).split()) | earlier
+    managed = set(re.findall(r"AAAA\S+", read(record))) | earlier  # the basic script lists whole lines
     is_known = managed or os.path.exists(record) or not origins
     managed |= declared
     # Instances of earlier versions that share this home still need the declared keys in it.
