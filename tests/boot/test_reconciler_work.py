@@ -120,8 +120,11 @@ class Accounts(Throwaway):
 
     def test_a_missing_shell_locks_nobody_out(self):
         self.users["bob"]["shell"] = "zsh"
-        self.assertIn("shell bob: /bin/zsh does not exist", self.launch(code=75, image=AMAZON))
+        self.launch(image=AMAZON)
         self.assertEqual(self.output("bob", "echo $SHELL"), "/bin/bash")
+        report = self.request()
+        self.assertEqual(report["problems"], [])
+        self.assertIn("user bob: /bin/zsh does not exist", " ".join(report["notices"]))
         self.settings = {"packages": ["zsh"]}
         self.update()
         self.assertEqual(self.output("bob", "echo $SHELL"), "/bin/zsh")

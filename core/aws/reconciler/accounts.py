@@ -264,9 +264,6 @@ def reconcile_accounts(state: State, declaration: Declaration) -> None:
                 update(declaration, user)
             elif account:
                 restrict(account, user)
-        with state.step("shell", user.name):
-            if usable_shell(user) != user.shell:
-                raise Problem(f"{user.shell} does not exist, so the account has bash; add the shell to `packages`")
     with state.step("accounts"):
         add_subordinate_ids(declaration)
         if declaration.entries("package " + AGENT):

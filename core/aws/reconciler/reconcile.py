@@ -93,8 +93,7 @@ def reconcile(sent: tuple[str, float] | None = None) -> State:
             check_packages(state)
         converge(state)
         if state.first_boot:
-            # `userdata` may be what installs a shell.
-            state.first_boot = any(one["kind"] not in ("fetch", "shell") and one["name"] != AGENT for one in state.problems)
+            state.first_boot = any(one["kind"] != "fetch" and one["name"] != AGENT for one in state.problems)
             with state.step("mount", "/"):
                 remove(STATE + "launch-failed")
                 if state.first_boot and not any("working" in one for one in state.problems):

@@ -72,13 +72,19 @@ def make_report(state: State, mounts: list[Mount]) -> dict[str, Any]:
     declaration = Declaration(state.text)
     # Without live updates, the declaration still has the storages that were detached since the launch.
     detached = {mount.name for mount in declaration.mounts} - {mount.name for mount in mounts}
-    state.problems = [one for one in state.problems if one["name"] not in detached]
+    # Version 0.5 keeps a missing shell among the problems.
+    state.problems = [one for one in state.problems if one["name"] not in detached and one["kind"] != "shell"]
     count = len(state.problems)
     accounts = check_accounts(state, declaration)
     by_hand = [one for one in state.problems[count:] if one["kind"] == "user" and state.has_fixed_accounts()]
     state.problems = [one for one in state.problems if one not in by_hand]
     notices = ["user {name}: {message}".format(**one) for one in by_hand]
     notices += [f"{path} {text}" for path, text in state.notices.items() if os.path.exists(path)]
+    notices += [
+        f"user {user.name}: {user.shell} does not exist, so the account has bash; add the shell to `packages`"
+        for user in declaration.users.values()
+        if usable_shell(user) != user.shell
+    ]
     if is_full("/", 128):
         notices.insert(0, "the root volume is full or almost full; delete files, or raise `root_volume_size`")
     found = {"/": disk_use(state, "/", "/")}
@@ -101,7 +107,7 @@ def make_report(state: State, mounts: list[Mount]) -> dict[str, Any]:
         "failed_users": [name for kind, name in causes if kind == "user"],
         "sshd": ("sshd", "") not in causes,
         "mounts": found,
-        "problems": [one for index, one in enumerate(problems) if index < DESCRIBED or one["kind"] not in ("user", "shell")],
+        "problems": [one for index, one in enumerate(problems) if index < DESCRIBED or one["kind"] != "user"],
         "notices": notices[:DESCRIBED],
         "userdata": userdata_result(),
         "upkeep": upkeep,

@@ -83,7 +83,7 @@ def do_work() -> int:
         if WITH_LIVE and not state.first_boot:
             update_if_due()
     # Constant retries of a package would look like work to idle stop.
-    end = wait_limit(900 if {problem["kind"] for problem in state.problems} <= {"package", "shell"} else 10)
+    end = wait_limit(900 if {problem["kind"] for problem in state.problems} <= {"package"} else 10)
     while state.problems and time.monotonic() < end and not os.path.exists(WANTED):
         time.sleep(1)
     if os.path.exists(WANTED):
