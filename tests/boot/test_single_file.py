@@ -51,6 +51,21 @@ class Offline(ProjectTest):
     def append(self, text):
         self.write(FILE, self.read(FILE) + text)
 
+    def test_repeating_remove_never_means_a_person(self):
+        original = FIRST_VERSION.replace("users:\n", "users:\n  - {name: web, public_keys: []}\n  - {name: data, public_keys: []}\n")
+        for name in ("web", "data"):
+            self.write(FILE, original)
+            self.assertNotIn("Removed user", self.cli("remove", name).text)
+            before = self.read(FILE)
+            self.assertIn(f"`cs-image-system remove user {name}`", self.cli("remove", name, code=2).text)
+            self.assertEqual(self.read(FILE), before)
+            self.assertIn(f"Removed user '{name}'", self.cli("remove", "user", name).text)
+
+        self.write(FILE, FIRST_VERSION.replace("name: web", "name: web\n    moved_from: alice"))
+        self.cli("remove", "alice", code=2)
+        self.write(FILE, FIRST_VERSION.replace("users:\n", "users:\n  - {name: bob, public_keys: []}\n"))
+        self.assertIn("Removed user 'bob'", self.cli("remove", "bob").text)
+
     def test_the_project_is_small_and_valid(self):
         self.write(FILE, self.template)
         self.assertEqual({path.name for path in self.project.iterdir()}, {FILE, ".gitignore", "tfmodules"})

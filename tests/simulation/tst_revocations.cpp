@@ -88,6 +88,23 @@ private Q_SLOTS:
         QVERIFY(!admitsMember("web") && !admitsMember("gpu") && published("web").contains("\nkey owner "));
     }
 
+    void theNameOfADeletedInstanceDoesNotRemoveItsUser()
+    {
+        const SimulatedProject project(labProject());
+        project.edit("name: gpu", "name: member");
+        CSIS_ENDS_WITH(project.apply(), 0);
+        CSIS_ENDS_WITH(project.command("remove member"), 0);
+        CSIS_ENDS_WITH(project.apply(), 0);
+        // Another clone has only meta-state, once the request is tidied away.
+        QVERIFY(QDir(project.path(u".csis/removed"_s)).removeRecursively());
+        const QByteArray text = labProject().left(labProject().indexOf("  - {name: gpu"));
+        QVERIFY(writeBytes(project.path(), text));
+        const Printed again = project.command("remove member");
+        CSIS_ENDS_WITH(again, 2);
+        VERIFY_HAS(again.err, "remove user member");
+        QCOMPARE(fileBytes(project.path()), text);
+    }
+
     void anotherBranchDoesNotGiveItBack_data()
     {
         QTest::addColumn<QByteArray>("before");

@@ -17,6 +17,8 @@
 #include "workers/project/removedentries.h"
 #include "workers/runs/say.h"
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
@@ -39,6 +41,39 @@ bool isOrWasDeployed(const meta::MetaState &meta, const model::ItemRef &item)
     return item.kind == aws::instancesKind && lifecycle::isRecorded(meta, item);
 }
 
+bool remembersName(const meta::MetaState &meta, const QString &name)
+{
+    if (meta.storageState.contains(name) || meta.instanceState.contains(name) ||
+        meta.launchParams.contains(name) || meta.pins.instances.contains(name))
+        return true;
+    const meta::Resources resources(meta);
+    for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
+        for (const QString &current : resources.record()[kind].map() | std::views::keys) {
+            const meta::ResourceRecord record = resources.find(kind, current);
+            if (current == name || (record.movedFrom + record.formerNames).contains(name))
+                return true;
+        }
+    }
+    return false;
+}
+
+// Whether an instance or a storage has or had this name, in the account or in the sandbox.
+bool isNameOfResource(const LoadedTree &tree, const QString &name)
+{
+    const config::Configuration &project = *tree.configuration;
+    const auto hadName = [&](const auto &item) {
+        return item.name == name || std::ranges::contains(item.movedFrom, name, [](const QString &former) {
+                   return safeName(former);
+               });
+    };
+    const Target other = tree.target == Target::Cloud ? Target::Sandbox : Target::Cloud;
+    return std::ranges::any_of(project.storages, hadName) ||
+           std::ranges::any_of(project.instances, hadName) ||
+           std::ranges::contains(project.settings.removed, name, &model::RemovalRequest::name) ||
+           hasRemovedEntry(tree, name) || remembersName(tree.meta, name) ||
+           remembersName(readRecords(project.root, tree.configuration, other).state, name);
+}
+
 Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef &wanted)
 {
     QList<model::ItemRef> found;
@@ -48,11 +83,16 @@ Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef
             (tree.configuration->item(item) || lifecycle::isRecorded(tree.meta, item)))
             found.append(tree.configuration->item(item) ? tree.configuration->item(item)->ref() : item);
     }
-    // A name alone means a person only if no resource has it.
     const model::User *user = tree.configuration->user(wanted.name);
-    if (user && found.isEmpty() && (wanted.kind.isEmpty() || wanted.kind == user->kind))
-        return user->ref();
-    return onlyItem(found, wanted.name);
+    if (!user || !found.isEmpty() || (!wanted.kind.isEmpty() && wanted.kind != user->kind))
+        return onlyItem(found, wanted.name);
+    // A command that has removed a resource must not mean a person when it is repeated.
+    if (wanted.kind.isEmpty() && isNameOfResource(tree, wanted.name))
+        return failure(u"item.name"_s,
+                       tr("An instance or a storage had the name '%1', so nothing was changed. To remove the "
+                          "user, run `%2`.")
+                           .arg(wanted.name, commandHint({u"remove"_s, u"user"_s, user->name})));
+    return user->ref();
 }
 
 Result<QList<model::RemovalRequest>> requestsFor(const LoadedTree &tree, const model::ItemRef &item,

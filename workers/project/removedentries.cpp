@@ -7,14 +7,29 @@
 #include "core/config/projectedit.h"
 #include "workers/files/atomic.h"
 
+#include <QDir>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
+namespace {
+
+QString removedEntriesFolder(const LoadedTree &tree)
+{
+    return tree.configuration->root + u"/.csis/removed"_s;
+}
+
+} // namespace
 
 QString removedEntryFile(const LoadedTree &tree, const model::ItemRef &item)
 {
-    return u"%1/.csis/removed/%2-%3.txt"_s.arg(tree.configuration->root, superSafeName(item.name),
-                                               superSafeName(aws::resourceId(tree.meta, item)));
+    return u"%1/%2-%3.txt"_s.arg(removedEntriesFolder(tree), superSafeName(item.name),
+                                 superSafeName(aws::resourceId(tree.meta, item)));
+}
+
+bool hasRemovedEntry(const LoadedTree &tree, const QString &name)
+{
+    return !QDir(removedEntriesFolder(tree)).entryList({superSafeName(name) + u"-*.txt"_s}).isEmpty();
 }
 
 Result<void> keepRemovedEntry(const LoadedTree &tree, const model::ItemRef &item)

@@ -10,6 +10,9 @@ namespace csis::runs {
 /// resource has its own file.
 QString removedEntryFile(const LoadedTree &tree, const model::ItemRef &item);
 
+/// Whether there is such a file for any instance or storage of this name.
+bool hasRemovedEntry(const LoadedTree &tree, const QString &name);
+
 /// Writes that file, if the item is declared.
 Result<void> keepRemovedEntry(const LoadedTree &tree, const model::ItemRef &item);
 
