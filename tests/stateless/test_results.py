@@ -4,6 +4,7 @@
 
 import io
 import json
+import time
 import zipfile
 
 from estate import PROVIDER, EstateTest, main
@@ -102,8 +103,33 @@ class Values(Results):
         root = root.replace("= var.release", "= terraform_data.build.id")
         self.write(root + 'resource "terraform_data" "build" {\nprovisioner "local-exec" { command = "ls ${path.cwd}" }\n}\n')
         message = self.refusal("apply", "--var=release=three", *allowed)
-        for block in ("aws_s3_object.out", "aws_s3_object.back", "terraform_data.build"):
+        for block in ("aws_s3_object.out", "aws_s3_object.back"):
             self.assertIn(f"{block} could miss a file", message)
+        self.assertNotIn("terraform_data.build could miss", message)
+
+    def test_a_build_by_absolute_path_keeps_the_times_of_its_files(self):
+        self.write("touch -d 2020-01-01 built", "build.sh")
+        self.write("import json, os; print(json.dumps({'time': str(os.path.exists('built') and os.stat('built').st_mtime)}))", "age.py")
+        self.write(
+            PROVIDER
+            + """
+            resource "aws_sns_topic" "jobs" {
+              name = "jobs"
+              provisioner "local-exec" { command = "sh ${abspath(path.module)}/build.sh" }
+            }
+            resource "terraform_data" "notify" {
+              depends_on = [aws_sns_topic.jobs]
+              provisioner "local-exec" { command = "ls ${path.cwd}" }
+            }
+            data "external" "age" { program = ["python3", "age.py"] }
+            output "age" { value = data.external.age.result.time }
+            """
+        )
+        self.stateless("apply", "--yes", "--init-records")
+        built = (self.root / "built").stat().st_mtime
+        self.assertEqual(time.localtime(built).tm_year, 2020)
+        self.stateless("apply", "--yes", f"--outputs={self.folder}/outputs.json")
+        self.assertEqual(json.loads((self.folder / "outputs.json").read_text())["outputs"]["age"]["value"], str(built))
 
     def test_the_records_are_not_uploaded(self):
         arguments = ["source_dir = path.module", 'output_path = "site.zip"', 'excludes = ["site.zip", "*.tf", "*.hcl", "*.tfstate*"]']

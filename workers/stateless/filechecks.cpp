@@ -10,6 +10,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -42,14 +43,28 @@ std::optional<QString> fileWrittenBy(const gate::ResourceChange &change, const B
     return std::nullopt;
 }
 
+constexpr std::array fileArguments{"source"_L1, "source_file"_L1, "source_dir"_L1, "filename"_L1,
+                                   "zip_file"_L1};
+
 QStringList filesReadBy(const gate::ResourceChange &change)
 {
-    return {change.after["source"_L1].toString(), change.after["source_file"_L1].toString(),
-            change.after["filename"_L1].toString()};
+    QStringList files;
+    for (const QLatin1StringView argument : fileArguments)
+        files.append(change.after[argument].toString());
+    return files;
+}
+
+bool namesFile(const gate::ResourceChange &change)
+{
+    return std::ranges::any_of(fileArguments, [&](QLatin1StringView argument) {
+        return !change.after[argument].toString().isEmpty() || change.afterUnknown[argument].toBool();
+    });
 }
 
 bool looksElsewhere(const gate::ResourceChange &reader, const QString &written, const BlockGraph &graph)
 {
+    if (written.isEmpty() && !namesFile(reader))
+        return false;
     if (!written.startsWith(u'/'))
         return graph.usesOriginalPath(declarationOf(reader));
     return std::ranges::any_of(filesReadBy(reader), [&](const QString &path) {
@@ -97,8 +112,7 @@ QList<Error> checkFilesWrittenByApply(const gate::DetailedPlan &plan, const Bloc
     QMap<QString, Error> errors;
     for (const gate::ResourceChange &reader : std::as_const(changes)) {
         const QString block = declarationOf(reader);
-        const QStringList earlier = graph.dependenciesOf(block)
-                                    << (runsCommand(reader, graph) ? block : QString());
+        const QStringList earlier = graph.dependenciesOf(block);
         for (const auto &[writer, file] : written.asKeyValueRange()) {
             if (earlier.contains(writer) && looksElsewhere(reader, file, graph))
                 errors.insert(block, {u"stateless.written-file"_s,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/mirror.h"
 
+#include "workers/stateless/writtenfiles.h"
 #include "workers/store/say.h"
 
 #include <QDir>
@@ -162,6 +163,7 @@ Result<void> Mirror::open(const QString &original)
         if (made && isModule && entry.isFile()) { // an archive of these files holds their modes
             std::error_code error;
             std::filesystem::permissions(QFileInfo(target).filesystemFilePath(), std::filesystem::status(entry.filesystemFilePath(), error).permissions(), error);
+            copyModificationTime(entry.filesystemFilePath(), QFileInfo(target).filesystemFilePath(), error);
         }
     }
     return {};

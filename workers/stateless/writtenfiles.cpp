@@ -60,6 +60,14 @@ QByteArray fileDigest(const QString &path)
 
 } // namespace
 
+void copyModificationTime(const std::filesystem::path &from, const std::filesystem::path &to,
+                          std::error_code &error)
+{
+    const std::filesystem::file_time_type time = std::filesystem::last_write_time(from, error);
+    if (!error)
+        std::filesystem::last_write_time(to, time, error);
+}
+
 WrittenFiles::WrittenFiles(QString copy, QString original)
     : m_copy(std::move(copy)), m_original(std::move(original))
 {
@@ -93,6 +101,8 @@ Result<void> WrittenFiles::restore(const QString &path) const
     fs::create_directories(target.parent_path(), error);
     fs::remove(draft, error);
     fs::copy(source, draft, fs::copy_options::copy_symlinks, error);
+    if (!error && !fs::is_symlink(source, error))
+        copyModificationTime(source, draft, error);
     if (!error)
         fs::rename(draft, target, error);
     if (!error)

@@ -6,7 +6,13 @@
 
 #include <QMap>
 
+#include <filesystem>
+
 namespace csis::stateless {
+
+/// A build may compare the times of its files, so both directories must show the same ones.
+void copyModificationTime(const std::filesystem::path &from, const std::filesystem::path &to,
+                          std::error_code &error);
 
 /// Finds the files that providers and provisioners wrote or deleted in a working copy, and does the same in
 /// the original. What they write through a link has reached the original already.
