@@ -6,6 +6,7 @@
 #include "core/stateless/blocks.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace csis::stateless {
 
@@ -28,6 +29,31 @@ QByteArray withNewProviders(const QByteArray &original, const QByteArray &copy)
         }
         text += "}\n";
     }
+    return text;
+}
+
+QByteArray withoutUpgradedProviders(const QByteArray &original, const QByteArray &copy)
+{
+    const hcl::Syntax before = hcl::parse({}, original);
+    const hcl::Syntax after = hcl::parse({}, copy);
+    const auto versionIn = [](const hcl::Syntax &file, const Block &block) {
+        const hcl::NodeId version = argumentOf(file, block.body, "version");
+        return version ? file.literalOf(version) : std::nullopt;
+    };
+    const QList<Block> pinned = blocksIn(before, before.root(), "provider");
+    const QList<Block> chosen = blocksIn(after, after.root(), "provider");
+    QByteArray text = original;
+    for (const Block &block : pinned | std::views::reverse) {
+        const auto upgraded = std::ranges::find(chosen, block.labels, &Block::labels);
+        if (upgraded == chosen.end() || versionIn(after, *upgraded) == versionIn(before, block))
+            continue;
+        const hcl::Node &node = before.node(block.node);
+        text.remove(node.begin, node.end - node.begin);
+        while (text.mid(node.begin, 1) == "\n")
+            text.remove(node.begin, 1);
+    }
+    while (text != original && text.endsWith("\n\n"))
+        text.chop(1);
     return text;
 }
 

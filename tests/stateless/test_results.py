@@ -4,6 +4,7 @@
 
 import io
 import json
+import re
 import time
 import zipfile
 
@@ -130,6 +131,20 @@ class Values(Results):
         self.assertEqual(time.localtime(built).tm_year, 2020)
         self.stateless("apply", "--yes", f"--outputs={self.folder}/outputs.json")
         self.assertEqual(json.loads((self.folder / "outputs.json").read_text())["outputs"]["age"]["value"], str(built))
+
+    def test_a_pinned_provider_can_be_upgraded(self):
+        self.write(PROVIDER + 'resource "random_id" "a" { byte_length = 1 }\nresource "aws_sns_topic" "a" { name = "a" }\n')
+        self.stateless("apply", "--yes", "--init-records")
+        lock = self.root / ".terraform.lock.hcl"
+        current = lock.read_text()
+        outdated = re.sub(r'(?<=random" \{)(\s+version += )"[\d.]+"', r'\1"3.6.0"', current)
+        self.write("# ours\n" + outdated, lock.name)
+        self.write('terraform {\nrequired_providers {\nrandom = { version = "~> 3.9" }\n}\n}\n', "versions.tf")
+        self.assertIn("Run again with --upgrade-providers.", self.stateless("plan", code=1).stderr)
+        self.assert_converged("--upgrade-providers")
+        self.assertTrue(lock.read_text().startswith("# ours\n" + current.split("\n\n")[0]), lock.read_text())
+        self.assertNotIn("3.6.0", lock.read_text())
+        self.assert_converged()
 
     def test_the_records_are_not_uploaded(self):
         arguments = ["source_dir = path.module", 'output_path = "site.zip"', 'excludes = ["site.zip", "*.tf", "*.hcl", "*.tfstate*"]']

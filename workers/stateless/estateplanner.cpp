@@ -102,7 +102,7 @@ void EstatePlanner::pinProviders()
 {
     if (std::exchange(m_hasPinned, true) || m_request.known)
         return;
-    if (const Result<void> pinned = m_workspace->pinProviders(); !pinned)
+    if (const Result<void> pinned = m_workspace->pinProviders(m_request.upgradesProviders); !pinned)
         m_reporter.say(say("The provider versions are not pinned: %1").arg(pinned.error().message));
 }
 
@@ -135,6 +135,7 @@ Result<void> EstatePlanner::initialize()
     const Result<Workspace> workspace = m_access.lock().and_then([this](const QString &scratch) {
         m_reporter.say(say("Initializing"));
         return Workspace::make(m_survey, m_request.estate, scratch, m_request.tool, m_request.environment,
+                               m_request.upgradesProviders,
                                [this](const std::shared_ptr<Tool> &tool) { m_tool = tool; });
     });
     if (!workspace)
@@ -142,7 +143,8 @@ Result<void> EstatePlanner::initialize()
     m_workspace = *workspace;
     if (const QList<Diagnostic> &found = workspace->inspection().findings; hasErrors(found))
         return report(found);
-    if (workspace->inspection().graph.usesOriginalPaths()) // an archive of the root module has the lock file
+    // An archive of the root module has the lock file.
+    if (m_request.upgradesProviders || workspace->inspection().graph.usesOriginalPaths())
         pinProviders();
     if (workspace->providerVersion().isEmpty() ||
         workspace->providerVersion().section(u'.', 0, 0) == catalog().providerVersion.section(u'.', 0, 0))

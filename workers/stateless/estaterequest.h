@@ -29,6 +29,7 @@ struct EstateRequest : EstateSettings
     gate::Whitelist whitelist;
     QList<gate::GuardSanction> allowedChanges;
     bool allServices = false;
+    bool upgradesProviders = false;
     bool destroys = false;    ///< plan the destruction of the whole estate
     bool onlyReads = false;   ///< nobody applies or approves the plan
     bool hasNewStore = false; ///< `records` is a NewRecordStore

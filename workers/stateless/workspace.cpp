@@ -182,7 +182,7 @@ Result<EstateSettings> loadSettings(const QString &root)
 }
 
 Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, const QString &scratch, const QString &tool, QProcessEnvironment environment,
-                                  const std::function<void(const std::shared_ptr<Tool> &)> &started)
+                                  bool upgradesProviders, const std::function<void(const std::shared_ptr<Tool> &)> &started)
 {
     const Result<Mirror> mirror = Mirror::make(survey.source, scratch + u"/copy"_s);
     if (!mirror)
@@ -212,9 +212,16 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
         return std::unexpected(chosen.error());
     made.m_tool = std::make_shared<Tool>(tool, environment, made.m_folder);
     started(made.m_tool);
-    const Tool::Ended ended = made.m_tool->ask({u"init"_s, u"-input=false"_s, u"-no-color"_s});
-    if (!ended.ok())
-        return failure(u"stateless.tool"_s, say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message)));
+    QStringList init{u"init"_s, u"-input=false"_s, u"-no-color"_s};
+    if (upgradesProviders)
+        init.append(u"-upgrade"_s);
+    const Tool::Ended ended = made.m_tool->ask(init);
+    if (!ended.ok()) {
+        QString message = say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message));
+        if (!upgradesProviders && !survey.options.isGenerated && ended.said.contains("-upgrade"_L1))
+            message += u'\n' + say("Run again with --upgrade-providers.");
+        return failure(u"stateless.tool"_s, message);
+    }
     if (const auto read = made.readModules(survey); !read)
         return std::unexpected(read.error());
     const QString lockFile = QString::fromUtf8(runs::contentsOf(made.m_folder + u"/.terraform.lock.hcl"_s));
@@ -277,11 +284,12 @@ Result<bool> Workspace::removeImports()
     return stampModule(files, m_folder).transform([hadImports] { return hadImports; });
 }
 
-Result<void> Workspace::pinProviders() const
+Result<void> Workspace::pinProviders(bool upgrades) const
 {
     const QString name = u"/.terraform.lock.hcl"_s;
     const QByteArray before = runs::contentsOf(m_root + name);
-    const QByteArray after = withNewProviders(before, runs::contentsOf(m_folder + name));
+    const QByteArray copy = runs::contentsOf(m_folder + name);
+    const QByteArray after = withNewProviders(upgrades ? withoutUpgradedProviders(before, copy) : before, copy);
     return after == before ? Result<void>() : files::replaceFile(m_root + name, after);
 }
 

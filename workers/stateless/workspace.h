@@ -41,7 +41,7 @@ class Workspace
 public:
     /// Errors: "stateless.copy", "stateless.tool" (init failed; with what it said).
     static Result<Workspace> make(const Survey &survey, const QString &estate, const QString &scratch, const QString &tool, QProcessEnvironment environment,
-                                  const std::function<void(const std::shared_ptr<Tool> &)> &started);
+                                  bool upgradesProviders, const std::function<void(const std::shared_ptr<Tool> &)> &started);
 
     Tool &tool() const { return *m_tool; }
     const QString &folder() const { return m_folder; }
@@ -63,8 +63,8 @@ public:
     Result<void> copyBack() const { return m_written.copyBack(); }
     /// See WrittenFiles::exchange().
     Result<bool> exchangeFiles() { return m_written.exchange(); }
-    /// Adds the providers that init chose to the original's lock file.
-    Result<void> pinProviders() const;
+    /// Adds the providers that init chose to the original's lock file. With `upgrades`, they also replace its other versions.
+    Result<void> pinProviders(bool upgrades) const;
     /// Removes the `import` blocks from the copy. Returns true if there were any.
     Result<bool> removeImports();
     /// Writes a file of the copy. Errors: "stateless.copy".

@@ -62,6 +62,7 @@ struct StatelessOptions {
     bool cloudControl = false;
     bool strict = false;
     bool allServices = false;
+    bool upgradeProviders = false;
     bool yes = false;
     bool detailedExit = false;
     bool json = false;
@@ -173,6 +174,7 @@ Result<stateless::EstateRequest> statelessRequest(const StatelessOptions &argume
     request.root = absolutePath(root);
     request.takesLease = request.takesLease && !arguments.dryRun && arguments.action != "plan"_L1 && arguments.action != "foreign"_L1;
     request.allServices = arguments.allServices;
+    request.upgradesProviders = arguments.upgradeProviders;
     request.parallelism = arguments.parallelism;
     using stateless::Policy;
     const bool followsPolicy = arguments.action == "plan"_L1 || arguments.action == "apply"_L1;
@@ -537,6 +539,7 @@ public:
         options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
         options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index")
             .onlyFor(online);
+        options.flag("--upgrade-providers", m_options.upgradeProviders, "Use the newest allowed providers and update the lock file").onlyFor(online);
         options.number("--attempts", m_options.attempts, "How often to try each AWS request (default for discovery: 4, or 10 if throttled)", 1, stateless::maxAttempts)
             .onlyFor(online);
         options.number("--parallelism", m_options.parallelism, "How many resources to change at once (default: 10)", 1, 256)
