@@ -120,7 +120,7 @@ InstanceRootView viewOf(const Scope &scope, const model::TofuInstanceBuilder &bu
     view.configTag = configTag(settings);
     view.scheduleRole = serviceRoleName(settings, runtime, schedulesPurpose);
     view.projectLabel = superSafeName(settings.lastingId());
-    view.canCompress = scope.configuration.modulesCompress;
+    view.canCompress = scope.configuration.modules.compresses;
     view.hasMemberTags = settings.config.memberTags;
     view.refersToSecrets = settings.secretsByReference;
     return view;
@@ -220,6 +220,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.mounts = mountsOf(instance, view.group);
     view.runtime = m_runtime.ref();
     view.isLive = m_scope.configuration.settings.config.liveUpdates && !m_runtime.sessionMechanism.isEmpty() && !view.ephemeral;
+    view.publishesAccounts = view.firstBoot && (view.firstBoot->bakedAdmin.isEmpty() || m_scope.configuration.modules.publishesAccounts);
     view.profile = view.identity ? view.identity->iamRole : QString();
     if (view.profile.isEmpty() && !m_runtime.sessionMechanism.isEmpty())
         view.profile = m_runtime.sessionInstanceProfile;
@@ -346,12 +347,12 @@ terraform::SourceList liveSources(const InstanceView &instance)
 bool InstanceView::canFetchProgram() const
 {
     static const QRegularExpression usable(uR"(\A([\w.-]+\z|ENC\[))"_s);
-    return isLive && (firstBoot || idleMinutes > 0 || securityUpdates) && usable.match(profile).hasMatch();
+    return isLive && (publishesAccounts || idleMinutes > 0 || securityUpdates) && usable.match(profile).hasMatch();
 }
 
 bool InstanceView::fetchesAccounts() const
 {
-    return firstBoot && canFetchProgram();
+    return publishesAccounts && canFetchProgram();
 }
 
 terraform::SourceList programSources(const InstanceView &instance)

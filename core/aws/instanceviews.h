@@ -75,6 +75,8 @@ struct InstanceView : model::InstanceOptions {
     model::Access access;  ///< of its group
     bool fetchesProgram = false; ///< at its first boot, which may be past
     bool isLive = false;   ///< an apply updates it through SSM
+    /// It has managed accounts, unless the Python program baked its image and the module has no variable for them.
+    bool publishesAccounts = false;
     // The record of the machine that stands, and what this run does to it.
     bool launched = false;
     QString launchedRun;

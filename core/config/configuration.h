@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/diagnostic.h"
+#include "core/config/modulefeatures.h"
 #include "core/model/awsruntime.h"
 #include "core/model/backends.h"
 #include "core/model/images.h"
@@ -55,7 +56,7 @@ struct Configuration {
     QList<model::Instance> instances;
     /// With `bake_images`: the scripts and playbooks that modifications name, and their roles, by path in the project.
     QMap<QString, QByteArray> modificationFiles;
-    bool modulesCompress = true; ///< see config::modulesCompress()
+    ModuleFeatures modules;
 
     int defaultsVersion = 0; ///< of a single-file project; otherwise 0
     QStringList overlays;   ///< as given

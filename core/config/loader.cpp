@@ -213,7 +213,7 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
         one.configuration.undeclared = options.undeclare;
         one.configuration.opened = opened;
         one.configuration.modificationFiles = tree.modificationFiles;
-        one.configuration.modulesCompress = tree.modulesCompress;
+        one.configuration.modules = tree.modules;
         readOverlays(one);
         one.renderCfg();
     };

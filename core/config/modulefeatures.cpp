@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/config/modulefeatures.h"
 
+#include "core/config/sourcetree.h"
 #include "core/model/settings.h"
 #include "core/model/singlefile.h"
 #include "core/yaml/reader.h"
@@ -13,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace csis::config {
 
-bool modulesCompress(const Files &files, const SourceTree &tree)
+ModuleFeatures moduleFeatures(const Files &files, const SourceTree &tree)
 {
     QString base =
         tree.files.contains(model::singleFile) ? u"tfmodules"_s : model::ConfigMap().moduleSourceBase;
@@ -28,7 +29,10 @@ bool modulesCompress(const Files &files, const SourceTree &tree)
     static const QRegularExpression notLocal(uR"([:{\[]|^\w+\.\w.*/)"_s);
     const Result<QByteArray> variables =
         files.read(QDir::cleanPath(QDir(tree.root).filePath(base) + u"/aws_instance/variables.tf"_s));
-    return variables ? variables->contains("user_data_base64") : !base.contains(notLocal);
+    if (!variables)
+        return {.compresses = !base.contains(notLocal)};
+    static const QRegularExpression accounts(uR"(\bvariable\s+"?accounts\b)"_s);
+    return {variables->contains("user_data_base64"), QString::fromUtf8(*variables).contains(accounts)};
 }
 
 } // namespace csis::config

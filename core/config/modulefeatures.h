@@ -2,12 +2,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/config/sourcetree.h"
+namespace csis {
+class Files;
+} // namespace csis
 
 namespace csis::config {
 
-/// Whether the project's instance module takes a compressed launch script. A remote module may be of any age,
-/// so it counts as one that does not. One that is still to be copied will be current.
-bool modulesCompress(const Files &files, const SourceTree &tree);
+struct SourceTree;
+
+/// What the project's instance module can do. One that is still to be copied will be current.
+struct ModuleFeatures
+{
+    /// It takes a compressed launch script. A remote module may be of any age, so it counts as one that does
+    /// not.
+    bool compresses = true;
+    /// It can put the accounts in Parameter Store. A remote module counts as one that can.
+    bool publishesAccounts = true;
+
+    friend bool operator==(const ModuleFeatures &, const ModuleFeatures &) = default;
+};
+
+ModuleFeatures moduleFeatures(const Files &files, const SourceTree &tree);
 
 } // namespace csis::config

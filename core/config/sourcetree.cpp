@@ -4,7 +4,6 @@
 
 #include "core/base/text.h"
 #include "core/config/modificationfiles.h"
-#include "core/config/modulefeatures.h"
 #include "core/config/say.h"
 #include "core/config/singlefileloader.h"
 #include "core/model/singlefile.h"
@@ -135,7 +134,7 @@ Result<SourceTree> readTree(const Files &files, const QString &root, const QStri
             readInto(tree, files, path, overlay);
     }
     tree.modificationFiles = readModificationFiles(files, tree);
-    tree.modulesCompress = modulesCompress(files, tree);
+    tree.modules = moduleFeatures(files, tree);
     return tree;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/world.h"
+#include "core/config/modulefeatures.h"
 
 #include <QMap>
 
@@ -19,7 +20,7 @@ struct SourceTree {
     QMap<QString, QByteArray> files;
     QMap<QString, Error> unreadable; ///< files that exist but could not be read
     QMap<QString, QByteArray> modificationFiles = {}; ///< see readModificationFiles; not part of the digest
-    bool modulesCompress = true;
+    ModuleFeatures modules;
     /// Only where the root has no settings: a file in it that is named almost like the single file, and a project above it.
     QString misnamedFile = {};
     QString enclosingProject = {};

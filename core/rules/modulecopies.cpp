@@ -86,8 +86,17 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
             continue;
         const aws::InstanceRootView root = aws::viewOf(scope, *owner.builder, *runtime);
         aws::InstanceViews views(scope, *runtime);
-        for (const model::Instance *instance : owner.instances)
-            reportEmitted(findings, u"instance", rows, {root, views.of(*instance)});
+        for (const model::Instance *instance : owner.instances) {
+            const aws::InstanceView view = views.of(*instance);
+            reportEmitted(findings, u"instance", rows, {root, view});
+            if (view.isLive && view.firstBoot && !view.publishesAccounts)
+                findings
+                    .add(
+                        view.ref(), u"image"_s,
+                        u"instance '%1': the project's modules cannot publish its accounts, so they are not managed while it is stopped, and a removed user keeps access until an apply reaches it; run `%2`"_s
+                            .arg(view.name, commandHint({u"upgrade-modules"_s, u"--write"_s})))
+                    .severity = Severity::Warning;
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 """What the Python program's projects, hooks and CI recipes rely on."""
 
 import json
+import shutil
 import subprocess
 
 from baking import IMAGES, BakingProject
@@ -57,6 +58,19 @@ class Offline(BakingProject):
         self.edit("cfg/_config.yml", "apply_instances: true", "apply_instances: false")
         self.generate()
         self.assertRegex(self.read("generated/instance-image/run-instance-image.sh"), "plan .*ephemeral_present=false")
+
+    def test_live_updates_work_with_its_modules(self):
+        shutil.rmtree(self.project / "tfmodules")
+        shutil.copytree(SOURCE / "tests/data/python-modules", self.project / "tfmodules")
+        build = {"build_id": "ami-0c1", "series": "workbench", "input_fingerprint": "0" * 64}
+        self.write("meta-state/lineage.yaml", json.dumps({"builds": [build]}))
+        self.edit(BUILDERS, "stock_image:", "# stock_image:")
+        self.write("storages/storages.yaml", "storages: []")
+        self.write(INSTANCES, "instances: [{name: analysis, image: workbench}]")
+        self.assertIn("modules cannot publish its accounts", self.cli("validate").text)
+        self.assertNotRegex(self.generate(), "accounts =|aws_ssm_parameter")
+        self.write(INSTANCES, "instances: [{name: analysis, image: workbench, packages: [git]}]")
+        self.cli("validate")
 
     def test_an_instance_that_the_accounts_do_not_reach_is_named(self):
         self.write("meta-state/lineage.yaml", json.dumps({"builds": [{"build_id": "ami-0c1", "series": "workbench"}]}))
