@@ -47,7 +47,8 @@ QString CostText::amount(double monthly, bool hasUsage, bool hasUnknown)
 
 QString CostText::amount(const ItemCost &cost)
 {
-    return amount(cost.monthly, cost.hasUsage, cost.hasUnknown);
+    const QString text = amount(cost.monthly, cost.hasUsage, cost.hasUnknown);
+    return cost.isUpperLimit() ? tr("up to %1").arg(text) : text;
 }
 
 QString CostText::amount(const Estimate &estimate)
@@ -62,7 +63,7 @@ QString CostText::label(const CostLine &line)
     case Scheduled:
         return tr("%1 on a schedule").arg(line.variant);
     case StartedByHand:
-        return tr("%1, started manually").arg(line.variant);
+        return tr("%1, if it is restarted after each stop").arg(line.variant);
     case StopsWhenIdle:
         return tr("%1, if it is never idle").arg(line.variant);
     case Ephemeral:
@@ -165,7 +166,10 @@ QString CostText::budgetWarning(const Estimate &estimate)
 {
     if (!estimate.budget || !estimate.isOverBudget())
         return {};
-    return tr("The estimate of %1/month exceeds the monthly budget of %2 by %3.")
+    return (std::ranges::any_of(estimate.items, &ItemCost::isUpperLimit)
+                ? tr("If the instances run all month, the estimate of %1/month exceeds the monthly budget of "
+                     "%2 by %3.")
+                : tr("The estimate of %1/month exceeds the monthly budget of %2 by %3."))
         .arg(dollars(estimate.monthly), dollars(*estimate.budget),
              dollars(estimate.monthly - *estimate.budget));
 }

@@ -15,7 +15,7 @@ class CostText
 {
     Q_DECLARE_TR_FUNCTIONS(csis::cost::CostText)
 public:
-    /// For example "$61.20/month", "$61.20/month + usage", "usage-based" or "unknown".
+    /// For example "$61.20/month", "up to $61.20/month + usage", "usage-based" or "unknown".
     static QString amount(const ItemCost &cost);
     static QString amount(const Estimate &estimate);
     /// One line for each charge, with its rate.

@@ -36,7 +36,7 @@ CostLine runningLine(const model::Instance &instance, const QString &type)
                 instance.idleMinutes > 0 ? Purpose::StopsWhenIdle : Purpose::Plain};
     const model::Schedule &schedule = *instance.schedule;
     if (schedule.start.isEmpty())
-        return {Meter::Instance, type, std::nullopt, Purpose::StartedByHand};
+        return {Meter::Instance, type, hoursPerMonth, Purpose::StartedByHand};
     const qsizetype days = std::ranges::count_if(model::weekdays(), [&](const QString &day) {
         return schedule.days.isEmpty() || schedule.days.contains(day);
     });
@@ -227,6 +227,14 @@ private:
 };
 
 } // namespace
+
+bool ItemCost::isUpperLimit() const
+{
+    return std::ranges::any_of(lines, [](const CostLine &line) {
+        return line.rate &&
+               (line.purpose == Purpose::StartedByHand || line.purpose == Purpose::StopsWhenIdle);
+    });
+}
 
 void Estimate::append(ItemCost cost)
 {

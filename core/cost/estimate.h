@@ -24,6 +24,9 @@ struct ItemCost
     bool hasUsage = false;   ///< a line has a rate, but its quantity depends on usage
     QList<CostLine> lines;
 
+    /// Whether it is an instance that stops by itself, but may be kept running all month.
+    bool isUpperLimit() const;
+
     friend bool operator==(const ItemCost &, const ItemCost &) = default;
 };
 

@@ -48,7 +48,7 @@ PlannedSchedules schedulesIn(const gate::DetailedPlan &plan, PlanSide side)
 std::optional<double> hoursOf(const PlannedSchedule &schedule)
 {
     static const QRegularExpression cron(uR"(^cron\((\d+) (\d+) \? \* (\*|[A-Z,]+) \*\)$)"_s);
-    if (schedule.stop.isEmpty())
+    if (schedule.stop.isEmpty() || schedule.start.isEmpty())
         return hoursPerMonth;
     const auto start = cron.match(schedule.start);
     const auto stop = cron.match(schedule.stop);
