@@ -18,7 +18,8 @@ struct AccessChange
         GainsSudo,
         GainsKey,
         HasDocker,
-        LosesDocker
+        LosesDocker,
+        HasNoKey ///< gets an account, but cannot log in
     };
 
     QString user;

@@ -172,6 +172,8 @@ QString ChangeSummary::accessSentence(const AccessChange &change, const QStringL
         return tr("%1 becomes %2 on %3, with the same files.").arg(change.formerName, change.user, where);
     case GainsLogin:
         return tr("%1 gains access to %2.").arg(change.user, where);
+    case HasNoKey:
+        return tr("%1 has no SSH key and cannot log in to %2.").arg(change.user, where);
     case GainsSudo:
         return tr("%1 gains sudo on %2.").arg(change.user, where);
     case HasDocker:

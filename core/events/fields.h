@@ -83,9 +83,9 @@ template<>
 inline constexpr std::array names<Consequence>{"in-place",        "waiting",     "access",  "restart",
                                                "lost-protection", "replacement", "deletion"};
 template<>
-inline constexpr std::array names<AccessChange::Kind>{"loses-login", "loses-sudo",  "loses-key",
-                                                      "renamed",     "gains-login", "gains-sudo",
-                                                      "gains-key",   "has-docker",  "loses-docker"};
+inline constexpr std::array names<AccessChange::Kind>{"loses-login",  "loses-sudo", "loses-key", "renamed",
+                                                      "gains-login",  "gains-sudo", "gains-key", "has-docker",
+                                                      "loses-docker", "has-no-key"};
 
 template<>
 inline constexpr std::array names<EffectKind>{

@@ -90,9 +90,10 @@ bool hasAll(const QStringList &sorted, const QStringList &wanted)
     return std::ranges::includes(sorted, wanted);
 }
 
-QList<AccessChange> accessOfNewAccount(const QString &name, bool hasSudo)
+QList<AccessChange> accessOfNewAccount(const QString &name, bool hasKey, bool hasSudo)
 {
-    QList<AccessChange> access{{name, AccessChange::Kind::GainsLogin}};
+    QList<AccessChange> access{
+        {name, hasKey ? AccessChange::Kind::GainsLogin : AccessChange::Kind::HasNoKey}};
     if (hasSudo)
         access.append({name, AccessChange::Kind::GainsSudo});
     return access;
@@ -185,7 +186,7 @@ void InstanceUpdates::describeInheritance(const aws::InstanceView &view, Pending
     QStringList names;
     for (const aws::Login &login : view.firstBoot->accounts.logins) {
         names.append(login.name);
-        update.access += accessOfNewAccount(login.name, login.sudo);
+        update.access += accessOfNewAccount(login.name, !login.keys.isEmpty(), login.sudo);
     }
     update.changes.append(tr("start managing the accounts of %1, and set their undeclared keys aside")
                               .arg(names.join(u", "_s)));
@@ -358,7 +359,7 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
             continue;
         }
         update.changes.append(tr("add the account of %1").arg(name));
-        update.access += accessOfNewAccount(name, account.sudo);
+        update.access += accessOfNewAccount(name, !account.keys.isEmpty(), account.sudo);
     }
 }
 
@@ -366,7 +367,7 @@ QList<AccessChange> InstanceUpdates::accessAtLaunch(const aws::InstanceView &vie
 {
     QList<AccessChange> access;
     for (const aws::Login &login : view.firstBoot ? view.firstBoot->accounts.logins : QList<aws::Login>())
-        access += accessOfNewAccount(login.name, login.sudo);
+        access += accessOfNewAccount(login.name, !login.keys.isEmpty(), login.sudo);
     return access + dockerAccess(view, {});
 }
 

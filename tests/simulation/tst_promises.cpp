@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// A review promises no access and no saving that the project does not bring. OpenTofu and AWS are simulated.
+#include "tests/simulation/lab.h"
+
+using namespace csis;
+using namespace csis::test;
+using namespace Qt::StringLiterals;
+
+class PromisesTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aUserWithoutAKeyGainsNoAccess()
+    {
+        const SimulatedProject project(labProject());
+        project.edit("users:\n", "users:\n  - {name: first, public_keys: []}\n");
+        const SimulatedRun launch = project.apply();
+        CSIS_ENDS_WITH(launch, 0);
+        VERIFY_HAS(summaryOf(launch.review), "first has no SSH key and cannot log in to web.");
+        VERIFY_HAS(summaryOf(launch.review), "member gains access to gpu, web.");
+
+        project.edit("users:\n", "users:\n  - {name: later, public_keys: []}\n");
+        const QString summary = summaryOf(project.plan().review);
+        VERIFY_HAS(summary, "later has no SSH key and cannot log in to web.");
+        QVERIFY2(!summary.contains("gains access"_L1), qPrintable(summary));
+    }
+
+    void aNightlyStopLeavesTheWholeMonthInTheBudget()
+    {
+        const SimulatedProject project(labProject() + "config: {monthly_budget: 500}\n");
+        project.edit("idle_stop: 1h", "schedule: {stop: 7pm, time_zone: Europe/Berlin}");
+        const Printed cost = project.command("cost");
+        VERIFY_HAS(cost.out, "up to $7");
+        VERIFY_HAS(cost.err, "If the instances run all month, the estimate of $");
+        const SimulatedRun run = project.apply();
+        CSIS_ENDS_WITH(run, 0);
+        QVERIFY(run.questions.size() == 1);
+        VERIFY_HAS(summaryOf(run.review), "(+$7");
+    }
+};
+
+CSIS_TEST_MAIN(PromisesTest)
+#include "tst_promises.moc"
