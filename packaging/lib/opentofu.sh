@@ -16,6 +16,7 @@ csis_install_once() {
     local folder=$CSIS_CACHE/$1 description=$2 installer=$3 status=0
     shift 3
     [ ! -d "$folder" ] || return 0
+    [ -z "${CSIS_INSTALLS_NOTHING:-}" ] || return 1
     csis_make_cache
     csis_begin_work "$folder.lock"
     if [ ! -d "$folder" ]; then

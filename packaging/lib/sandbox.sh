@@ -45,12 +45,21 @@ csis_ensure_sandbox() {
     name=$({ echo "python ${CSIS_PYTHON_VERSION%.*}"; cat "$CSIS_REQUIREMENTS"; } | csis_hash)
     venv=$CSIS_CACHE/sandbox-venv-$name
     if ! csis_sandbox_works "$venv"; then
+        [ -z "${CSIS_INSTALLS_NOTHING:-}" ] || return 1
         csis_begin_work "$CSIS_CACHE/sandbox-venv.lock"
         # another start may have made it meanwhile
         csis_sandbox_works "$venv" || csis_make_sandbox "$venv"
         csis_end_work
     fi
     export CSIS_SANDBOX_PYTHON=$venv/bin/python
+}
+
+# Exports the emulator if it is installed already. The subshell may end for lack of a suitable Python.
+csis_use_installed_sandbox() {
+    local python
+    python=$(CSIS_INSTALLS_NOTHING=1 csis_ensure_sandbox 2>/dev/null && echo "$CSIS_SANDBOX_PYTHON") || return 0
+    export CSIS_SANDBOX_PYTHON=$python
+    csis_ensure_sandbox
 }
 
 csis_make_sandbox() {

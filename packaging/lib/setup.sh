@@ -21,7 +21,7 @@ source "$CSIS_LIB/build.sh"
 source "$CSIS_LIB/testdata.sh"
 
 # csis_setup [--with GROUP] [FOLDER…]: after this csis_in runs commands in the environment, with these folders seen.
-# CSIS_PURPOSE (studio, headless, package, basic or test) selects the tools to install: see toolchain.sh.
+# CSIS_PURPOSE (build, studio, headless, package, basic or test) selects the tools to install: see toolchain.sh.
 csis_setup() {
     csis_setup_tools "$@"
     csis_ensure_sandbox
@@ -29,21 +29,24 @@ csis_setup() {
 
 # csis_setup_tools: csis_setup without the AWS emulator.
 csis_setup_tools() {
-    local groups=("${CSIS_DEFAULT_GROUPS[@]}") platform download=
+    local extra=() platform download=
     if [ "${1:-}" = --with ]; then
-        groups+=("$2")
+        extra=("$2")
         # a root of its own, so that the everyday one stays small
-        CSIS_ROOT=$CSIS_ROOT-$2
+        [[ $CSIS_ROOT == *-"$2" ]] || CSIS_ROOT=$CSIS_ROOT-$2
         shift 2
     fi
-    local needed=("${groups[@]}")
+    local groups=("${CSIS_DEFAULT_GROUPS[@]}" "${extra[@]}") needed=("${CSIS_DEFAULT_GROUPS[@]}")
     case ${CSIS_PURPOSE:-} in
+    build) needed=(build) ;;
     studio | headless) needed=(build sandbox run) ;;
     package) needed=(build sandbox run package) ;;
     basic) needed=("${CSIS_BASIC_GROUPS[@]}") ;;
     esac
+    needed+=("${extra[@]}")
     # One private root serves ./run and a plain ./test. It is made again when the rest is first needed, and then serves all.
-    [ "${needed[*]}" = "${groups[*]}" ] || csis_root_is "$(csis_root_stamp "${groups[@]}")" || groups=("${CSIS_BASIC_GROUPS[@]}")
+    [ "${needed[*]}" = "${groups[*]}" ] || csis_root_is "$(csis_root_stamp "${groups[@]}")" ||
+        groups=("${CSIS_BASIC_GROUPS[@]}" "${extra[@]}")
     platform=$(csis_platform "${needed[@]}") || exit 1
     case $platform in
     native) csis_ensure_native "${needed[@]}" ;;

@@ -19,7 +19,7 @@ CSIS_KUBERNETES=(kubernetes-server=1.34.3 etcd terraform-provider-kubernetes=3.1
 #   test      everything, in the pinned versions
 csis_ensure_toolchain() {
     local purpose=$1 project=$2
-    case $purpose in '' | package) return 0 ;; basic) purpose="test" ;; esac
+    case $purpose in '' | build | package) return 0 ;; basic) purpose="test" ;; esac
     if [ "$purpose" = test ] || ! csis_tool_runs tofu "$project"; then
         if ! csis_has_micromamba && ! command -v curl >/dev/null; then csis_apt_install curl ca-certificates; fi
         if [ "$purpose" = test ] && [ -n "${CSIS_TEST_SHIPPED_OPENTOFU:-}" ]; then
@@ -39,6 +39,17 @@ csis_ensure_toolchain() {
         [ "$1" = basic ] || csis_ensure_test_tools
         ;;
     esac
+}
+
+# Exports the tools of the tests that are installed already, and installs none.
+csis_use_installed_tools() {
+    # shellcheck disable=SC2034 # read by csis_install_once
+    local CSIS_INSTALLS_NOTHING=1
+    {
+        csis_ensure_tested_opentofu || true
+        csis_ensure_providers CSIS_PROVIDER_MIRROR
+        csis_ensure_test_tools
+    } 2>/dev/null
 }
 
 # The build of conda-forge that the tests use.
