@@ -24,6 +24,11 @@ endforeach()
 # These tests start their own emulator, and a provider for each command, as users do. See docs/dev/test-speed.md.
 set(unpooled "^(providers_.*|safety_reuse_.*|sandbox[.]terraform_.*|stateless_(life|public_modules)|stateserver_.*|team_interrupted)$")
 
+# CI runs only the broadest scenarios of these parts. The others get the label `extended`, for .ci/full.
+set(finished_parts "^(stateless_|stateserver_|providers_|safety_reuse_|sandbox[.]terraform_|okta_)")
+set(broadest stateless_sample stateless_life stateless_upgrade stateless_values stateless_records stateless_builder
+  stateserver_terraform providers_plans safety_reuse_sandbox sandbox.terraform_1_15 okta_gids)
+
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
 function(csis_set_test_environment directory)
   get_property(tests DIRECTORY ${directory} PROPERTY TESTS)
@@ -49,6 +54,9 @@ function(csis_set_test_environment directory)
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
         CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1
         CSIS_SANDBOX_LAUNCHER=${CMAKE_CURRENT_SOURCE_DIR}/sandbox/forked_launcher.py)
+    endif()
+    if(labels MATCHES "e2e|long" AND test MATCHES "${finished_parts}" AND NOT test IN_LIST broadest)
+      set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY LABELS extended)
     endif()
     if(NOT labels MATCHES "e2e|long|modules")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 2)

@@ -15,7 +15,8 @@ csis_test(appendix_b SOURCES tst_appendixb.cpp NEEDS cs-image-system TIMEOUT 300
 csis_test(terraform_failures STANDALONE SOURCES tst_terraformfailures.cpp ../cloud/standin.cpp NEEDS cs-image-system TIMEOUT 300)
 
 csis_test(schema_examples PYTHON check_schema.py $<TARGET_FILE:cs-image-system> ${CMAKE_SOURCE_DIR}/examples NEEDS cs-image-system)
-csis_test(docs_pages PYTHON check_docs.py $<TARGET_FILE:cs-image-system> ${CMAKE_SOURCE_DIR}/docs NEEDS cs-image-system TIMEOUT 300)
+csis_test(docs_pages PYTHON check_docs.py $<TARGET_FILE:cs-image-system> ${CMAKE_SOURCE_DIR}/docs NEEDS cs-image-system TIMEOUT 300
+  LABELS update)
 csis_test(cli_help PYTHON test_help.py NEEDS cs-image-system)
 csis_test(cli_hints PYTHON test_hints.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_habits PYTHON test_habits.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)

@@ -3,13 +3,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that the pages which the program makes of its own descriptions are those in docs/.
 
-usage: check_docs.py PROGRAM DOCS [--write]     --write makes them anew.
+usage: check_docs.py PROGRAM DOCS     ./test --update rewrites them.
 """
+import os
 import pathlib
 import subprocess
 import sys
 
 program, docs = sys.argv[1], pathlib.Path(sys.argv[2])
+updates = bool(os.environ.get("CSIS_UPDATE_GOLDEN"))
 HEADER = "<!-- SPDX-FileCopyrightText: CSIS Studio contributors -->\n<!-- SPDX-License-Identifier: Apache-2.0 -->\n"
 PAGES = {f"reference/{folder}.md": ["schema", folder, "--format", "markdown"]
          for folder in ("cfg", "groups", "storages", "images", "instances")}
@@ -33,11 +35,11 @@ for name, text in TEXTS.items():
     page = docs / name
     if not page.is_file() or page.read_text(encoding="utf-8") != made:
         stale.append(name)
-        if "--write" in sys.argv:
+        if updates:
             page.parent.mkdir(parents=True, exist_ok=True)
             page.write_text(made, encoding="utf-8")
-if stale and "--write" not in sys.argv:
+if stale and not updates:
     print("not what the program says:", *stale)
-    print("regenerate them: tests/cli/check_docs.py build/check/app/cs-image-system docs --write")
+    print("regenerate them: ./test --update")
     sys.exit(1)
 print(f"{len(TEXTS)} pages, {len(stale)} made anew")

@@ -3,7 +3,7 @@
 csis_test_library(csis_test_trees SOURCES treesupport.cpp meaning.cpp USES csis_core_lifecycle)
 
 csis_test(lifecycle_reference SOURCES tst_reference.cpp USES csis_test_trees)
-csis_test(lifecycle_golden SOURCES tst_golden.cpp USES csis_test_trees)
+csis_test(lifecycle_golden SOURCES tst_golden.cpp USES csis_test_trees LABELS update)
 csis_test(lifecycle_provenance SOURCES tst_provenance.cpp USES csis_test_trees TIMEOUT 300 LABELS slow)
 csis_test(lifecycle_emitter SOURCES tst_emitter.cpp USES csis_test_trees LABELS slow)
 csis_test(lifecycle_recording SOURCES tst_recording.cpp USES csis_test_trees)

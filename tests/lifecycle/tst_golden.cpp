@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// The emission of the examples, byte for byte. CSIS_UPDATE_GOLDEN=1 regenerates it.
+// The emission of the examples, byte for byte. ./test --update regenerates it.
 #include "tests/lifecycle/treesupport.h"
 #include "tests/support/testmain.h"
 
@@ -82,7 +82,7 @@ private Q_SLOTS:
             }
         }
         QMap<QString, QByteArray> golden = filesBelow(folder);
-        QVERIFY2(!golden.isEmpty(), qPrintable(folder + u" is empty: run with CSIS_UPDATE_GOLDEN=1"_s));
+        QVERIFY2(!golden.isEmpty(), qPrintable(folder + u" is empty: run ./test --update"_s));
         for (const lifecycle::EmittedFile &emitted : made.emission.files) {
             const QString name = goldenName(emitted.path);
             QVERIFY2(golden.contains(name), qPrintable(u"not among the golden files: "_s + name));

@@ -7,8 +7,8 @@
 source "$(dirname -- "${BASH_SOURCE[0]}")/harness.sh"
 mkdir -p "$work"/checkout/{packaging/lint,examples/quickstart} "$work/bin" \
     "$work"/shared/data/{age-vectors,hcl-specsuite,reference-errors,reference-trees}/case
-(cd "$source_dir" && cp -r --parents run test .ci CMakePresets.json packaging/{lib,cmake,test-tools,main-job,compare_plans.py,debian-packages.txt} \
-    tests/{support/skips.py,expected-skips.txt,boot/make-guest.sh} "$work/checkout/")
+(cd "$source_dir" && cp -r --parents run test .ci CMakePresets.json packaging/{devshell,lib,cmake,test-tools,main-job,compare_plans.py,debian-packages.txt} \
+    tests/{support/{skips,slowest}.py,expected-skips.txt,boot/make-guest.sh} "$work/checkout/")
 export CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_STUDIO_ROOT=$work/cache/debian13 TMPDIR=$work WORK=$work
 export CSIS_PROVIDER_MIRROR=$work CSIS_QEMU_GUEST=$work CSIS_PACKER_TOOLS=$work CSIS_KUBERNETES_TOOLS=$work
 unset CSIS_{AGE_VECTORS,HCL_SPECSUITE,REFERENCE_ERRORS,REFERENCE_TREES,PRESET,WERROR,TEST_SHIPPED_OPENTOFU} CI DISPLAY WAYLAND_DISPLAY
@@ -33,7 +33,7 @@ FAKE
 cat >"$work/bin/fake-test" <<'FAKE'
 #!/bin/sh
 echo "${PWD##*/}/$1" >>"$WORK/ran"
-printf '%s\n' "mirror=$CSIS_PROVIDER_MIRROR" "vectors=$CSIS_AGE_VECTORS" "platform=$QT_QPA_PLATFORM" \
+printf '%s\n' "mirror=$CSIS_PROVIDER_MIRROR" "vectors=$CSIS_AGE_VECTORS" "platform=$QT_QPA_PLATFORM" "update=$CSIS_UPDATE_GOLDEN" \
     "$(tofu)" >"$WORK/$1.seen"
 case $1 in "$FAILING") exit 1 ;; "$SKIPPED") exit 77 ;; esac
 FAKE
@@ -49,11 +49,13 @@ add_library(Qt6::Test INTERFACE IMPORTED)
 set(CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/packaging/cmake)
 include(CsisTest)
 add_custom_target(cs-image-system COMMAND fake-compiler cs-image-system)
-foreach(name unit slow e2e long heavy soak bench screenshots)
+foreach(name unit slow e2e long heavy soak bench screenshots extended)
   add_custom_target(${name} COMMAND fake-compiler ${name})
   csis_test(${name} COMMAND fake-test ${name} NEEDS ${name} LABELS ${name})
 endforeach()
 set_tests_properties(e2e PROPERTIES FIXTURES_SETUP pictures LABELS "e2e;basic")
+set_tests_properties(slow PROPERTIES LABELS "slow;update")
+set_tests_properties(extended PROPERTIES LABELS "long;extended")
 set_tests_properties(screenshots PROPERTIES FIXTURES_REQUIRED pictures)
 PROJECT
 echo 'import os, signal, sys; sys.exit("LINT_FAILS" in os.environ or signal.getsignal(signal.SIGINT) == signal.SIG_IGN)' >packaging/lint/lint.py
@@ -67,11 +69,22 @@ expect() {
     "${@:3}" >"$work/out" 2>&1
     same "exit code of ${*:3}" "$1" $?
     same "run by ${*:3}" "$2" "$(sort "$work/ran" | xargs)"
-    same "built by ${*:3}" "${BUILT:-$2}" "$(sort "$work/built" | xargs)"
+    same "built by ${*:3}" "$(xargs <<<"${BUILT:-$2}")" "$(sort "$work/built" | xargs)"
 }
 # shellcheck disable=SC2317 # called through holds and lacks
 printed() { grep -qE -- "$1" "$work/out"; }
 seen() { sed -n "s/^$2=//p" "$work/$1.seen"; }
+
+installed() { find "$work/cache" -mindepth 1 -maxdepth 1 -type d -printf '%f\n' 2>/dev/null | sed 's/-.*//' | sort -u | xargs; }
+CSIS_SANDBOX_PYTHON='' expect 0 '' packaging/devshell cmake --preset dev
+same "a build installs no tool and no emulator" '' "$(installed)"
+expect 0 dev/unit packaging/devshell sh -c 'cmake --build --preset dev --target tst_unit && ctest --preset dev -R unit'
+BUILT=' ' expect 0 dev/unit packaging/devshell ctest --preset dev -R unit
+same "a fast test installs only OpenTofu" opentofu "$(installed)"
+BUILT=' ' expect 0 dev/e2e packaging/devshell ctest --preset dev -R e2e
+same "a scenario installs the rest" 'node opentofu tools' "$(installed)"
+holds "and any command finds what is installed" packaging/devshell sh -c 'env | grep -q ^CSIS_NODE_TOOLS='
+rm -r "$work/cache"
 
 expect 0 'check/e2e check/unit' ./test -V -j4
 holds "the rest is named" printed '--long adds the other 2 tests'
@@ -80,6 +93,12 @@ lacks "a warning does not stop a newcomer" grep -q WARNING_AS_ERROR build/check/
 same "no window opens" offscreen "$(seen unit platform)"
 same "the user's mirror is kept" "$work" "$(seen unit mirror)"
 expect 0 check/unit ./test --quick
+expect 0 'check/slow check/unit' ./test --first-pass
+same "expected output is only compared" '' "$(seen slow update)"
+expect 0 check/slow ./test --update
+same "unless it is to be rewritten" 1 "$(seen slow update)"
+expect 0 check/soak ./test --update -R soak
+expect 0 check/extended ./test --extended
 expect 0 check/soak ./test -R soak
 expect 0 check/slow ./test -I 2,2 -Q
 expect 0 'check/e2e check/screenshots' ./test -L screenshots
@@ -97,7 +116,7 @@ holds "a skip is listed" printed 'UNEXPECTED unit'
 echo 'csis_test(added COMMAND fake-test soak NEEDS soak LABELS screenshots soak)' >>CMakeLists.txt
 expect 0 check/soak ./test -R added
 sed -i '$d' CMakeLists.txt
-BUILT=$(echo check/{e2e,heavy,long,screenshots,slow,unit}) expect 0 '' cmake --build build/check
+BUILT=$(echo check/{e2e,extended,heavy,long,screenshots,slow,unit}) expect 0 '' cmake --build build/check
 
 pinned=$work/cache/providers-1/plugins
 provider=registry.opentofu.org/hashicorp/aws/6.0.0/linux_amd64/terraform-provider-aws
@@ -111,6 +130,10 @@ ci='check/e2e check/long check/slow check/unit'
 expect 0 "$ci" .ci/run
 same "the data beside the checkout is used" "$work/shared/data/age-vectors" "$(seen unit vectors)"
 holds "a warning fails CI" grep -q 'WARNING_AS_ERROR.*=ON' build/check/CMakeCache.txt
+same "the scenarios come last" 'check/e2e check/long' "$(tail -n 2 "$work/ran" | sort | xargs)"
+same "the run ends with its slowest tests" 'e2e long slow unit' "$(tail -n 4 "$work/out" | sed -n 's/^ *[0-9]* s  //p' | sort | xargs)"
+FAILING=slow expect 8 'check/slow check/unit' .ci/run
+holds "a cheap failure is reported at once" printed 'first pass failed, so 2 scenarios did not run'
 FAILING=long expect 8 "$ci" .ci/run
 SKIPPED=long expect 1 "$ci" .ci/run
 LINT_FAILS=1 expect 1 "$ci" .ci/run
@@ -129,7 +152,7 @@ holds "the next one still runs" printed 'soak +passed'
 holds "and the others are not reported as passed" printed 'asan +not selected'
 SKIPPED=bench expect 1 release/bench .ci/full bench
 install -D /bin/true tests/packaging/clean-systems.sh
-expect 0 "$(echo dev-asan/{e2e,long,slow,unit} release/{bench,e2e,heavy,long,slow,soak,unit})" .ci/full
+expect 0 "$(echo check/extended dev-asan/{e2e,extended,long,slow,unit} release/{bench,e2e,extended,heavy,long,slow,soak,unit})" .ci/full
 holds "the packages are tried too" printed 'packages +passed'
 expect 0 release/unit .ci/full shipped -- -R unit
 holds "the shipped OpenTofu is tested" grep -qx "CSIS_OPENTOFU_VERSION=$(seen unit opentofu)" packaging/lib/opentofu.sh

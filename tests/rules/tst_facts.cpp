@@ -126,7 +126,7 @@ private Q_SLOTS:
         const QString folder = test::sourceDir() + u"/tests/rules/facts"_s;
         m_base.lay(folder + u"/base"_s);
         m_facts = test::readFacts(folder);
-        if (test::environment("CSIS_FACTS_WRITE").isEmpty())
+        if (test::environment("CSIS_UPDATE_GOLDEN").isEmpty())
             return;
         // For whoever changes a text on purpose: writes what is found now, to be read line by line before it is committed.
         for (const test::FactFile &file : std::as_const(m_facts)) {

@@ -6,7 +6,7 @@ OpenTofu applies the fixtures once, with ownership tags. Each round then edits e
 compares the plans argument by argument. References are replaced by their values, so that one edit cannot affect another
 resource. Every difference must be one that the catalog rejects without a record store.
 
-With CSIS_UPDATE_GOLDEN=1, `Full` and its subclasses write their results to the catalog's differential*.json instead.
+With ./test --update, `Full` and its subclasses write their results to the catalog's differential*.json instead.
 """
 
 import collections

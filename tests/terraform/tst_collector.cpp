@@ -328,6 +328,10 @@ private Q_SLOTS:
         root.sensitiveRef(u"address"_s, u"first.last@"_s + marker); // a derived text keeps its marker inside
         QVERIFY(root.conflicts().isEmpty());
         QFile golden(test::sourceDir() + u"/tests/terraform/golden/sensitive/main.tf"_s);
+        if (!test::environment("CSIS_UPDATE_GOLDEN").isEmpty()) {
+            QVERIFY(golden.open(QIODevice::WriteOnly) && golden.write(written(root)) > 0);
+            golden.close();
+        }
         QVERIFY(golden.open(QIODevice::ReadOnly));
         QCOMPARE(written(root), golden.readAll());
         root.sensitiveRef(u"team_secret"_s, other);
