@@ -2604,10 +2604,6 @@
         <translation>%1 nach Zeitplan</translation>
     </message>
     <message>
-        <source>%1, started manually</source>
-        <translation>%1, manuell gestartet</translation>
-    </message>
-    <message>
         <source>%1, ephemeral</source>
         <translation>%1, kurzlebig</translation>
     </message>
@@ -2758,6 +2754,18 @@
     <message>
         <source>What this account has spent this month is unknown.</source>
         <translation>Die Ausgaben dieses Kontos in diesem Monat sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis zu %1</translation>
+    </message>
+    <message>
+        <source>%1, if it is restarted after each stop</source>
+        <translation>%1, wenn sie nach jedem Stopp wieder gestartet wird</translation>
+    </message>
+    <message>
+        <source>If the instances run all month, the estimate of %1/month exceeds the monthly budget of %2 by %3.</source>
+        <translation>Wenn die Instanzen den ganzen Monat laufen, übersteigt die Schätzung von %1/Monat das Monatsbudget von %2 um %3.</translation>
     </message>
 </context>
 <context>
@@ -3048,6 +3056,10 @@
     <message>
         <source>the program that new instances fetch</source>
         <translation>das Programm, das neue Instanzen abrufen</translation>
+    </message>
+    <message>
+        <source>%1 has no SSH key and cannot log in to %2.</source>
+        <translation>%1 hat keinen SSH-Schlüssel und kann sich bei %2 nicht anmelden.</translation>
     </message>
 </context>
 <context>
@@ -12765,6 +12777,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>What will be deleted has an estimated cost of %1. Snapshots that are kept are still billed.</source>
         <translation>Was gelöscht wird, kostet geschätzt %1. Snapshots, die erhalten bleiben, werden weiter berechnet.</translation>
     </message>
+    <message>
+        <source>An instance or a storage had the name &apos;%1&apos;, so nothing was changed. To remove the user, run `%2`.</source>
+        <translation>Eine Instanz oder ein Speicher hatte den Namen „%1“, daher wurde nichts geändert. Um den Benutzer zu entfernen, führen Sie `%2` aus.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::MetaStateUpdate</name>
@@ -18919,6 +18935,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The record store %1 does not exist. If the estate was applied from another clone, its records are there, because git ignores them: copy that directory to s3://BUCKET/PREFIX, and set `records` to that location in both clones. For a new estate, create the directory.</source>
         <translation>Die Datensatzablage %1 existiert nicht. Wurde der Bestand aus einem anderen Klon angewendet, liegen seine Datensätze dort, weil git sie ignoriert: Kopieren Sie jenes Verzeichnis nach s3://BUCKET/PREFIX und setzen Sie `records` in beiden Klonen auf diesen Ort. Für einen neuen Bestand erstellen Sie das Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>Run again with --upgrade-providers.</source>
+        <translation>Wiederholen Sie den Lauf mit --upgrade-providers.</translation>
     </message>
 </context>
 <context>
