@@ -24,4 +24,4 @@ csis_test(cli_usage PYTHON test_usage.py NEEDS cs-image-system TIMEOUT 300)
 csis_test(cli_typed_input PYTHON test_typed_input.py NEEDS cs-image-system TIMEOUT 300 LABELS slow
   ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_dry_run COMMAND ${CMAKE_SOURCE_DIR}/tests/safety/story.sh test_dryrun.DryRun NEEDS cs-image-system LABELS e2e
-  TIMEOUT 1500 ENVIRONMENT PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR})
+  TIMEOUT 1500 COST 300 ENVIRONMENT PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR})

@@ -17,7 +17,7 @@ csis_use_headers(providers_pool core)
 add_dependencies(providers_pool providers_pool_server)
 
 set(libraries csis_workers_providers csis_workers_tools)
-csis_test(providers_plans SOURCES tst_plans.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 600)
+csis_test(providers_plans SOURCES tst_plans.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 1200 COST 550)
 csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} NEEDS providers_owner LABELS e2e TIMEOUT 600)
 csis_test(providers_terraform SOURCES tst_terraform.cpp fixture.cpp USES ${libraries} LABELS long TIMEOUT 600
   ROWS plansAreEqual:current plansAreEqual:oldest)

@@ -5,5 +5,5 @@ csis_test(review_keys SIMULATED SOURCES tst_writtenkeys.cpp LABELS slow)
 if(CSIS_STUDIO)
   csis_test(review_views WIDGETS SIMULATED SOURCES tst_pendingviews.cpp USES csis_widgets_shell LABELS slow)
   csis_test(review_every_field WIDGETS SIMULATED SOURCES tst_everyfield.cpp USES csis_widgets_shell TIMEOUT 900 LABELS long
-    ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
+    COST 700 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 endif()
