@@ -15,6 +15,8 @@ import subprocess
 from support import SOURCE
 from throwaway import Throwaway, main_with_root
 
+HOMES = "/home"  # in the throwaway root
+
 
 def noise(size):
     """A script that hardly shrinks."""
@@ -78,7 +80,7 @@ class Launch(Throwaway):
         """With the largest `userdata` of that release, and with the modules that cannot compress it."""
         self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
         self.users["eve"] = {"uid": 6003, "keys": ["a"], "shell": "zsh"}
-        self.mounts = {"homes": "/home", "data": "/srv/data", "own": "/home/eve/scratch", "shared": "/mnt/shared"}
+        self.mounts = {"homes": HOMES, "data": "/srv/data", "own": f"{HOMES}/eve/scratch", "shared": "/mnt/shared"}
         self.storages = {"shared": {"type": "shares"}}
         image = "mkdir /srv/data; echo image | tee /srv/data/file /srv/data/.hidden; useradd -m -p '*' ec2-user"
         for release, size in (("format4", 8330), ("format3", 2000)):

@@ -7,7 +7,7 @@ provider "aws" {
   }
 }
 module "bootstrap" {
-  source                = "/tmp/w/base/tfmodules/aws_bootstrap"
+  source                = "/usr/share/csis-studio/tfmodules/aws_bootstrap"
   name                  = "csis-lab"
   region                = "us-east-2"
   subnet_id             = "subnet-785b1fa3562941eb2"
