@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/remedy.h"
+
 #include <QList>
 #include <QMap>
 #include <QString>
@@ -84,6 +86,7 @@ struct Diagnostic {
     QList<Fix> fixes;
     /// Values that code needs, by name. The message is only for people, so never parse it.
     QMap<QString, QString> arguments = {};
+    Advice advice = {};
 
     friend bool operator==(const Diagnostic &, const Diagnostic &) = default;
 };

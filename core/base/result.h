@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/remedy.h"
+
 #include <QString>
 
 #include <expected>
@@ -13,6 +15,7 @@ struct Error {
     QString id;
     QString message;
     QString code = {}; ///< the error code of the service that rejected a request, such as "NoSuchBucket"
+    Advice advice = {};
 };
 
 template<class T> using Result = std::expected<T, Error>;
@@ -20,6 +23,11 @@ template<class T> using Result = std::expected<T, Error>;
 inline std::unexpected<Error> failure(QString id, QString message, QString code = {})
 {
     return std::unexpected(Error{std::move(id), std::move(message), std::move(code)});
+}
+
+inline std::unexpected<Error> failureWith(QString id, QString message, Advice advice)
+{
+    return std::unexpected(Error{std::move(id), std::move(message), {}, std::move(advice)});
 }
 
 } // namespace csis

@@ -48,6 +48,8 @@ struct SettingChange
     QString obstacle = {};  ///< why no apply makes this change, and what does, in sentences
     bool isInside = false;  ///< the instance itself carries it out, so it must run
     Location location = {}; ///< events do not have it
+    Advice advice = {};     ///< for `obstacle`
+    QString label = {};     ///< what people call the new value, such as the time of a snapshot
 
     friend bool operator==(const SettingChange &, const SettingChange &) = default;
 };

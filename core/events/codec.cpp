@@ -106,6 +106,19 @@ void afterRead(const QJsonObject &object, SideEffect &effect)
     upgrade(effect);
 }
 
+void afterWrite(const Note &note, QJsonObject &object)
+{
+    if (note.item.name.isEmpty())
+        return;
+    object["item"_L1] = note.item.name;
+    object["itemKind"_L1] = note.item.kind;
+}
+
+void afterRead(const QJsonObject &object, Note &note)
+{
+    note.item = {object["itemKind"_L1].toString(), object["item"_L1].toString()};
+}
+
 void afterRead(const QJsonObject &object, Step &step)
 {
     upgrade(object, step);
@@ -255,6 +268,16 @@ QByteArray encode(const Event &event)
 QJsonObject toJson(const Diagnostic &diagnostic)
 {
     return writeObject(diagnostic);
+}
+
+QJsonObject toJson(const Advice &advice)
+{
+    return writeObject(advice);
+}
+
+Advice adviceFrom(const QJsonValue &object)
+{
+    return decoded<Advice>(object);
 }
 
 QJsonObject toJson(const GateReport &report)

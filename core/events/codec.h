@@ -16,11 +16,13 @@ QByteArray encode(const Event &event);
 
 // The parts that commands also print, and that runs read from their steps.
 QJsonObject toJson(const Diagnostic &diagnostic);
+QJsonObject toJson(const Advice &advice);
 QJsonObject toJson(const GateReport &report);
 QJsonObject toJson(const Estate &estate);
 QJsonObject toJson(const ForeignResources &foreign);
 QJsonObject toJson(const SideEffect &effect);
 QJsonObject toJson(const Remaining &remaining);
+Advice adviceFrom(const QJsonValue &object);
 QList<Diagnostic> diagnosticsFrom(const QJsonValue &array);
 GateReport gateReportFrom(const QJsonObject &object);
 QList<SideEffect> sideEffectsFrom(const QJsonValue &array);

@@ -62,6 +62,7 @@ template<> inline constexpr std::array names<RunVerdict>{"ok", "failed", "refuse
 template<>
 inline constexpr std::array names<StepKind>{"clean", "init",    "plan",        "gate",  "apply-check",
                                             "apply", "unmount", "side-effect", "other", "list-side-effects"};
+template<> inline constexpr std::array names<Note::Meaning>{"nothing", "not-checked", "not-done"};
 template<> inline constexpr std::array names<Answer::Choice>{"no", "yes"};
 template<>
 inline constexpr std::array names<ResourceProgress::Action>{"create", "update", "destroy", "import"};
@@ -109,13 +110,15 @@ template<class T> inline constexpr auto of = nullptr;
 CSIS_FIELDS(Related, always("message", &T::message));
 CSIS_FIELDS(Diagnostic, always("id", &T::id), always("severity", &T::severity),
             always("message", &T::message), ifSet("related", &T::related), ifSet("fixes", &T::fixes),
-            ifSet("arguments", &T::arguments));
+            ifSet("arguments", &T::arguments), ifSet("advice", &T::advice));
 
 CSIS_FIELDS(gate::Remedy, always("kind", &T::kind), always("arguments", &T::arguments),
-            ifSet("title", &T::title));
+            ifSet("title", &T::title), ifSet("task", &T::task), ifSet("itemKind", &T::itemKind),
+            ifSet("item", &T::itemName));
+CSIS_FIELDS(Advice, ifSet("sentence", &T::sentence), always("remedies", &T::remedies));
 CSIS_FIELDS(gate::Block, always("rule", &T::rule), always("message", &T::message),
             ifSet("address", &T::address), ifSet("arguments", &T::arguments),
-            always("remedies", &T::remedies));
+            always("remedies", &T::remedies), ifSet("sentence", &T::sentence));
 CSIS_FIELDS(gate::Loss, always("rule", &T::rule), always("class", &T::lossClass), always("text", &T::text),
             ifSet("sanctionedBy", &T::sanctionedBy), ifSet("why", &T::why));
 CSIS_FIELDS(gate::FailedCheck, always("address", &T::address), always("status", &T::status));
@@ -164,9 +167,10 @@ CSIS_FIELDS(RunStarted, always("kind", &T::kind), always("lifecycles", &T::lifec
 CSIS_FIELDS(TargetChecked, always("kind", &T::kind), always("description", &T::description),
             always("accounts", &T::accounts));
 CSIS_FIELDS(Blocked, always("reason", &T::reason), always("message", &T::message),
-            always("remedies", &T::remedies));
+            always("remedies", &T::remedies), ifSet("sentence", &T::sentence));
 CSIS_FIELDS(Note, always("text", &T::text), ifSet("result", &T::isResult), ifSet("final", &T::isFinal),
-            ifSet("detail", &T::isDetail));
+            ifSet("detail", &T::isDetail), ifSet("id", &T::id), always("meaning", &T::meaning),
+            ifSet("arguments", &T::arguments), ifSet("advice", &T::advice));
 CSIS_FIELDS(Step, always("id", &T::id), always("title", &T::title), always("kind", &T::kind),
             ifSet("parent", &T::parent), ifSet("lifecycle", &T::lifecycle), ifSet("root", &T::root),
             ifSet("phase", &T::phase), ifSet("command", &T::command), ifSet("why", &T::why),
@@ -191,7 +195,8 @@ CSIS_FIELDS(AccessChange, always("user", &T::user), always("kind", &T::kind),
             ifSet("formerName", &T::formerName));
 CSIS_FIELDS(SettingChange, always("key", &T::key), ifSet("before", &T::before), always("after", &T::after),
             always("consequence", &T::consequence), ifSet("owner", &T::owner),
-            ifSet("obstacle", &T::obstacle), ifSet("inside", &T::isInside));
+            ifSet("obstacle", &T::obstacle), ifSet("inside", &T::isInside), ifSet("advice", &T::advice),
+            ifSet("label", &T::label));
 CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), always("name", &T::name),
             always("action", &T::action), ifSet("type", &T::type), ifSet("formerName", &T::formerName),
             ifSet("settings", &T::settings), ifSet("attached", &T::attached), ifSet("detached", &T::detached),
@@ -199,8 +204,9 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
             ifSet("keepsSnapshot", &T::keepsSnapshot), ifSet("startsEmpty", &T::startsEmpty),
             ifSet("obstacle", &T::obstacle), always("power", &T::power),
             ifSet("updatesAtBoot", &T::updatesAtBoot), always("monthly", &T::monthly),
-            ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice));
-CSIS_FIELDS(Forecast, always("items", &T::items));
+            ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice),
+            ifSet("advice", &T::advice));
+CSIS_FIELDS(Forecast, always("items", &T::items), ifSet("drift", &T::drift));
 CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),
             ifSet("path", &T::path), ifSet("pass", &T::pass));
@@ -220,7 +226,7 @@ CSIS_FIELDS(Resources, always("root", &T::root), always("resources", &T::resourc
 CSIS_FIELDS(Stopping, always("step", &T::step), always("how", &T::how));
 CSIS_FIELDS(RunFinished, always("verdict", &T::verdict), always("exit", &T::exit),
             ifSet("cancelled", &T::cancelled), ifSet("duration", &T::duration), always("error", &T::error),
-            always("reason", &T::reason), always("summary", &T::summary));
+            always("reason", &T::reason), always("summary", &T::summary), ifSet("advice", &T::advice));
 CSIS_FIELDS(Incompatible, always("version", &T::version));
 
 #undef CSIS_FIELDS

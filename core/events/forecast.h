@@ -37,6 +37,7 @@ struct PendingItem
     double monthly = 0; ///< the difference in US dollars
     bool addsUsage = false;
     bool hasUnknownPrice = false;
+    Advice advice = {}; ///< for `obstacle`
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }
@@ -49,10 +50,11 @@ struct PendingItem
     }
 };
 
-/// The pending changes when a run begins to plan. Only a plan sees what was changed in AWS.
+/// The pending changes when a run begins to plan.
 struct Forecast
 {
     QList<PendingItem> items;
+    QList<PendingItem> drift = {}; ///< the settings that were changed in AWS, and that an apply changes back
 };
 
 /// The pending changes after an apply, and in `status`.

@@ -2,44 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/remedy.h"
 #include "core/gate/plan.h"
 
 #include <QMap>
 
 namespace csis::gate {
 
-/// One way to resolve a block.
-struct Remedy
-{
-    enum class Kind {
-        RunAgain, ///< with `arguments`, for the reason that `title` gives
-        AllowChange,
-        AllowDestroy,
-        Ignore, ///< someone else manages the resource
-        Adopt,
-        Move, ///< the resource was renamed; the block's arguments have `from` and `to`
-        ReplaceInstance,
-        EditItem,
-        ConfirmUnmount,
-        Command,   ///< `arguments` are another command, to run before the blocked one
-        Bootstrap, ///< likewise, but that command is a run with a review of its own
-    };
-
-    Kind kind = Kind::RunAgain;
-    QStringList arguments = {}; ///< options to add to the same command; empty if it takes more than that
-    QString title = {};
-
-    static Remedy runAgain(const QString &title, const QStringList &options)
-    {
-        return {Kind::RunAgain, options, title};
-    }
-    static Remedy command(const QString &title, const QStringList &words)
-    {
-        return {Kind::Command, words, title};
-    }
-
-    friend bool operator==(const Remedy &, const Remedy &) = default;
-};
+using csis::Remedy;
 
 /// One reason why a plan may not be applied. `message` is only for display.
 struct Block
@@ -49,6 +19,7 @@ struct Block
     QString address = {}; ///< empty if the block concerns the whole plan
     QMap<QString, QString> arguments = {};
     QList<Remedy> remedies = {};
+    QString sentence = {}; ///< see Advice
 
     friend bool operator==(const Block &, const Block &) = default;
 };

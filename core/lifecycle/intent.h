@@ -18,6 +18,7 @@ struct Block
     QString message;
     QList<model::ItemRef> items; ///< no destroy is allowed for these
     QList<gate::Remedy> remedies;
+    QString sentence = {}; ///< see Advice
 };
 
 struct IntentReview
