@@ -86,9 +86,9 @@ void SummaryView::showNews(const desk::Review &review)
         return;
     if (isFirst) {
         lines += review.access;
-        for (const QString &warning : review.warnings) {
-            if (!m_view.hasSaid(warning) && !review.details.contains(warning))
-                lines.append(tr("Note: %1").arg(warning));
+        for (const events::Note &note : review.notices) {
+            if (!m_view.hasSaid(note.text) && !note.isDetail)
+                lines.append(tr("Note: %1").arg(note.text));
         }
         desk::Review priced = review;
         if (review.cost && review.cost->monthly == 0)

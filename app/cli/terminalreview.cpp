@@ -106,10 +106,10 @@ void TerminalReview::take(const events::Ask &question)
         m_view.prompt(question.prompt + u'\n' + tr("Type yes to continue:"));
     } else if (!question.prompt.isEmpty()) {
         // Nothing is planned yet, so the notes stand in for the summary.
-        const QStringList notes = review().details;
-        for (const QString &note : notes) {
-            if (!m_view.hasSaid(note))
-                m_view.message(note);
+        const QList<events::Note> notes = review().notices;
+        for (const events::Note &note : notes) {
+            if (note.isDetail && !m_view.hasSaid(note.text))
+                m_view.message(note.text);
         }
         if (question.id == events::Ask::shutdown)
             m_summary.omitDeletions();
@@ -166,9 +166,12 @@ void TerminalReview::take(const events::RunFinished &finished)
                                              now.sandbox ? tr("done (simulated)") : tr("done")),
                            Color::Green);
     }
-    if (now.remaining)
-        m_view.message(review::ChangeText::conclusion(*now.remaining).join(u"\n  "_s),
-                       now.remaining->isEmpty() ? Color::Green : Color::Yellow);
+    const bool isLimited = events::meaningOf(now.notices) != events::Note::Meaning::Nothing;
+    if (now.remaining || (isLimited && now.leavesChanges() && m_builder.started().options.applies())) {
+        const QStringList lines =
+            review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices);
+        m_view.message(lines.join(u"\n  "_s), lines.size() == 1 ? Color::Green : Color::Yellow);
+    }
     // Every block has ended with its own advice.
     if (finished.exit != 0 && (finished.verdict != events::RunVerdict::Refused || now.blocks.isEmpty()))
         m_view.showFailure(finished);
@@ -215,6 +218,7 @@ void TerminalReview::showNextStep(const QStringList &apply)
     const auto created = std::ranges::find_if(now.summary, [](const desk::SummaryLine &line) {
         return line.applied && line.item.kind == "instances"_L1 && line.action == desk::ReviewAction::Create;
     });
+    const bool isUndone = events::meaningOf(now.notices) == events::Note::Meaning::NotDone;
     if (!options.plans())
         m_view.message(
             tr("The files are generated. To see what would change: %1").arg(commandHint({u"plan"_s})),
@@ -229,7 +233,11 @@ void TerminalReview::showNextStep(const QStringList &apply)
         m_view.message(tr("Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.")
                            .arg(unappliedIn(now).join(u", "_s)),
                        Color::Yellow);
-    else if (now.items.isEmpty() && now.summary.isEmpty() && !now.leavesChanges())
+    else if (options.stopsAtGate() && isUndone)
+        m_view.message(tr("There is nothing to apply, but not everything is in effect. See the warnings."),
+                       Color::Yellow);
+    else if (now.items.isEmpty() && now.summary.isEmpty() && !isUndone &&
+             (!now.remaining || now.remaining->isEmpty()))
         m_view.message(tr("No changes."), Color::Green);
     else if (now.sandbox)
         m_view.message(

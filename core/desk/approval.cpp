@@ -112,8 +112,8 @@ bool Approval::cover(const events::Ask &question, const Review &now)
         return m_shown.approvable[root] == question.digest;
 
     return m_shown.expected && !now.loading && std::ranges::contains(now.gates, root, &events::Gate::root) &&
-           std::ranges::all_of(now.warnings,
-                               [this](const QString &one) { return m_shown.warnings.contains(one); }) &&
+           std::ranges::all_of(now.warnings(),
+                               [this](const QString &one) { return m_shown.warnings().contains(one); }) &&
            std::ranges::all_of(items, std::bind_front(isExpected, *m_shown.expected));
 }
 

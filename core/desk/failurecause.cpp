@@ -48,16 +48,28 @@ QString rejectedKey(const QString &kind, const QString &message)
     return {};
 }
 
-} // namespace
-
-QString FailureCause::ResourceError::advice() const
+QString causeAndNextStep(const QString &message, const QString &next)
 {
     static const QRegularExpression transport(
         uR"(\A.*RequestID: [^,]*, (?:HostID: [^,]*, )?(?:api error )?)"_s);
     QString cause = QString(message).remove(transport);
-    if (const QString next = live::adviceAfter(message); !next.isEmpty())
+    if (!next.isEmpty())
         cause += (cause.endsWith(u'.') ? u" "_s : u". "_s) + next;
     return cause;
+}
+
+} // namespace
+
+QString FailureCause::ResourceError::text(const QString &item) const
+{
+    // The provider begins an error with what it was doing.
+    return causeAndNextStep(message, live::adviceAfter(message, item, !message.startsWith("creating"_L1)));
+}
+
+Advice FailureCause::ResourceError::advice(const QString &item) const
+{
+    const Advice next = live::remediesAfter(message, item);
+    return {causeAndNextStep(message, next.sentence), next.remedies};
 }
 
 QList<FailureCause::ResourceError> FailureCause::errorsIn(const QString &output)
@@ -83,7 +95,7 @@ void FailureCause::explain(RunBlock &block, const QString &errorOutput, const Ga
     block.title =
         field ? tr("%1 failed because of “%2” (%3)").arg(ReviewText::item(item), field->label(), field->name)
               : tr("%1 failed").arg(ReviewText::item(item));
-    block.advice.append(error.advice());
+    block.advice.append(error.text(item.name));
     block.remedies.append({{gate::Remedy::Kind::EditItem, {}, tr("Edit %1").arg(item.name)},
                            item,
                            {},

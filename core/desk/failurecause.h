@@ -19,7 +19,9 @@ public:
         QString message; ///< as the provider gives it
 
         /// AWS's own words, and the ways on if they are known.
-        QString advice() const;
+        QString text(const QString &item) const;
+        /// The same for Studio.
+        Advice advice(const QString &item) const;
     };
 
     static QList<ResourceError> errorsIn(const QString &output);

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/cost/plancost.h"
-#include "core/events/events.h"
+#include "core/events/notices.h"
 #include "core/model/item.h"
 
 #include <QDateTime>
@@ -134,8 +134,8 @@ struct Review
     QList<RunBlock> blocks;
     QList<ResourceDrift> drift;
     QList<DeployedResource> resources;
-    QStringList notes; ///< the status of each root module, in sentences
-    QStringList warnings;
+    QStringList notes;           ///< the status of each root module, in sentences
+    QList<events::Note> notices; ///< the final losses first
     QList<events::Gate> gates;
     QMap<QString, QString>
         approvable;       ///< root module -> digest of its plan, which passed the gate and awaits an answer
@@ -151,18 +151,36 @@ struct Review
     std::optional<QList<events::PendingItem>> expected = {};
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
     std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
-    QStringList finalLosses = {};                    ///< those of `warnings` that announce one
-    QStringList details = {};                        ///< those that the summary has in short
-    bool isUntouched = false;                        ///< the run certainly changed nothing
+
+    bool isUntouched = false; ///< the run certainly changed nothing
+
+    /// The printed texts of the notices.
+    QStringList warnings() const
+    {
+        QStringList texts;
+        for (const events::Note &note : notices)
+            texts.append(note.text);
+        return texts;
+    }
+
+    /// Whether the run is blocked by something that preparing the account would add.
+    bool needsPreparation() const
+    {
+        return gates.isEmpty() && std::ranges::any_of(blocks, [](const RunBlock &block) {
+                   return std::ranges::contains(block.remedies, Remedy::Kind::Bootstrap, &Remedy::kind);
+               });
+    }
 
     bool asksToDelete() const { return nameQuestion && !asksToRevoke(); }
     bool asksToRevoke() const { return nameQuestion && nameQuestion->id == events::Ask::revocation; }
 
-    /// Whether the run had nothing more to do, although something is not in effect.
+    /// Whether the run had nothing more to do, although something is not in effect or not checked.
     bool leavesChanges() const
     {
         if (status != Status::Applied && status != Status::NoChanges)
             return false;
+        if (events::meaningOf(notices) != events::Note::Meaning::Nothing)
+            return true;
         return remaining ? !remaining->isEmpty() : !std::ranges::all_of(summary, &SummaryLine::isApplicable);
     }
 

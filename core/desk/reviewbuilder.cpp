@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/reviewbuilder.h"
 
+#include "core/base/plainmessage.h"
 #include "core/desk/changesummary.h"
 #include "core/desk/failurecause.h"
 #include "core/review/changetext.h"
@@ -55,7 +56,10 @@ void ReviewBuilder::take(const Diagnostic &diagnostic)
         m_validationErrors.append(diagnostic);
     else if (diagnostic.severity == Severity::Warning && m_started.kind == events::RunKind::Project &&
              !rules::isPendingChange(diagnostic)) // the summary has those
-        m_warnings.append(diagnostic.message);
+        take(events::makeNote(events::Notice::Validation, diagnostic.message,
+                              {.arguments = {{u"rule"_s, diagnostic.id}},
+                               .advice = {diagnostic.advice.sentenceOr(withPlainMessage(diagnostic).message),
+                                          diagnostic.advice.remedies}}));
 }
 
 void ReviewBuilder::take(const events::TargetChecked &target)
@@ -167,12 +171,8 @@ void ReviewBuilder::take(const events::Ask &ask)
 
 void ReviewBuilder::take(const events::Note &note)
 {
-    if (note.isDetail)
-        m_details.append(note.text);
-    if (note.isFinal)
-        m_finalLosses.append(note.text);
-    else
-        (note.isResult ? m_results : m_warnings).append(note.text);
+    if (!std::ranges::contains(m_notices, note.text, &events::Note::text))
+        m_notices.append(note);
 }
 
 void ReviewBuilder::take(const events::Answer &answer)
@@ -269,21 +269,23 @@ void ReviewBuilder::addEstate(Review &review) const
                  .notes = {tr("Its ownership tags are removed, and it stays in AWS.")},
                  .applied = m_finished && m_finished->exit == 0 && m_roots[estate.estate].applied});
     }
-    review.warnings += estate.notes;
+    const auto note = [&review](const QString &text) {
+        if (!review.warnings().contains(text))
+            review.notices.append(events::makeNote(events::Notice::Estate, text));
+    };
+    std::ranges::for_each(estate.notes, note);
     for (const auto &[type, error] : estate.foreign.notSearched.asKeyValueRange())
-        review.warnings.append(tr("Could not search %1 for resources to adopt: %2").arg(type, error));
+        note(tr("Could not search %1 for resources to adopt: %2").arg(type, error));
     if (m_roots[estate.estate].applied)
         return;
     for (const events::AdoptionCandidate &candidate : estate.foreign.candidates) {
         if (!candidate.blocks)
-            review.warnings.append(
-                tr("%1 would be created, although the similar %2 exists. You can adopt it instead.")
-                    .arg(candidate.address, candidate.id));
+            note(tr("%1 would be created, although the similar %2 exists. You can adopt it instead.")
+                     .arg(candidate.address, candidate.id));
     }
     if (estate.known == 0 && estate.hasChanges() && estate.released.isEmpty() && estate.kept.isEmpty())
-        review.warnings.append(
-            tr("This estate has no resources yet. If the folder was applied before, with a "
-               "state or under another estate name, this creates duplicates."));
+        note(tr("This estate has no resources yet. If the folder was applied before, with a "
+                "state or under another estate name, this creates duplicates."));
 }
 
 void ReviewBuilder::addForecast(Review &review) const
@@ -398,9 +400,11 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
     // A stateless apply without changes only writes records and outputs.
     if (any(&RootReport::applied) && !(m_estate && review.items.isEmpty()))
         return Applied;
+    const bool hasCompared = m_remaining || (m_started.options.applies() &&
+                                             events::meaningOf(m_notices) != events::Note::Meaning::Nothing);
     // A policy such as `protect` changes only meta-state.
     if (m_forecast && std::ranges::any_of(m_forecast->items, review::isApplicable))
-        return m_remaining && review.items.isEmpty() ? Applied : Planned;
+        return hasCompared && review.items.isEmpty() ? Applied : Planned;
     return review.items.isEmpty() &&
                    !any([](const RootReport &root) { return !root.gate || !root.gate->unchanged; })
                ? NoChanges
@@ -416,10 +420,9 @@ Review ReviewBuilder::build() const
                   .accounts = m_accounts,
                   .blocks = m_blocks,
                   .notes = rootNotes(),
-                  .warnings = m_finalLosses + m_warnings,
+                  .notices = m_notices,
                   .remaining = m_remaining,
-                  .finalLosses = m_finalLosses,
-                  .details = m_details,
+
                   // An unattended apply can revoke access even though it is blocked.
                   .isUntouched =
                       !m_hasApproval && (m_started.options.asks() || !m_started.options.applies())};
@@ -433,11 +436,12 @@ Review ReviewBuilder::build() const
         addEstate(review);
     if (m_forecast)
         addForecast(review);
-    if (m_finished)
-        review.warnings += m_results;
-    else
+    if (!m_finished) {
+        review.notices.removeIf(std::mem_fn(&events::Note::isResult));
         review.nameQuestion = m_nameQuestion;
-    review.warnings.removeDuplicates();
+    }
+    std::ranges::stable_sort(
+        review.notices, {}, [](const events::Note &note) { return std::pair(!note.isFinal, note.isResult); });
     std::ranges::stable_sort(review.items, {}, [](const ItemChanges &item) {
         return std::tuple(item.applied, !item.blocked, !item.destroysData, item.resources.value(0).action,
                           item.item.kind.isEmpty(), item.item);

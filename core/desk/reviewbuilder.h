@@ -74,10 +74,7 @@ private:
     QHash<QString, events::Step> m_steps;
     QHash<QString, QString> m_errorOutput; ///< the end of each step's standard error
     QList<Diagnostic> m_validationErrors;
-    QStringList m_warnings;
-    QStringList m_results;
-    QStringList m_finalLosses;
-    QStringList m_details;
+    QList<events::Note> m_notices;
     bool m_hasApproval = false;
     QList<RunBlock> m_blocks;
     QList<RunBlock> m_failures;

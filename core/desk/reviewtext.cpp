@@ -82,6 +82,13 @@ QStringList markdownItem(const ItemChanges &item)
     return parts << u"</details>"_s;
 }
 
+bool isOnlyUnchecked(const Review &review)
+{
+    return events::meaningOf(review.notices) != events::Note::Meaning::NotDone &&
+           (review.remaining ? review.remaining->items.isEmpty()
+                             : std::ranges::all_of(review.summary, &SummaryLine::isApplicable));
+}
+
 // A review is shared, so its commands name the run's target and no directory.
 QString commandText(const Review &review, const QStringList &arguments)
 {
@@ -133,6 +140,9 @@ QString ReviewText::headline(const Review &review)
         return tr("Delete everything?");
     if (review.isOutdated && review.status == Review::Status::AwaitingApproval)
         return tr("Plan is outdated");
+    if (review.leavesChanges() && isOnlyUnchecked(review))
+        return review.status == Review::Status::Applied ? tr("Applied, but not everything was checked")
+                                                        : tr("Not everything was checked");
     if (review.leavesChanges())
         return review.status == Review::Status::Applied ? tr("Applied, but not everything is in effect")
                                                         : tr("Not everything is in effect");
@@ -169,14 +179,15 @@ QString ReviewText::explanation(const Review &review)
             return tr("Nothing is missing.");
         if (review.kind == events::RunKind::Bake)
             return tr("No image is due.");
-        if (review.leavesChanges())
+        if (review.leavesChanges() && !isOnlyUnchecked(review))
             return tr("There is nothing to apply. What is left needs another step.");
-        return review.warnings.isEmpty() ? tr("The deployed resources match the configuration.")
-                                         : tr("There is nothing to apply, but see the notes.");
+        return review.notices.isEmpty() && !review.leavesChanges()
+                   ? tr("The deployed resources match the configuration.")
+                   : tr("There is nothing to apply, but see the notes.");
     case Planned:
         return tr("Nothing was applied.");
     case Applied:
-        if (review.remaining && review.remaining->isEmpty())
+        if (review.remaining && !review.leavesChanges())
             return review::ChangeText::conclusion(*review.remaining).first();
         return std::ranges::all_of(review.items, &ItemChanges::applied)
                    ? QString()
@@ -327,8 +338,8 @@ QString ReviewText::markdown(const Review &review)
         summary.append(ChangeSummary::text(line));
     if (!summary.isEmpty())
         parts << u"## "_s + tr("Summary") << markdownList(summary + review.access);
-    if (!review.warnings.isEmpty())
-        parts << u"## "_s + tr("Notes") << markdownList(review.warnings);
+    if (!review.notices.isEmpty())
+        parts << u"## "_s + tr("Notes") << markdownList(review.warnings());
     if (!review.items.isEmpty())
         parts.append(u"## "_s + tr("Changes"));
     for (const ItemChanges &changes : review.items)

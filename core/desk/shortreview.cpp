@@ -57,12 +57,13 @@ QString dropRoutineItems(Review &review)
 
 Result<QString> markdownWithin(Review review, qsizetype maxBytes)
 {
-    const QStringList warnings = review.warnings;
+    const QList<events::Note> notices = review.notices;
     QString text = ReviewText::markdown(review);
     for (const auto shorten : {dropAttributesOfNewItems, dropAllAttributes, dropRoutineItems}) {
         if (text.toUtf8().size() <= maxBytes)
             break;
-        review.warnings = QStringList{shorten(review)} + warnings;
+        review.notices = notices;
+        review.notices.prepend({shorten(review)});
         text = ReviewText::markdown(review);
     }
     const qsizetype size = text.toUtf8().size();

@@ -152,7 +152,9 @@ private:
              {gate::Remedy::runAgain(tr("Create it without the data"),
                                      {u"--allow-change"_s, module + u"=recreate"_s}),
               command(tr("Restore it from the snapshot"), u"undelete"_s, item),
-              gate::Remedy::runAgain(tr("Get all volumes back"), {u"--restore-volumes"_s})}});
+              gate::Remedy::runAgain(tr("Get all volumes back"), {u"--restore-volumes"_s})},
+             tr("Storage %1 was deleted, and its data is in snapshot %2.")
+                 .arg(item.name, record.snapshot.id)});
     }
 
     void checkRetained(const model::Storage &storage, const meta::StorageRecord &state)
@@ -289,12 +291,13 @@ private:
         return gate::Remedy::command(title, QStringList{verb, item.kind.chopped(1), item.name} + options);
     }
 
-    void offer(const QString &reason, const model::ItemRef &item, QString message,
+    void offer(const QString &reason, const model::ItemRef &item, const QString &cause,
                const QList<gate::Remedy> &commands)
     {
+        QString message = cause;
         for (const gate::Remedy &one : commands)
             message += u"\n  %1: %2"_s.arg(one.title, commandText(m_configuration, one.arguments));
-        m_review.blocks.append({reason, message, {item}, commands});
+        m_review.blocks.append({reason, message, {item}, commands, cause});
     }
 
     // A forgotten request would delete the resource whenever its entry goes missing.
@@ -414,13 +417,16 @@ private:
                              u' ',
                          removed,
                          {}};
+            rename.sentence = rename.message;
             if (removed.size() == 1 && added.size() == 1) {
+                rename.sentence += tr("If this is a rename, the resource and its data can be kept.");
                 m_review.likelyMoves.append({key.first, removed.first().name, added.first().name});
                 rename.message +=
                     tr("If this is a rename, run again with --move to keep the resource and its data.");
                 rename.remedies.append(gate::Remedy::runAgain(tr("Treat as a rename"), {u"--move"_s}));
             } else {
                 rename.message += tr("Add `moved_from: [old name]` to each entry that you renamed.");
+                rename.sentence = rename.message;
             }
             if (std::ranges::none_of(m_removals, &Removal::isUndecided)) {
                 rename.message +=
@@ -463,7 +469,8 @@ private:
              cause + u' ' +
                  tr("Restore what is missing, or confirm the destroy with --allow-removals %1.").arg(number),
              items,
-             {gate::Remedy::runAgain(tr("Confirm the removals"), {u"--allow-removals"_s, number})}});
+             {gate::Remedy::runAgain(tr("Confirm the removals"), {u"--allow-removals"_s, number})},
+             cause + u' ' + tr("Restore what is missing, or confirm that it is to be deleted.")});
     }
 
     const config::Configuration &m_configuration;

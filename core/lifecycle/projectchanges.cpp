@@ -52,7 +52,10 @@ public:
                     message,
                     {},
                     {gate::Remedy::command(tr("Make this copy a new project"), separate),
-                     gate::Remedy::command(tr("Rename the project"), rename)}}});
+                     gate::Remedy::command(tr("Rename the project"), rename)},
+                    tr("The deployed resources belong to project %1, but `id` is now %2. If that is a "
+                       "mistake, set it back.")
+                        .arg(id, m_configuration.forEmission().settings.id)}});
     }
 
     void compareRegion(const QString &root, const QString &region)
@@ -68,7 +71,17 @@ public:
                                    "`cs-image-system project new ID` in the copy and apply it in the new "
                                    "region. Then copy your data, and run `%2` here.")
                                     .arg(region, commandHint({u"destroy"_s}));
-        add(root, {runtime->ref(), u"region"_s, region, {u"region"_s, message, {}, {}}});
+        add(root, {runtime->ref(),
+                   u"region"_s,
+                   region,
+                   {u"region"_s,
+                    message,
+                    {},
+                    {},
+                    tr("This project was applied in %1, and its resources cannot change their region. Set "
+                       "`region` back to %1. To move, make a copy of the directory a new project, apply it "
+                       "in the new region, and copy your data.")
+                        .arg(region)}});
     }
 
     const QList<ProjectChange> &changes() const { return m_changes; }
@@ -140,7 +153,9 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
         {},
         {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
          gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
-                                {u"--redeploy"_s, u"--restore-volumes"_s})}};
+                                {u"--redeploy"_s, u"--restore-volumes"_s})},
+        ProjectComparison::tr("Everything in this project was deleted. If you had prepared the account, "
+                              "prepare it again before you deploy.")};
     const auto add = [&](const auto &item) {
         if (roots.value(item.type).isShutDown)
             block.items.append(item.ref());

@@ -139,7 +139,9 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
         Block block{u"revoked"_s,
                     describeRevocations(revoked) + u' ' + restorationAdvice(user),
                     {},
-                    {restorationRemedy(user)}};
+                    {restorationRemedy(user)},
+                    describeRevocations(revoked) + u' ' +
+                        RevocationText::tr("Get your colleagues' changes, or remove that access here too.")};
         for (const model::Instance &instance : configuration.instances)
             block.items.append(instance.ref());
         blocks.append(block);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/remedy.h"
+
 #include <QStringList>
 
 namespace csis::live {
@@ -26,6 +28,7 @@ struct Shortfall
     Kind kind = Kind::Role;
     QString message;        ///< the cause and the fix
     bool isWarning = false; ///< deployed instances suggest that it works anyway
+    Advice advice = {};
 
     bool needsBootstrap() const { return kind <= Kind::RouteToSsm; }
     /// Without its state, no root module can even be planned.

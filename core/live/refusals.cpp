@@ -3,6 +3,7 @@
 #include "core/live/refusals.h"
 
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 
 #include <QCoreApplication>
 
@@ -19,8 +20,22 @@ struct RefusalText
 
 } // namespace
 
-QString adviceAfter(const QString &error, const QString &instance)
+Advice remediesAfter(const QString &error, const QString &instance)
 {
+    if (!error.contains("InsufficientInstanceCapacity"_L1))
+        return {adviceAfter(error, instance)};
+    return {
+        RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few minutes, "
+                        "choose another `machine_type`, or move it to another zone. Its storages are kept."),
+        {Remedies::move(instance)}};
+}
+
+QString adviceAfter(const QString &error, const QString &instance, bool isLaunched)
+{
+    if (error.contains("InsufficientInstanceCapacity"_L1) && !isLaunched)
+        return RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few "
+                               "minutes, apply another `machine_type`, or run `%1`. Its storages are kept.")
+            .arg(commandHint(Remedies::move(instance).arguments));
     if (error.contains("InsufficientInstanceCapacity"_L1))
         return RefusalText::
             tr("AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` "

@@ -2,12 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/remedy.h"
+
 #include <QString>
 
 namespace csis::live {
 
 /// The ways on after one of AWS's common refusals. `error` is AWS's or its provider's text. Empty for any
 /// other.
-QString adviceAfter(const QString &error, const QString &instance = QStringLiteral("NAME"));
+QString adviceAfter(const QString &error, const QString &instance, bool isLaunched = true);
+/// The same for Studio.
+Advice remediesAfter(const QString &error, const QString &instance);
 
 } // namespace csis::live

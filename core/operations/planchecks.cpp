@@ -9,6 +9,7 @@
 #include "core/aws/volumemoves.h"
 #include "core/base/commandhint.h"
 #include "core/base/text.h"
+#include "core/events/notices.h"
 #include "core/gate/datalesstypes.h"
 #include "core/lifecycle/revocations.h"
 #include "core/lifecycle/sharedrecords.h"
@@ -69,6 +70,9 @@ gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
            "interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.")
             .arg(existing.id, existing.item.kind.chopped(1), existing.item.name, fix, address),
         address, gate::duplicateRule);
+    block.sentence = tr("%1 already has the tags of %2, probably from an interrupted apply. Allow a second "
+                        "one only if it belongs to something else.")
+                         .arg(existing.id, existing.item.name);
     block.remedies.append(
         isInstance ? gate::Remedy::runAgain(tr("Keep %1").arg(existing.id), {u"--adopt"_s, existing.id})
                    : gate::Remedy::command(tr("Keep %1").arg(existing.id), {u"state"_s, u"import"_s}));
@@ -104,7 +108,10 @@ QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::Remova
                  .arg(id, lifecycle::describeItem(item), lifecycle::commandText(configuration, command)),
              change.address,
              {},
-             {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}}});
+             {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}},
+             tr("The plan deletes %1, which is not what the meta-state records for %2. Get your colleagues' "
+                "changes first.")
+                 .arg(id, item.name)});
     }
     return blocks;
 }
@@ -201,14 +208,19 @@ QList<gate::Block> PlanChecks::homeBlocks() const
         const bool hasMoved = contents.report.time.isEmpty()
                                   ? lifecycle::instancesMounting(meta, home->storage).contains(instance->name)
                                   : contents.fileSystems.contains(home->storage);
-        if (!hasMoved)
-            blocks.append(gate::allowableBlock(
-                u"loss"_s,
-                tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. "
-                   "Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.")
-                    .arg(instance->name, home->storage, change.address, rule,
-                         commandHint({u"replace"_s, instance->name, u"--cancel"_s})),
-                change.address, rule));
+        if (hasMoved)
+            continue;
+
+        blocks.append(gate::allowableBlock(
+            u"loss"_s,
+            tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. "
+               "Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.")
+                .arg(instance->name, home->storage, change.address, rule,
+                     commandHint({u"replace"_s, instance->name, u"--cancel"_s})),
+            change.address, rule));
+        blocks.last().sentence = tr("The homes of instance %1 are not on %2 yet, so the replacement would "
+                                    "lose them. Keep the instance, and apply first.")
+                                     .arg(instance->name, home->storage);
     }
     return blocks;
 }
@@ -261,31 +273,35 @@ QStringList PlanChecks::unencryptedInstances() const
     return names;
 }
 
-QStringList PlanChecks::backupNotes() const
+QList<events::Note> PlanChecks::backupNotes() const
 {
     const auto declared = itemsByAddress(aws::storagesKind, configuration.names(aws::storagesKind));
-    QStringList notes;
+    QList<events::Note> notes;
     for (const gate::ResourceChange &change : plan.resources) {
         const QString storage = declared.value(moduleCallOf(change.address)).name;
         if (change.type != "aws_dlm_lifecycle_policy"_L1 || storage.isEmpty())
             continue;
         if (change.before["state"_L1] == "ERROR"_L1)
-            notes.append(
+            notes.append(events::makeNote(
+                events::Notice::BackupsFailing,
                 tr("warning: the backup policy of storage '%1' is in error, so it takes and deletes no "
                    "snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you "
                    "delete them.")
-                    .arg(storage, commandHint({u"status"_s, u"--all"_s})));
+                    .arg(storage, commandHint({u"status"_s, u"--all"_s})),
+                {.item = {aws::storagesKind, storage}}));
         const auto keptDays = [](const QJsonValue &policy) {
             return policy["policy_details"_L1][0]["schedule"_L1][0]["retain_rule"_L1][0]["interval"_L1]
                 .toInt();
         };
         if (const int before = keptDays(change.before); before > 0 && before < keptDays(change.after))
-            notes.append(
+            notes.append(events::makeNote(
+                events::Notice::BackupsExpireEarlier,
                 tr("The higher `keep_days` of storage '%1' applies only to new snapshots. `%2` shows when"
                    " the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use "
                    "`%3`.")
                     .arg(storage, commandHint({u"snapshot"_s, u"list"_s}),
-                         commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--as"_s, u"NAME"_s})));
+                         commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--as"_s, u"NAME"_s})),
+                {.item = {aws::storagesKind, storage}}));
     }
     return notes;
 }
@@ -338,7 +354,9 @@ QList<gate::Block> PlanChecks::restorationBlocks(const QStringList &restoredUser
                            u' ' + lifecycle::restorationAdvice(user),
                        {},
                        {},
-                       {lifecycle::restorationRemedy(user)}});
+                       {lifecycle::restorationRemedy(user)},
+                       tr("The plan gives back %1, which was revoked after the last apply.")
+                           .arg(lifecycle::describeGrants(grants))});
     return blocks;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/events/events.h"
 #include "core/gate/detailedplan.h"
 #include "core/gate/guards.h"
 #include "core/lifecycle/intent.h"
@@ -41,7 +42,7 @@ struct PlanChecks
     /// The instances that the plan leaves with an unencrypted root volume.
     QStringList unencryptedInstances() const;
     /// What the reviewer should know about the backup policies, which the changes alone do not show.
-    QStringList backupNotes() const;
+    QList<events::Note> backupNotes() const;
     /// Blocks giving back access that is gone from a published declaration without a record, as when the run
     /// that revoked it was killed or could not write to the backend.
     QList<gate::Block> restorationBlocks(const QStringList &restoredUsers) const;

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/commandhint.h"
+#include "core/events/notices.h"
 
 using namespace Qt::StringLiterals;
 
@@ -145,16 +146,22 @@ QString ChangeText::unknown(const QStringList &names)
         .arg(ChangeText::names(names));
 }
 
-QStringList ChangeText::conclusion(const events::Remaining &remaining)
+QStringList ChangeText::conclusion(const events::Remaining &remaining, const QList<events::Note> &notes)
 {
-    if (remaining.isEmpty())
+    using enum events::Note::Meaning;
+    const events::Note::Meaning meaning = events::meaningOf(notes);
+    if (remaining.isEmpty() && meaning == Nothing)
         return {tr("Everything is in effect.")};
-    QStringList lines{remaining.items.isEmpty() ? tr("Not everything was checked:")
-                                                : tr("Not everything is in effect:")};
+    QStringList lines{remaining.items.isEmpty() && meaning != NotDone ? tr("Not everything was checked:")
+                                                                      : tr("Not everything is in effect:")};
     for (const PendingItem &item : remaining.items)
         lines.append(describe(item));
     if (!remaining.unchecked.isEmpty())
         lines.append(unknown(remaining.unchecked));
+    for (const events::Note &note : notes) {
+        if (note.meaning != Nothing)
+            lines.append(note.text);
+    }
     return lines;
 }
 

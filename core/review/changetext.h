@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/events/forecast.h"
+#include "core/events/events.h"
 
 #include <QCoreApplication>
 
@@ -30,8 +30,8 @@ public:
     static QString describe(const events::PendingItem &item);
     /// A sentence on the items that cannot be compared fully.
     static QString unknown(const QStringList &names);
-    /// The conclusion of an apply, and then a line for each item that is left.
-    static QStringList conclusion(const events::Remaining &remaining);
+    /// The conclusion of an apply, and then a line for each item that is left and each note that limits it.
+    static QStringList conclusion(const events::Remaining &remaining, const QList<events::Note> &notes = {});
     /// The first few of many.
     static QString names(const QStringList &all);
 };

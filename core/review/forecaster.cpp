@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/volumesettings.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/cost/estimate.h"
 #include "core/cost/plancost.h"
 #include "core/lifecycle/appliedsettings.h"
@@ -41,6 +42,36 @@ void describeCreation(events::PendingItem &item, const config::Configuration &co
         item.access = lifecycle::InstanceUpdates::accessAtLaunch(*view);
         for (AccessChange &change : item.access)
             change.user = configuration.opened ? configuration.opened->conceal(change.user) : change.user;
+    }
+}
+
+void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress)
+{
+    const QString module = aws::moduleAddress(item.ref());
+    if (const QStringList advice = progress.refusals.value(module); !advice.isEmpty()) {
+        item.advice = {ChangeText::tr("The gate blocked that.")};
+        item.obstacle = item.advice.sentence + u' ' + advice.join(u' ');
+    } else if (progress.failures.contains(module)) {
+        item.obstacle = progress.failures[module].message;
+        item.advice = progress.failures[module].advice;
+    } else if (!progress.roots.contains(item.root) && progress.hasFailed) {
+        item.obstacle = ChangeText::tr("The run ended before it finished that. Apply again.");
+    } else if (!progress.roots.contains(item.root)) {
+        item.obstacle = ChangeText::tr("This run did not apply %1. Run an apply that includes and allows it.")
+                            .arg(item.root);
+        item.advice = {ChangeText::tr("This run did not include that.")};
+    } else if (!item.updates.isEmpty() && !item.waitsForStart()) {
+        item.obstacle = ChangeText::tr("The instance has not confirmed that. Check `%1`, and apply again.")
+                            .arg(commandHint({u"status"_s, item.name}));
+        item.advice = {ChangeText::tr("The instance has not confirmed that. Check it, and apply again."),
+                       {Remedies::bootMessages(item.name)}};
+    } else {
+        item.obstacle = ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
+                                       "check the project's modules with `%1`.")
+                            .arg(commandHint({u"upgrade-modules"_s}));
+        item.advice = {ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
+                                      "upgrade the project's modules."),
+                       {Remedies::upgradeModules()}};
     }
 }
 
@@ -92,29 +123,8 @@ events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaSta
     events::Remaining remaining;
     for (const events::PendingItem &found : pending.items) {
         events::PendingItem &item = remaining.items.emplace_back(found);
-        if (!isApplicable(item))
-            continue;
-        if (const QStringList advice = progress.refusals.value(aws::moduleAddress(item.ref()));
-            !advice.isEmpty())
-            item.obstacle = ChangeText::tr("The gate blocked that.") + u' ' + advice.join(u' ');
-        else if (const QString cause = progress.failures.value(aws::moduleAddress(item.ref()));
-                 !cause.isEmpty())
-            item.obstacle = cause;
-        else if (!roots.contains(item.root) && progress.hasFailed)
-            item.obstacle = ChangeText::tr("The run ended before it finished that. Apply again.");
-        else if (!roots.contains(item.root))
-            item.obstacle =
-                ChangeText::tr("This run did not apply %1. Run an apply that includes and allows it.")
-                    .arg(item.root);
-        else if (!item.updates.isEmpty() && !item.waitsForStart())
-            item.obstacle =
-                ChangeText::tr("The instance has not confirmed that. Check `%1`, and apply again.")
-                    .arg(commandHint({u"status"_s, item.name}));
-        else
-            item.obstacle =
-                ChangeText::tr("The applied state does not have that. Apply again; if it stays, check "
-                               "the project's modules with `%1`.")
-                    .arg(commandHint({u"upgrade-modules"_s}));
+        if (isApplicable(item))
+            explainWhyLeft(item, progress);
     }
     for (const model::ItemRef &item : pending.unknown) {
         if (!roots.contains(lifecycle::recordedRoot(meta, item)) && !pending.find(item))

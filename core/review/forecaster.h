@@ -18,7 +18,7 @@ struct ApplyProgress
 {
     QStringList roots;                         ///< those that it applied completely, or found unchanged
     QHash<QString, QStringList> refusals = {}; ///< what the gate advises, by module call
-    QHash<QString, QString> failures = {};     ///< why its apply failed, likewise
+    QHash<QString, Error> failures = {};       ///< why its apply failed, likewise
     bool hasFailed = false;
 };
 

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/membertags.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/intent.h"
 #include "core/model/singlefile.h"
@@ -32,6 +33,10 @@ void ItemComparison::add(SettingChange change, terraform::SourceList sources)
 {
     if (change.before == change.after)
         return;
+    if (m_pending.kind == aws::instancesKind && change.consequence == Consequence::Replacement &&
+        !change.obstacle.isEmpty() && change.advice.isEmpty())
+        change.advice = {tr("That takes a new instance. Undo the edit, or replace the instance."),
+                         {Remedies::replace(m_pending.name)}};
     if (sources.isEmpty())
         sources.append({m_pending.ref(), change.key});
     change.location = m_configuration.locate(m_pending.ref());
@@ -94,6 +99,12 @@ void ItemComparison::compareTable(const QList<aws::Setting<Call>> &rows, const C
                 change.obstacle =
                     tr("Without `%1`, AWS keeps the value that it has. Write the value that you want.")
                         .arg(tracked.key);
+            if (tracked.key == "availability_zone"_L1 && !change.obstacle.isEmpty())
+                change.advice = {tr("To leave it where it is, write `availability_zone: %1` in its entry. "
+                                    "Moving an instance takes its volumes along.")
+                                     .arg(change.before),
+                                 m_pending.kind == aws::instancesKind ? QList{Remedies::move(m_pending.name)}
+                                                                      : QList<Remedy>()};
             add(change, sourcesOf(row, tracked, call));
         }
     }

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/imagearchitecture.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/intent.h"
 #include "core/model/instancekeys.h"
 #include "core/secrets/opener.h"
@@ -168,7 +169,12 @@ private:
              isTaken ? QString()
                      : tr("An instance keeps its AMI. To launch it from the new one, run `%1` and apply.")
                            .arg(lifecycle::commandText(configuration,
-                                                       {u"upgrade"_s, u"instance"_s, m_view.name}))},
+                                                       {u"upgrade"_s, u"instance"_s, m_view.name})),
+             false,
+             {},
+             isTaken ? Advice()
+                     : Advice{tr("An instance keeps its AMI until you upgrade its image."),
+                              {Remedies::upgradeImage(m_view.name)}}},
             m_view.firstBoot->image.sources);
     }
 

@@ -6,6 +6,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/aws/storagetype.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/sharedrecords.h"
@@ -220,6 +221,7 @@ private:
         if (update.isEmpty())
             return true;
         QString obstacle;
+        Advice advice;
         if (!view.replaced)
             item.inside = update;
         if (view.replaced || view.isLive)
@@ -228,15 +230,21 @@ private:
             obstacle = tr("An apply does this only with `config.live_updates: true` and `session_mechanism: "
                           "ssm`. Set them, or run `%1`.")
                            .arg(lifecycle::commandText(m_configuration, {u"replace"_s, view.name}));
+        if (!obstacle.isEmpty())
+            advice = {tr("An apply does this only with `config.live_updates: true` and `session_mechanism: "
+                         "ssm`. Set them, or replace the instance."),
+                      {Remedies::replace(view.name)}};
         if (view.isLive && !view.replaced) {
             item.updates = update.changes;
             if (item.power == Unknown && update.isPostponed)
                 item.power = WasStopped;
         } else if (update.settings.isEmpty()) {
             item.obstacle = obstacle;
+            item.advice = advice;
         }
         for (SettingChange change : update.settings) {
             change.obstacle = obstacle;
+            change.advice = advice;
             if (item.waitsForStart())
                 change.consequence = Consequence::Waiting;
             comparison.add(change,
@@ -280,17 +288,18 @@ private:
     }
 
     // A block's own message is about the flags of a run.
-    QString removalAdvice(const Pending &item) const
+    void adviseOnRemoval(Pending &item) const
     {
-        const auto command = [&](const QString &verb) {
-            return lifecycle::commandText(m_configuration, {verb, item.kind.chopped(1), item.name});
-        };
         const QString rename =
             item.possibleNames.isEmpty()
                 ? QString()
                 : tr("If you renamed it, add `moved_from: [%1]` to the new entry.").arg(item.name) + u' ';
-        return rename + tr("To delete it, run `%1`. To get its entry back, run `%2`.")
-                            .arg(command(u"remove"_s), command(u"undelete"_s));
+        const Remedy remove = Remedies::remove(item.kind, item.name);
+        const Remedy undelete = Remedies::undelete(item.kind, item.name);
+        item.obstacle = rename + tr("To delete it, run `%1`. To get its entry back, run `%2`.")
+                                     .arg(lifecycle::commandText(m_configuration, remove.arguments),
+                                          lifecycle::commandText(m_configuration, undelete.arguments));
+        item.advice = {rename + tr("Confirm its deletion, or bring its entry back."), {remove, undelete}};
     }
 
     void addObstacles(const lifecycle::RunOptions &options)
@@ -315,7 +324,10 @@ private:
                                                   {{lifecycle::recordedRoot(m_meta, ref), ref.kind, ref.name},
                                                    m_configuration.locate(ref)});
                 if (!isUnconfirmed || item->obstacle.isEmpty()) {
-                    item->obstacle = isUnconfirmed ? removalAdvice(*item) : block.message.simplified();
+                    item->obstacle = block.message.simplified();
+                    item->advice = {block.sentence.simplified(), block.remedies};
+                    if (isUnconfirmed)
+                        adviseOnRemoval(*item);
                     item->needsRemovalRequest = isUnconfirmed;
                 }
             }
@@ -326,6 +338,11 @@ private:
     {
         const auto hide = [this](QString &text) { text = m_configuration.opened->conceal(text); };
         hide(item.obstacle);
+        hide(item.advice.sentence);
+        item.advice.remedies.removeIf([this](const Remedy &remedy) {
+            const QString words = remedy.arguments.join(u' ');
+            return m_configuration.opened->conceal(words) != words;
+        });
         std::ranges::for_each(item.updates, hide);
         std::ranges::for_each(item.inside.changes, hide);
         for (AccessChange &change : item.access) {
@@ -335,6 +352,7 @@ private:
         for (SettingChange &change : item.settings) {
             hide(change.owner);
             hide(change.obstacle);
+            hide(change.advice.sentence);
         }
     }
 

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 
 #include <QCoreApplication>
 
@@ -36,6 +37,26 @@ QString missingItemMessage(const model::ItemRef &item, const QString &snapshot)
             .arg(commandHint({u"apply"_s, u"--allow-change"_s, recreate}),
                  commandHint({u"remove"_s, u"storage"_s, item.name})));
     return sentences.join(u' ');
+}
+
+Advice missingItemAdvice(const model::ItemRef &item, const QString &snapshot)
+{
+    const Remedy remove = Remedies::remove(item.kind, item.name);
+    if (item.kind == aws::instancesKind)
+        return {QCoreApplication::translate(
+                    "csis::rules", "Instance '%1' was not found in this account and region. If it was "
+                                   "terminated, replace it, which keeps its storages, or delete it.")
+                    .arg(item.name),
+                {Remedies::replace(item.name), remove}};
+    Advice advice{
+        QCoreApplication::translate("csis::rules", "Storage '%1' was not found in this account and region.")
+            .arg(item.name),
+        {Remedy::runAgain(QCoreApplication::translate("csis::rules", "Create it without the data"),
+                          {u"--allow-change"_s, aws::moduleAddress(item) + u"=recreate"_s}),
+         remove}};
+    if (!snapshot.isEmpty())
+        advice.remedies.prepend(Remedies::undelete(item.kind, item.name));
+    return advice;
 }
 
 } // namespace csis::rules

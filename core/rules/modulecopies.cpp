@@ -5,6 +5,7 @@
 #include "core/aws/pythonmodules.h"
 #include "core/aws/settingstable.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -28,20 +29,41 @@ QList<Row> unsupportedRows(const Subject &subject, const QString &module, QList<
     return rows;
 }
 
+/// The translation context of this file.
+struct ModuleCopyText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::rules::ModuleCopyText)
+};
+
+void warnOfOldModules(Diagnostic &problem, const QString &sentence)
+{
+    problem.severity = Severity::Warning;
+    problem.advice = {sentence, {Remedies::upgradeModules()}};
+}
+
+// Without `otherFix`, newer modules help.
 template<typename Call>
 void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Setting<Call>> &rows,
-                   const Call &call,
-                   QStringView fix = u"run `%1`"_s.arg(commandHint({u"upgrade-modules"_s, u"--write"_s})))
+                   const Call &call, QStringView otherFix = {})
 {
     QStringList keys;
     for (const aws::Setting<Call> &row : rows) {
         if (!keys.contains(row.key) && !row.value(call).isNull())
             keys.append(row.key);
     }
-    for (const QString &key : std::as_const(keys))
-        findings.add(
+    const Remedy upgrade = Remedies::upgradeModules();
+    for (const QString &key : std::as_const(keys)) {
+        const QString fix =
+            otherFix.isEmpty() ? u"run `%1`"_s.arg(commandHint(upgrade.arguments)) : otherFix.toString();
+        Diagnostic &problem = findings.add(
             call.item.ref(), key,
             u"%1 '%2': the project's modules do not support `%3`; %4"_s.arg(noun, call.item.name, key, fix));
+        if (otherFix.isEmpty())
+            problem.advice = {
+                ModuleCopyText::tr("The project's modules do not support `%1`, which %2 uses. Upgrade them.")
+                    .arg(key, call.item.name),
+                {upgrade}};
+    }
 }
 
 void checkModuleCopies(const Subject &subject, Findings &findings)
@@ -78,8 +100,9 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
             commandHint({u"upgrade-modules"_s, u"--write"_s}), commandHint({u"validate"_s, u"--account"_s}));
     // Encryption has no variable. The module got it together with this one.
     if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
-        findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted).severity =
-            Severity::Warning;
+        warnOfOldModules(findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted),
+                         ModuleCopyText::tr("The project's modules are from an earlier version, and create "
+                                            "unencrypted root volumes. Upgrading them replaces nothing."));
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
         if (!runtime)
@@ -90,12 +113,14 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
             const aws::InstanceView view = views.of(*instance);
             reportEmitted(findings, u"instance", rows, {root, view});
             if (view.isLive && view.firstBoot && !view.publishesAccounts)
-                findings
-                    .add(
+                warnOfOldModules(
+                    findings.add(
                         view.ref(), u"image"_s,
                         u"instance '%1': the project's modules cannot publish its accounts, so they are not managed while it is stopped, and a removed user keeps access until an apply reaches it; run `%2`"_s
-                            .arg(view.name, commandHint({u"upgrade-modules"_s, u"--write"_s})))
-                    .severity = Severity::Warning;
+                            .arg(view.name, commandHint({u"upgrade-modules"_s, u"--write"_s}))),
+                    ModuleCopyText::tr("The project's modules cannot publish the accounts of %1, so a "
+                                       "removed user keeps access while it is stopped. Upgrade the modules.")
+                        .arg(view.name));
         }
     }
 }

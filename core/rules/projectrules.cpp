@@ -15,9 +15,11 @@ namespace {
 void checkProjectChanges(const Subject &subject, Findings &findings)
 {
     for (const lifecycle::ProjectChange &change :
-         lifecycle::projectChanges(subject.configuration, subject.meta))
-        findings.add(change.item, change.key, change.block.message.simplified()).arguments = {
-            {u"key"_s, change.key}, {u"applied"_s, change.applied}};
+         lifecycle::projectChanges(subject.configuration, subject.meta)) {
+        Diagnostic &found = findings.add(change.item, change.key, change.block.message.simplified());
+        found.advice = {change.block.sentence, change.block.remedies};
+        found.arguments = {{u"key"_s, change.key}, {u"applied"_s, change.applied}};
+    }
 }
 
 void checkSafeguards(const Subject &subject, Findings &findings)

@@ -35,7 +35,8 @@ class PlanChecksTest : public QObject
                                      "[\"update\"]", ",\"before\":" + before + ",\"after\":" + after, {},
                                      "aws_dlm_lifecycle_policy"))
             .backupNotes()
-            .join(u'\n');
+            .value(0)
+            .text;
     }
 
     test::EmittedTree m_tree = test::emitSource(test::treeFrom(test::treeFolder(u"quickstart"_s)).value());

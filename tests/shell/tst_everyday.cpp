@@ -191,7 +191,7 @@ private Q_SLOTS:
         studio.window().runsPage()->setTarget(run::Target::Cloud);
         QVERIFY(studio.settle());
         press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
-        click(*studio.window().workspace()->messages(), u"Sign in to AWS…"_s);
+        click(*studio.window().runsPage(), u"Sign in to AWS"_s);
         QTRY_VERIFY(control<QLineEdit>(studio.window(), u"profile"_s));
         QCOMPARE(control<QLineEdit>(studio.window(), u"profile"_s)->text(), u"quickstart"_s);
     }

@@ -18,8 +18,8 @@ class PassesTest : public QObject
     {
         const SimulatedRun run = project.apply();
         CSIS_ENDS_WITH(run, 0);
-        QVERIFY2(run.questions.size() == 1,
-                 qPrintable(summaryOf(run.questions.value(1)) + run.questions.value(1).warnings.join(u'\n')));
+        QVERIFY2(run.questions.size() == 1, qPrintable(summaryOf(run.questions.value(1)) +
+                                                       run.questions.value(1).warnings().join(u'\n')));
         QCOMPARE(conclusionOf(run), inEffect);
         QVERIFY(run.review.drift.isEmpty());
         QCOMPARE(project.plan().review.status, desk::Review::Status::NoChanges);

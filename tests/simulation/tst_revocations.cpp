@@ -84,7 +84,7 @@ private Q_SLOTS:
         const SimulatedRun run = project.apply();
         CSIS_ENDS_WITH(run, 1);
         QCOMPARE(run.questions.size(), 1);
-        VERIFY_HAS(run.review.warnings.join(u'\n'), "Revoked on web (simulated): the login of member.");
+        VERIFY_HAS(run.review.warnings().join(u'\n'), "Revoked on web (simulated): the login of member.");
         QVERIFY(!admitsMember("web") && !admitsMember("gpu") && published("web").contains("\nkey owner "));
     }
 

@@ -215,7 +215,7 @@ void ReviewCards::rebuild()
     if (!m_review.drift.isEmpty())
         layout->addWidget(driftCard());
     const qsizetype longest =
-        std::max({items.size(), left.size(), m_review.summary.size(), m_review.warnings.size(),
+        std::max({items.size(), left.size(), m_review.summary.size(), m_review.notices.size(),
                   m_review.drift.size(), m_review.resources.size()});
     if (longest > m_limit) {
         auto *more = new QPushButton(tr("Show more (%1 of %2 shown)").arg(m_limit).arg(longest));
@@ -271,11 +271,14 @@ void ReviewCards::addNotes(QLayout *layout) const
         card->body()->addWidget(new look::TextBlock(sentencesHtml(sentences)));
         layout->addWidget(card);
     };
-    const QStringList losses = m_review.asksToDelete() ? m_review.finalLosses : QStringList();
-    QStringList others = m_review.warnings;
-    others.removeIf([&](const QString &one) {
-        return losses.contains(one) || (!showsDetails() && m_review.details.contains(one));
-    });
+    QStringList losses;
+    QStringList others;
+    for (const events::Note &note : m_review.notices) {
+        if (note.isFinal && m_review.asksToDelete())
+            losses.append(note.text);
+        else if (showsDetails() || !note.isDetail)
+            others.append(note.text);
+    }
     add(tr("Deleted without a copy"), look::Role::Destroy, losses);
     add(!m_review.asksToDelete() ? tr("Notes")
         : losses.isEmpty()       ? tr("What is deleted")

@@ -62,7 +62,8 @@ public:
         problems.removeDuplicates();
         if (m_request.planOnly || (m_unfinished.all().isEmpty() && (due.isEmpty() || !problems.isEmpty()))) {
             for (const UnfinishedBake &bake : m_unfinished.all())
-                m_session.note(tr("A bake has not finished. The next one removes what has the tag %1=%2.")
+                m_session.note(Notice::Builds,
+                               tr("A bake has not finished. The next one removes what has the tag %1=%2.")
                                    .arg(packer::bakeTag, bake.token));
             return outcome(due, problems);
         }
@@ -103,12 +104,15 @@ private:
             lifecycle::seriesStatus(*m_configuration, m_tree.meta, QDate::currentDate(), m_request.selection);
         for (const lifecycle::SeriesStatus &status : std::as_const(all)) {
             if (status.isSelected)
-                m_session.note(m_session.conceal(
-                    (status.bakes() ? tr("%1: due: %2") : u"%1: %2"_s).arg(status.key(), status.why)));
+                m_session.note(
+                    Notice::Builds,
+                    m_session.conceal(
+                        (status.bakes() ? tr("%1: due: %2") : u"%1: %2"_s).arg(status.key(), status.why)));
         }
         all.removeIf([](const lifecycle::SeriesStatus &status) { return !status.bakes(); });
         if (site().isSimulated() && !all.isEmpty())
-            m_session.note(tr("Simulated: without a guest, the sandbox runs no modification or test and "
+            m_session.note(Notice::Builds,
+                           tr("Simulated: without a guest, the sandbox runs no modification or test and "
                               "makes empty AMIs."));
         return all;
     }
@@ -348,7 +352,8 @@ private:
         m_amis.insert(build.status.key(), baked.ami);
         for (const auto &[file, bytes] : written.asKeyValueRange())
             m_session.events.send(events::RecordWritten{u"meta-state/"_s + file, {}, sha256Hex(bytes)});
-        m_session.note((baked.isSimulated ? tr("%1: baked %2 (simulated)") : tr("%1: baked %2"))
+        m_session.note(Notice::Builds,
+                       (baked.isSimulated ? tr("%1: baked %2 (simulated)") : tr("%1: baked %2"))
                            .arg(build.status.key(), baked.ami));
         return {};
     }
@@ -386,14 +391,17 @@ private:
         const Result<QStringList> removed = removeResources(bake);
         if (!removed) {
             m_hasLeftovers = true;
-            m_session.note(m_session.conceal(
-                tr("Cannot remove everything with the tag %1=%2 in %3: %4. The next bake tries again.")
-                    .arg(packer::bakeTag, bake.token, bake.region, removed.error().message)));
+            m_session.note(
+                Notice::BakeLeftovers,
+                m_session.conceal(
+                    tr("Cannot remove everything with the tag %1=%2 in %3: %4. The next bake tries again.")
+                        .arg(packer::bakeTag, bake.token, bake.region, removed.error().message)));
             return;
         }
         m_unfinished.forget(bake);
         if (!removed->isEmpty())
-            m_session.note(tr("Removed what a bake left behind: %1").arg(removed->join(", "_L1)));
+            m_session.note(Notice::Builds,
+                           tr("Removed what a bake left behind: %1").arg(removed->join(", "_L1)));
     }
 
     QString closingMessage() const

@@ -82,9 +82,9 @@ private:
         return checked.has_value();
     }
 
-    void add(ShortfallKind kind, const QString &message, bool isWarning = false)
+    void add(ShortfallKind kind, const QString &message, bool isWarning = false, const QString &sentence = {})
     {
-        m_result.shortfalls.append({kind, message, isWarning});
+        m_result.shortfalls.append({kind, message, isWarning, {sentence}});
     }
 
     Result<void> checkBuckets()
@@ -95,7 +95,11 @@ private:
                 add(ShortfallKind::StateBucket,
                     tr("The state bucket %1 does not exist. For a new project, run `%2`. "
                        "Otherwise check its name and the account.")
-                        .arg(bucket, commandHint({u"bootstrap"_s})));
+                        .arg(bucket, commandHint({u"bootstrap"_s})),
+                    false,
+                    tr("The state bucket %1 does not exist. If this project is not new, check its name and "
+                       "the account.")
+                        .arg(bucket));
         });
     }
 
@@ -110,8 +114,10 @@ private:
             .transform([&] {
                 if (const QStringList names = missing.instanceProfiles.keys() + missing.serviceRoles.keys();
                     !names.isEmpty())
-                    add(ShortfallKind::Role, tr("These roles do not exist: %1. Run `%2`.")
-                                                 .arg(names.join(u", "_s), commandHint({u"bootstrap"_s})));
+                    add(ShortfallKind::Role,
+                        tr("These roles do not exist: %1. Run `%2`.")
+                            .arg(names.join(u", "_s), commandHint({u"bootstrap"_s})),
+                        false, tr("These roles do not exist yet: %1.").arg(names.join(u", "_s)));
             });
     }
 
@@ -192,7 +198,10 @@ private:
                     tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run"
                        " `%3` to create endpoints, or set `internet: true`.")
                         .arg(namesOf(false), m_needs.subnet, commandHint({u"bootstrap"_s})),
-                    m_isDeployed);
+                    m_isDeployed,
+                    tr("Nobody could log in to %1, because their subnet has no route to Systems Manager. "
+                       "Preparing the account creates endpoints for that. Or set `internet: true`.")
+                        .arg(namesOf(false)));
         });
     }
 
@@ -269,7 +278,11 @@ private:
                        "%5 --service-code ec2 --quota-code %6 --desired-value %7` and wait for the approval.")
                         .arg(QString::number(wanted), quota["QuotaName"_L1].toString(),
                              QString::number(limit), QString::number(m_used.value(code)), m_client.region(),
-                             code, QString::number(wanted + m_used.value(code))));
+                             code, QString::number(wanted + m_used.value(code))),
+                    false,
+                    tr("The instances need more vCPUs than the quota “%1” allows. Stop other instances, or "
+                       "request %2 in Service Quotas and wait for the approval.")
+                        .arg(quota["QuotaName"_L1].toString(), QString::number(wanted + m_used.value(code))));
         }
         return {};
     }
@@ -319,7 +332,8 @@ QList<live::Shortfall> budgetShortfalls(const AwsClient &client, const aws::Boot
     return {{ShortfallKind::Budget,
              tr("AWS does not have this `monthly_budget` and `budget_email` yet. Run `%1`.")
                  .arg(commandHint({u"bootstrap"_s})),
-             true}};
+             true,
+             {tr("AWS does not have this `monthly_budget` and `budget_email` yet.")}}};
 }
 
 live::Shortfall missingAccountId()
@@ -327,7 +341,10 @@ live::Shortfall missingAccountId()
     return {ShortfallKind::AccountId,
             tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it,"
                " or run `%1`, which does.")
-                .arg(commandHint({u"bootstrap"_s}))};
+                .arg(commandHint({u"bootstrap"_s})),
+            false,
+            {tr("The project's buckets are named after its account. Preparing the account adds its ID to "
+                "csis.yaml.")}};
 }
 
 } // namespace csis::cloud

@@ -6,6 +6,7 @@
 #include "core/aws/roledocuments.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/live/awstables.h"
 #include "workers/cloud/say.h"
 
@@ -186,7 +187,11 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
                                       tr("`access` does not change the role %1, which `bootstrap` did not "
                                          "create. Give its owner the output of `%2`.")
                                           .arg(name, commandHint({u"iam-policy"_s, u"--roles"_s})),
-                                      true});
+                                      true,
+                                      {tr("`access` does not change the role %1, which this project did not "
+                                          "create. Give its owner the policy.")
+                                           .arg(name),
+                                       {Remedies::rolePolicies()}}});
                     return {};
                 }
                 if (Result<void> read = role.compareSettings(existing, needs); !read)
@@ -200,16 +205,22 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
         if (!role.lacking.isEmpty())
             found.append({live::Shortfall::Kind::Role,
                           tr("The role %1 lacks %2. Run `%3`.")
-                              .arg(name, role.lacking.join(u", "_s), commandHint({u"bootstrap"_s}))});
+                              .arg(name, role.lacking.join(u", "_s), commandHint({u"bootstrap"_s})),
+                          false,
+                          {tr("The role %1 lacks %2.").arg(name, role.lacking.join(u", "_s))}});
         if (!role.outdated.isEmpty())
             found.append({live::Shortfall::Kind::RoleSettings,
                           tr("The role %1 does not match %2. Run `%3`.")
-                              .arg(name, role.outdated.join(u", "_s), commandHint({u"bootstrap"_s}))});
+                              .arg(name, role.outdated.join(u", "_s), commandHint({u"bootstrap"_s})),
+                          false,
+                          {tr("The role %1 does not match %2.").arg(name, role.outdated.join(u", "_s))}});
         if (!role.surplus.isEmpty())
             found.append({live::Shortfall::Kind::Role,
                           tr("The role %1 still has access to s3://%2. Run `%3` to take it away.")
                               .arg(name, role.surplus.join(u", s3://"_s), commandHint({u"bootstrap"_s})),
-                          true});
+                          true,
+                          {tr("The role %1 still has access to s3://%2.")
+                               .arg(name, role.surplus.join(u", s3://"_s))}});
     }
     return found;
 }

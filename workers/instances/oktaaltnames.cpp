@@ -55,7 +55,7 @@ std::optional<events::SideEffect> OktaAltNames::review(const model::Instance &in
         return std::nullopt;
     if (const auto access = accessTo(u"AltNames"_s, m_inputs.emitted, instance.name, m_inputs.environment);
         !access) {
-        m_inputs.session.note(tr("warning: %1").arg(access.error().message));
+        m_inputs.session.warn(Notice::OktaUnchecked, access.error().message);
         return std::nullopt;
     }
     m_pending.insert(instance.name, {registry, names});
@@ -74,8 +74,10 @@ QStringList OktaAltNames::unclaimed(const QString &instance, QStringList names,
         });
         if (other != servers.end())
             m_inputs.session.note(
+                Notice::OktaNotDone,
                 tr("warning: instance %1 does not get the Okta name '%2', because server %3 has it.")
-                    .arg(instance, name, other->id));
+                    .arg(instance, name, other->id),
+                {.item = {u"instances"_s, instance}});
         return other != servers.end();
     });
     return names;
@@ -87,8 +89,10 @@ void OktaAltNames::write()
     for (const auto &[instance, pending] : all.asKeyValueRange()) {
         if (const Result<void> written = writeTo(instance, pending); !written)
             m_inputs.session.note(
+                Notice::OktaNotDone,
                 tr("warning: instance %1 did NOT get its Okta names; the next apply tries again. Cause: %2")
-                    .arg(instance, written.error().message));
+                    .arg(instance, written.error().message),
+                {.item = {u"instances"_s, instance}});
     }
 }
 
@@ -125,7 +129,9 @@ Result<void> OktaAltNames::writeTo(const QString &instance, const Pending &pendi
     if (!answer->isGood())
         return failure(u"okta.alt-names"_s,
                        answer->err.trimmed().isEmpty() ? answer->status : answer->err.trimmed());
-    m_inputs.session.note(tr("Instance %1: added %2 to its AltNames").arg(instance, names.join(u", "_s)));
+    m_inputs.session.note(Notice::OktaChanged,
+                          tr("Instance %1: added %2 to its AltNames").arg(instance, names.join(u", "_s)),
+                          {.item = {u"instances"_s, instance}});
     return {};
 }
 

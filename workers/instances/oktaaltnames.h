@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/identity/serverregistry.h"
+#include "core/lifecycle/emit.h"
 #include "workers/runs/rootinputs.h"
 
 namespace csis::runs {

@@ -34,11 +34,13 @@ QList<gate::Block> OktaRegistrations::review(const gate::DetailedPlan &plan,
         if (!m_created.isEmpty() && identity::hasIdentityRoot(*builder) &&
             plan.variables["sft_enrollment_token"_L1]["value"_L1] == ""_L1)
             m_inputs.session.note(
+                Notice::OktaNotDone,
                 tr("warning: TF_VAR_sft_enrollment_token is not set, so new instances of '%1' get "
                    "no enrollment token.")
                     .arg(builder->name));
         if (m_inputs.tree.target == Target::Sandbox)
             m_inputs.session.note(
+                Notice::OktaSimulated,
                 tr("The sandbox does not contact the Okta registry of '%1'.").arg(builder->name));
         else
             blocks += reviewRegistry(*builder, *registry, effects);
@@ -88,13 +90,16 @@ QList<gate::Block> OktaRegistrations::reviewRegistry(const model::Builder &build
     });
     if (!servers && m_created.isEmpty() && !m_running.isEmpty())
         m_inputs.session.note(
+            Notice::OktaUnchecked,
             tr("The Okta names of the instances were not checked: %1").arg(servers.error().message));
     for (const Existing &instance : std::as_const(m_destroyed)) {
         const QString hostname = m_inputs.tree.meta.launchParams.value(instance.name).hostname;
         if (!servers) {
             m_inputs.session.note(
+                Notice::OktaNotDone,
                 tr("warning: any Okta registration of %1 (%2) will remain; remove it by hand. Cause: %3")
-                    .arg(instance.name, instance.id, servers.error().message));
+                    .arg(instance.name, instance.id, servers.error().message),
+                {.item = {u"instances"_s, instance.name}});
             continue;
         }
         servers->removeIf([&](const RegisteredServer &server) {
@@ -136,7 +141,9 @@ std::optional<events::SideEffect> OktaRegistrations::reviewAltNames(const model:
     if (own != servers.end())
         return m_altNames.review(instance, registry, servers, &*own);
     m_inputs.session.note(
-        tr("warning: instance %1 (%2) is not registered in Okta.").arg(instance.name, running->id));
+        Notice::OktaNotDone,
+        tr("warning: instance %1 (%2) is not registered in Okta.").arg(instance.name, running->id),
+        {.item = {u"instances"_s, instance.name}});
     return std::nullopt;
 }
 
@@ -178,11 +185,13 @@ void OktaRegistrations::retire(bool isApplied)
         const Result<void> removed =
             isApplied ? process::aside(remove) : failure(u"run.apply"_s, tr("the apply did not finish"));
         m_inputs.session.note(
+            removed ? Notice::OktaChanged : Notice::OktaNotDone,
             removed
                 ? tr("Instance %1: removed its Okta registration as '%2'").arg(one.instance, one.server.name)
                 : tr("warning: instance %1: its Okta registration as '%2' was NOT retired (%3). If the "
                      "instance is gone, remove server %4 in Okta by hand.")
-                      .arg(one.instance, one.server.name, removed.error().message, one.server.id));
+                      .arg(one.instance, one.server.name, removed.error().message, one.server.id),
+            {.item = {u"instances"_s, one.instance}});
     }
 }
 

@@ -64,7 +64,8 @@ void TerminationProtection::set(const QStringList &instances, bool enabled) cons
                                     ? tr("warning: cannot switch on termination protection for %1: %2")
                                     : tr("warning: cannot switch off termination protection for %1: %2. "
                                          "Switch it off in the EC2 console before you remove the instance.");
-        m_inputs.session.console.say(warning.arg(instance, m_inputs.session.conceal(answer.error().message)));
+        m_inputs.session.note(Notice::ProtectionNotSet,
+                              warning.arg(instance, m_inputs.session.conceal(answer.error().message)));
     }
 }
 

@@ -118,7 +118,8 @@ void AccessRevoker::announce()
         return;
     m_run.plannedTerms.forecasts.insert(reviewKey(m_run, u"access"_s), digest());
     if (const QString text = describe(); !text.isEmpty() && isReviewed())
-        m_run.note(tr("Once you approve, this is revoked before anything else: %1.").arg(text));
+        m_run.note(Notice::WillRevoke,
+                   tr("Once you approve, this is revoked before anything else: %1.").arg(text));
     // A reviewed plan of the instances has the revocation, even if the file does not name it.
     m_run.afterApproval = [this](const lifecycle::Root &root) {
         if (!m_run.hasRevoked &&
@@ -139,8 +140,9 @@ void AccessRevoker::finish()
             m_run.progress.roots.contains(root.name))
             continue;
         if (const Result<void> shared = ApplyRecorder(m_run, root).shareRevocations(); !shared)
-            m_run.console.say(tr("warning: the backend has no record of the revocation yet: %1")
-                                  .arg(shared.error().message));
+            m_run.note(Notice::RevocationDeferred,
+                       tr("warning: the backend has no record of the revocation yet: %1")
+                           .arg(shared.error().message));
     }
 }
 
@@ -209,7 +211,8 @@ void AccessRevoker::revoke()
     else if (const Result<void> recorded =
                  m_run.changeRecord(meta::file::applied, [this] { return withRevocations(); });
              !recorded)
-        m_run.console.say(tr("warning: the revocation is not recorded: %1").arg(recorded.error().message));
+        m_run.note(Notice::NotRecorded,
+                   tr("warning: the revocation is not recorded: %1").arg(recorded.error().message));
     const QList<AccessLoss> starting = deliver(m_losses, false);
     for (const AccessLoss &loss : starting)
         m_run.console.say(tr("Instance %1 has just started. Waiting for its SSM agent.").arg(loss.instance));
@@ -266,7 +269,8 @@ QList<AccessLoss> AccessRevoker::deliver(QList<AccessLoss> losses, bool awaitsAg
                              : result.state == Simulated
                                  ? tr("Revoked on %1 (simulated): %2.")
                                  : tr("%1 is stopped. It revokes this when it starts: %2.");
-        m_run.noteResult(text.arg(loss.instance, lifecycle::describeGrants(loss.grants)));
+        m_run.note(Notice::Revoked, text.arg(loss.instance, lifecycle::describeGrants(loss.grants)),
+                   {.item = {u"instances"_s, loss.instance}});
         if (result.state == AtNextStart || m_run.isBehind)
             continue;
         // The rest of the change, such as the member's tag, stays pending until the instance is applied.
@@ -277,15 +281,17 @@ QList<AccessLoss> AccessRevoker::deliver(QList<AccessLoss> losses, bool awaitsAg
                     return m_run.reloadRecords();
                 });
             !recorded)
-            m_run.console.say(tr("warning: %1").arg(recorded.error().message));
+            m_run.warn(Notice::NotRecorded, recorded.error().message);
     }
     return starting;
 }
 
 void AccessRevoker::reportKept(const AccessLoss &loss, const QString &cause) const
 {
-    m_run.noteResult(tr("Not yet revoked on %1: %2. Cause: %3.")
-                         .arg(loss.instance, lifecycle::describeGrants(loss.grants), cause));
+    m_run.note(Notice::RevocationDeferred,
+               tr("Not yet revoked on %1: %2. Cause: %3.")
+                   .arg(loss.instance, lifecycle::describeGrants(loss.grants), cause),
+               {.item = {u"instances"_s, loss.instance}});
 }
 
 } // namespace csis::runs

@@ -155,8 +155,13 @@ std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) co
     const Result<lifecycle::RootState> state = stateCommand({u"pull"_s}).and_then(lifecycle::readRootState);
     if (state)
         return *state;
-    m_context.console.say(tr("%1: cannot read the state (%2). The next run records the resource IDs.")
-                              .arg(m_root.name, state.error().message));
+    m_context.note(
+        Notice::NotRecorded,
+        tr("%1: cannot read the state (%2). The next run records the resource IDs.")
+            .arg(m_root.name, state.error().message),
+        {.advice = {
+             tr("The IDs of the new resources could not be read, so the next run records them. Cause: %1")
+                 .arg(state.error().message)}});
     return std::nullopt;
 }
 

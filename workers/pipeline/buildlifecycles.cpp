@@ -40,7 +40,7 @@ QString releaseText(const operations::Release &release)
 Result<void> report(const RunContext &context, const CommandAnswer &answer)
 {
     for (const QString &line : answer.out)
-        context.note(line);
+        context.note(Notice::Builds, line);
     return answer.exit == 0 ? Result<void>() : failure(u"run.side-effect"_s, answer.err.join(u'\n'));
 }
 
@@ -241,7 +241,7 @@ void explainInactive(RunContext &context, Lifecycle lifecycle)
     if (!declared)
         parts.append(releases ? tr("No image has the key `release`.")
                               : tr("No image has the key `retention`, and no runtime has `retention_keep`."));
-    context.note(parts.join(u' '));
+    context.note(Notice::Builds, parts.join(u' '));
     context.summary.apply.insert(lifecycle::lifecycleName(lifecycle), ApplyOutcome::Skipped);
 }
 
@@ -254,7 +254,7 @@ StageResult listWithoutAws(RunContext &context)
     if (isActive(context, Lifecycle::Release)) {
         const Result<operations::ReleasePlan> plan = dueReleases(context, runtime);
         if (!plan)
-            return context.report(plan.error().message);
+            return context.report(plan.error());
         records = plan->records;
         lines += plan->notes;
         for (const operations::Release &one : plan->releases)
@@ -272,7 +272,7 @@ StageResult listWithoutAws(RunContext &context)
         context.summary.apply.insert(u"retention"_s, ApplyOutcome::DryRun);
     }
     for (const QString &line : std::as_const(lines))
-        context.note(line);
+        context.note(Notice::Builds, line);
     return StageResult::Done;
 }
 

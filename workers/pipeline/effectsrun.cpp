@@ -61,7 +61,7 @@ Result<void> EffectsRun::writePlan()
     return currentEffects().and_then([this](const Effects &effects) {
         m_planned = effects.list;
         for (const QString &note : effects.notes)
-            m_context.note(note);
+            m_context.note(Notice::Builds, note);
         for (const events::SideEffect &effect : effects.list)
             m_context.console.detail(u"%1: %2"_s.arg(name(), effect.text));
         return m_context.folder->write(m_steps.planFile, planText(m_planned));

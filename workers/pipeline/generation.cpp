@@ -48,10 +48,10 @@ StageResult Generation::prepare()
     options.stoppedTypes = typesOfStoppedInstances(m_run);
     Result<RecordStore> store = m_run.takeRecords();
     if (!store)
-        return m_run.fail(store.error().message);
+        return m_run.fail(store.error());
     m_records = std::make_unique<RecordStore>(std::move(*store));
     if (const Result<void> read = m_run.reloadRecords(); !read)
-        return m_run.fail(read.error().message);
+        return m_run.fail(read.error());
     drawAliases(options);
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, options);
     for (const Diagnostic &diagnostic : std::as_const(m_run.emission.diagnostics)) {
@@ -138,7 +138,7 @@ StageResult Generation::write()
     m_records.reset();
     if (!written) {
         m_run.runner->end(write, 1, clock.elapsed(), written.error().message);
-        return m_run.fail(written.error().message);
+        return m_run.fail(written.error());
     }
     if (m_request.isSpeculative())
         written->clear(); // no file of the project has changed

@@ -124,7 +124,7 @@ StageResult takeOverLeftovers(RunContext &run)
                             run.target.environment);
     });
     if (!untracked)
-        return named.isEmpty() ? StageResult::Done : run.report(untracked.error().message);
+        return named.isEmpty() ? StageResult::Done : run.report(untracked.error());
     for (const operations::Untracked &found : *untracked) {
         const bool isInstance = found.item.kind == aws::instancesKind;
         const bool isAdopted = request.adopted.contains(found.id);
@@ -143,12 +143,15 @@ StageResult takeOverLeftovers(RunContext &run)
         if (!leftover)
             return run.report(run.conceal(leftover.error().message));
         run.leftovers.insert(found.item, *leftover);
-        run.note((leftover->isDiscarded ? tr("%1, which a killed apply left for %2, is replaced.")
+        run.note(Notice::LeftoverTaken,
+                 (leftover->isDiscarded ? tr("%1, which a killed apply left for %2, is replaced.")
                                         : tr("%1, which a killed apply left, becomes %2."))
-                     .arg(found.id, lifecycle::describeItem(found.item)));
+                     .arg(found.id, lifecycle::describeItem(found.item)),
+                 {.item = found.item});
     }
     if (!named.isEmpty())
-        run.note(tr("warning: these are not left over from a killed apply, so they stay as they are: %1")
+        run.note(Notice::LeftoverIgnored,
+                 tr("warning: these are not left over from a killed apply, so they stay as they are: %1")
                      .arg(named.join(u", "_s)));
     return StageResult::Done;
 }
@@ -179,8 +182,10 @@ void takeOverBackupPolicies(RunContext &run)
                 [&](const cloud::AwsClient &client) { return cloud::backupPoliciesOf(client, role, names); });
         });
         if (!ids && !run.stopped())
-            run.note(tr("Not checked: whether %1 has a backup policy already. Cause: %2")
-                         .arg(names.join(u", "_s), ids.error().message));
+            run.note(Notice::LeftoversUnchecked,
+                     tr("Not checked: whether %1 has a backup policy already. Cause: %2")
+                         .arg(names.join(u", "_s), ids.error().message),
+                     {.arguments = {{u"cause"_s, ids.error().message}}});
         for (const QString &name : ids ? ids->keys() : QStringList())
             run.leftovers[{aws::storagesKind, name}].parts.insert(part, ids->value(name));
     }

@@ -19,11 +19,12 @@ QString describeLock(const QString &root, const StateLock &lock)
 
 events::Blocked lockBlock(const QString &root, const StateLock &lock)
 {
-    return {u"locked"_s,
-            describeLock(root, lock) + u' ' +
-                tr("Wait for that run. If it was killed, run again with --release-lock %1.").arg(lock.id),
-            {gate::Remedy::runAgain(tr("That run was killed: release its lock"),
-                                    {u"--release-lock"_s, lock.id})}};
+    return {
+        u"locked"_s,
+        describeLock(root, lock) + u' ' +
+            tr("Wait for that run. If it was killed, run again with --release-lock %1.").arg(lock.id),
+        {gate::Remedy::runAgain(tr("That run was killed: release its lock"), {u"--release-lock"_s, lock.id})},
+        describeLock(tr("this project"), lock) + u' ' + tr("Wait for that run, unless it was killed.")};
 }
 
 StageResult releaseLeftLocks(RunContext &run, ApplyRecorder &recorder)

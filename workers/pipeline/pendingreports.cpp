@@ -37,10 +37,13 @@ void reportRemaining(const RunContext &context)
             : LaunchScripts();
     const review::PendingChanges pending = pendingIn(context, scripts);
     for (const QString &sentence : scripts.problems)
-        context.note(sentence);
+        context.note(Notice::InstanceUnread, sentence);
     // A plan has these in its summary, and an apply in what is left.
-    for (const QString &sentence : pending.insideNotes())
-        context.sendNote({.text = sentence, .isDetail = !context.plannedRoots.isEmpty()});
+    for (const QString &sentence : pending.insideNotes()) {
+        events::Note note = events::makeNote(Notice::PendingInside, sentence);
+        note.isDetail = !context.plannedRoots.isEmpty();
+        context.sendNote(note);
+    }
     if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
         return;
     review::ApplyProgress progress = context.progress;
@@ -48,13 +51,15 @@ void reportRemaining(const RunContext &context)
     const events::Remaining remaining = review::remainingOf(pending, context.tree.meta, progress);
     // A plan may have held more than the list, such as the repair of a change made in AWS.
     const bool isComplete =
-        !progress.hasFailed && !context.hasUnconfirmedSetting && scripts.problems.isEmpty() &&
-        std::ranges::all_of(context.plannedRoots,
-                            [&](const QString &root) { return progress.roots.contains(root); });
+        !progress.hasFailed && std::ranges::all_of(context.plannedRoots, [&](const QString &root) {
+            return progress.roots.contains(root);
+        });
     if (remaining.isEmpty() && !isComplete)
         return;
-    context.events.send(remaining);
-    for (const QString &line : review::ChangeText::conclusion(remaining))
+    // An empty list tells readers of the events that everything is in effect.
+    if (!remaining.isEmpty() || events::meaningOf(context.notes) == events::Note::Meaning::Nothing)
+        context.events.send(remaining);
+    for (const QString &line : review::ChangeText::conclusion(remaining, context.notes))
         context.console.detail(line);
 }
 

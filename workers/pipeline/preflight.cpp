@@ -6,6 +6,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/gate/receipts.h"
 #include "core/lifecycle/instanceupdates.h"
@@ -101,6 +102,16 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
     });
 }
 
+void warnOfShortfall(const RunContext &context, const live::Shortfall &shortfall)
+{
+    Advice advice = shortfall.advice;
+    if (shortfall.needsBootstrap())
+        advice.remedies.append(Remedies::prepareAccount());
+    const bool isCertain = shortfall.needsBootstrap() && shortfall.kind != live::Shortfall::Kind::RouteToSsm;
+    context.warn(isCertain ? Notice::AccountOutdated : Notice::AccountDoubtful, shortfall.message,
+                 {.advice = advice});
+}
+
 // Empty if the instance can stay stopped.
 QString reasonToStart(const RunContext &context, const lifecycle::Root &root, const model::Instance &instance)
 {
@@ -138,13 +149,16 @@ StageResult checkStoppedInstances(RunContext &context)
         const QString reason = root != roots.end() && context.isStopped.value(instance.name)
                                    ? reasonToStart(context, *root, instance)
                                    : QString();
-        if (!reason.isEmpty() && !context.request.applies())
-            context.note(tr("warning: %1").arg(reason));
-        else if (!reason.isEmpty())
-            result = context.block(
-                {u"stopped"_s,
-                 reason,
-                 {gate::Remedy::command(tr("Start %1").arg(instance.name), {u"start"_s, instance.name})}});
+        if (reason.isEmpty())
+            continue;
+        const Advice advice{tr("Instance %1 is stopped, and must run for this change of its storages. Start "
+                               "it, and review again.")
+                                .arg(instance.name),
+                            {Remedies::start(instance.name)}};
+        if (context.request.applies())
+            result = context.block({u"stopped"_s, reason, advice.remedies, advice.sentence});
+        else
+            context.warn(Notice::WouldBlock, reason, {.item = instance.ref(), .advice = advice});
     }
     return result;
 }
@@ -167,16 +181,14 @@ StageResult surveyAccount(RunContext &context)
             readinessOf(context, *runtime,
                         std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context))));
         for (const live::Shortfall &shortfall : readiness.shortfalls) {
-            if (shortfall.kind == live::Shortfall::Kind::ForeignRole ||
-                shortfall.kind == live::Shortfall::Kind::Budget)
-                context.hasUnconfirmedSetting = true;
             if (shortfall.stopsEveryPlan() || (launches && !shortfall.isWarning))
                 blocking.append(shortfall);
             else
-                context.note(tr("warning: %1").arg(shortfall.message));
+                warnOfShortfall(context, shortfall);
         }
         if (!readiness.unchecked.isEmpty())
-            context.note(tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s)));
+            context.note(Notice::AccountUnchecked,
+                         tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s)));
     }
     return std::ranges::any_of(blocking, &live::Shortfall::stopsEveryPlan) ? checkReadiness(context)
                                                                            : StageResult::Done;
@@ -192,19 +204,19 @@ StageResult checkReadiness(RunContext &context)
     if (blocking.isEmpty())
         return StageResult::Done;
     QStringList lines{tr("The account is not ready, so nothing was changed.")};
-    for (const live::Shortfall &shortfall : std::as_const(blocking))
+    QStringList sentences;
+    for (const live::Shortfall &shortfall : blocking) {
         lines.append(context.conceal(shortfall.message));
-    QList<gate::Remedy> remedies;
-    if (std::ranges::any_of(blocking, &live::Shortfall::needsBootstrap)) {
-        remedies.append({gate::Remedy::Kind::Bootstrap, {u"bootstrap"_s}, tr("Prepare the account")});
-        // Without credentials, an offer to run it now could only fail.
-        context.needsBootstrap = !context.accounts.values().contains(QString());
+        sentences.append(context.conceal(shortfall.advice.sentenceOr(shortfall.message)));
     }
+    QList<gate::Remedy> remedies;
+    if (std::ranges::any_of(blocking, &live::Shortfall::needsBootstrap))
+        remedies.append(Remedies::prepareAccount());
     if (std::ranges::none_of(blocking, &live::Shortfall::stopsEveryPlan)) {
         lines.append(tr("If this check is wrong for your account, pass --no-readiness-check."));
         remedies.append({gate::Remedy::Kind::RunAgain, {u"--no-readiness-check"_s}, tr("Continue anyway")});
     }
-    return context.block({u"account"_s, lines.join(u'\n'), remedies});
+    return context.block({u"account"_s, lines.join(u'\n'), remedies, sentences.join(u'\n')});
 }
 
 QMap<QString, QString> typesOfStoppedInstances(RunContext &context)

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/projectroot.h"
 
+#include "core/aws/addresses.h"
 #include "core/base/commandhint.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/base/tofustate.h"
 #include "core/desk/failurecause.h"
 #include "core/events/codec.h"
@@ -144,13 +146,17 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     m_context.plannedTerms.roots.insert(reviewKey(m_context, m_steps.parent.id), terms);
     if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
         m_context.note(
+            Notice::UnencryptedRoot,
             tr("These instances have an unencrypted root volume: %1. `%2` launches a new instance with an"
                " encrypted one; the files on the old one are lost.")
                 .arg(names.join(u", "_s),
-                     commandHint({u"replace"_s, names.size() == 1 ? names.first() : u"NAME"_s})));
-    for (const QString &note :
-         checks().backupNotes() + operations::foreignTagNotes(m_gatedPlan, m_context.tree.meta))
-        m_context.note(note);
+                     commandHint({u"replace"_s, names.size() == 1 ? names.first() : u"NAME"_s})),
+            {.arguments = {{u"instances"_s, names.join(u", "_s)}},
+             .advice = {{}, {Remedies::replace(names.first())}}});
+    for (const events::Note &note : checks().backupNotes())
+        m_context.sendNote(note);
+    for (const QString &note : operations::foreignTagNotes(m_gatedPlan, m_context.tree.meta))
+        m_context.note(Notice::ForeignTags, note);
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
         blocks = duplicates();
@@ -170,9 +176,11 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             m_gate.sideEffects.isEmpty() ? QString() : m_recorder.backend().leaseProblem();
         !problem.isEmpty())
         m_context.note(
+            Notice::NoLease,
             tr("No lease keeps other runs out while the side effects of %1 are carried out. The plan "
                "is checked again immediately before each. Cause: %2")
-                .arg(name(), problem));
+                .arg(name(), problem),
+            {.arguments = {{u"cause"_s, problem}}});
     return blocks + claimed;
 }
 
@@ -217,9 +225,17 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
     if (const std::optional<StateLock> lock = StateLock::in(log);
         lock && m_recorder.backend().isShared() && !m_root.location.startsWith("local:"_L1))
         m_context.block(lockBlock(name(), *lock));
-    for (const auto &error : desk::FailureCause::errorsIn(log))
-        m_context.progress.failures.insert(moduleCallOf(error.address),
-                                           tr("That failed: %1").arg(error.advice()));
+    for (const auto &error : desk::FailureCause::errorsIn(log)) {
+        const QString module = moduleCallOf(error.address);
+        const QList<events::PendingItem> &pending = m_context.forecast.items;
+        const auto failed = std::ranges::find(
+            pending, module, [](const events::PendingItem &one) { return aws::moduleAddress(one.ref()); });
+        if (failed != pending.end())
+            m_context.progress.failures.insert(
+                module, {.id = u"apply.failed"_s,
+                         .message = tr("That failed: %1").arg(error.text(failed->name)),
+                         .advice = error.advice(failed->name)});
+    }
     const QString item = m_pass.itemOf(step);
     // After another side effect, the generated files may no longer describe what is left to do.
     if (item.isEmpty() || m_outcome || m_context.stopped() || m_pass.hasDone(StepKind::Transition))

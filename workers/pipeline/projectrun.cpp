@@ -4,6 +4,7 @@
 
 #include "core/base/commandhint.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
 #include "core/operations/drifttext.h"
@@ -38,7 +39,7 @@ namespace {
 
 StageResult failUnless(RunContext &run, const auto &result)
 {
-    return result ? StageResult::Done : run.fail(result.error().message);
+    return result ? StageResult::Done : run.fail(result.error());
 }
 
 StageResult copyModules(RunContext &run)
@@ -47,7 +48,8 @@ StageResult copyModules(RunContext &run)
         return StageResult::Done;
     const Result<void> copied = copyImpliedModules(*run.tree.configuration, run.request.keepsMetaState());
     if (copied && !run.request.isSpeculative())
-        run.note(tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
+        run.note(Notice::ModulesCopied,
+                 tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
     return failUnless(run, copied);
 }
 
@@ -55,7 +57,7 @@ StageResult installTool(RunContext &run)
 {
     if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment());
         !usable && run.request.plans())
-        return run.report(usable.error().message);
+        return run.report(usable.error());
     return run.request.noTool ? StageResult::Done
                               : failUnless(run, tools::installOpenTofuIfNeeded(*run.tree.configuration));
 }
@@ -77,7 +79,7 @@ void noteExceededBudget(const RunContext &run)
         return;
     const cost::Estimate estimate = cost::estimate(configuration, run.tree.meta, cloud::cachedPrices());
     if (estimate.isOverBudget())
-        run.note(cost::CostText::budgetWarning(estimate));
+        run.note(Notice::OverBudget, cost::CostText::budgetWarning(estimate));
 }
 
 } // namespace
@@ -189,7 +191,7 @@ StageResult ProjectRun::connectTarget()
     Result<TargetEnvironment> target =
         prepareTarget(m_request.root, m_request.target, m_run.tree, m_request.plans());
     if (!target)
-        return m_run.fail(target.error().message);
+        return m_run.fail(target.error());
     m_run.target = *target;
     m_run.target.environment.insert(QString(runVariable), m_run.id);
     if (m_request.isSpeculative())
@@ -197,9 +199,11 @@ StageResult ProjectRun::connectTarget()
     m_run.console.say(m_request.isDryRun() ? m_run.target.description + u"; "_s + tr("dry run, not contacted")
                                            : m_run.target.description);
     if (!findSandboxRecords(m_request.root).sandbox.isEmpty())
-        m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version "
-                             "wrote. Move them with `%1`.")
-                              .arg(commandHint({u"sandbox"_s, u"move-records"_s})));
+        m_run.note(Notice::OldSandboxRecords,
+                   tr("warning: meta-state has records that sandbox runs of an older version "
+                      "wrote. Move them with `%1`.")
+                       .arg(commandHint({u"sandbox"_s, u"move-records"_s})),
+                   {.advice = {{}, {Remedies::moveSandboxRecords()}}});
     // This emission only names the root modules. The one that is written follows the recovery.
     if (m_request.plans())
         m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
@@ -253,7 +257,8 @@ StageResult ProjectRun::validate()
             m_run.console.detail(u"validation: "_s + formatDiagnostic(forConsole(diagnostic)));
         } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1 ||
                    diagnostic.id == "config.not-generated"_L1 || diagnostic.id == "builder.unknown-type"_L1) {
-            m_run.note(diagnostic.message);
+            m_run.note(Notice::Validation, diagnostic.message,
+                       {.arguments = {{u"rule"_s, diagnostic.id}}, .advice = diagnostic.advice});
         }
     }
     const qsizetype errors = m_run.summary.validationErrors.size();
@@ -307,7 +312,7 @@ StageResult ProjectRun::runRoots()
                                                : tr("The gate was not passed in lifecycle %1").arg(name));
         }
     }
-    return ok ? StageResult::Done : m_run.fail({});
+    return ok ? StageResult::Done : m_run.fail(QString());
 }
 
 void ProjectRun::listCommands(const QString &lifecycle) const

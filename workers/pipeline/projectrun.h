@@ -21,8 +21,6 @@ public:
     void stop();
     /// Why the run failed.
     const QString &error() const { return m_run.error; }
-    /// Whether the run was blocked for something that `bootstrap` creates.
-    bool needsBootstrap() const { return m_run.needsBootstrap; }
     const lifecycle::Summary &summary() const { return m_run.summary; }
 
 private:

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/cost/costtext.h"
 #include "core/lifecycle/revocations.h"
 #include "core/meta/resources.h"
@@ -40,7 +41,7 @@ void RemovalReview::findProofs()
     if (const auto undone = lifecycle::undoneRevocations(*m_run.emitted, m_run.tree.meta); !undone.isEmpty())
         m_run.proofs.insert(process::aside([&] { return m_evidence.prove(m_run.tree, undone); }));
     if (const QString &problem = m_evidence.history().problem(); !problem.isEmpty())
-        m_run.note(problem);
+        m_run.note(Notice::HistoryUnread, problem);
     saveSightings();
 }
 
@@ -49,13 +50,13 @@ void RemovalReview::saveSightings() const
     if (m_run.request.keepsMetaState() || m_run.request.isSpeculative())
         return;
     if (const Result<void> saved = m_evidence.save(m_run.tree.meta); !saved)
-        m_run.console.say(tr("warning: %1").arg(saved.error().message));
+        m_run.warn(Notice::NotRecorded, saved.error().message);
 }
 
 void RemovalReview::saveRevocations() const
 {
     if (const Result<void> saved = m_evidence.saveRevocations(m_run.tree); !saved)
-        m_run.console.say(tr("warning: %1").arg(saved.error().message));
+        m_run.warn(Notice::NotRecorded, saved.error().message);
 }
 
 void RemovalReview::askForNames()
@@ -166,21 +167,25 @@ StageResult RemovalReview::confirmShutdown()
     }
     for (const QString &name : meta.launchParams.keys()) {
         if (meta::Resources(meta).find(aws::instancesKind, name).retained)
-            m_run.note(tr("Instance '%1' is no longer managed, so it stays, with its storages and what "
+            m_run.note(Notice::InstanceRetained,
+                       tr("Instance '%1' is no longer managed, so it stays, with its storages and what "
                           "`bootstrap` created. To include it, first run `%2` and apply.")
-                           .arg(name, commandHint({u"undelete"_s, u"instance"_s, name})));
+                           .arg(name, commandHint({u"undelete"_s, u"instance"_s, name})),
+                       {.item = {aws::instancesKind, name},
+                        .advice = {{}, {Remedies::undelete(aws::instancesKind, name)}}});
     }
     for (const meta::BuildRecord &build : meta.lineage) {
         if (!build.raw[u"external"_s].boolean())
-            m_run.note(tr("The AMI %1 of image '%2' will be deleted, unless it is released or in use.")
+            m_run.note(Notice::Removal,
+                       tr("The AMI %1 of image '%2' will be deleted, unless it is released or in use.")
                            .arg(build.buildId, build.series));
     }
     const cost::Estimate saved = cost::estimateApplied(*m_run.emitted, meta, cloud::cachedPrices(), deleted);
     if (m_run.request.asksForNames && !saved.items.isEmpty())
-        m_run.sendNote({.text = tr("What will be deleted has an estimated cost of %1. Snapshots that are "
-                                   "kept are still billed.")
-                                    .arg(cost::CostText::amount(saved)),
-                        .isDetail = true});
+        m_run.noteDetail(Notice::Removal,
+                         tr("What will be deleted has an estimated cost of %1. Snapshots that are "
+                            "kept are still billed.")
+                             .arg(cost::CostText::amount(saved)));
     const QString &id = m_run.emitted->settings.id;
     if (!m_run.request.asksForNames ||
         m_run.askForName(events::Ask::shutdown, tr("Type the project's name, %1, to shut it down:").arg(id),

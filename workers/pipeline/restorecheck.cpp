@@ -75,8 +75,10 @@ StageResult restoreAllVolumes(RunContext &run)
           (run.request.asksForNames && run.askForName(u"restore-volumes"_s, prompt, u"yes"_s))))
         return StageResult::Done;
     for (const QString &name : std::as_const(names))
-        run.note(tr("Storage '%1' is restored from snapshot %2, which is kept.")
-                     .arg(name, meta::Resources(run.tree.meta).find(aws::storagesKind, name).snapshot.id));
+        run.note(Notice::RestoredFromSnapshot,
+                 tr("Storage '%1' is restored from snapshot %2, which is kept.")
+                     .arg(name, meta::Resources(run.tree.meta).find(aws::storagesKind, name).snapshot.id),
+                 {.item = {aws::storagesKind, name}});
     return run.require(run.changeRecord(meta::file::storageState,
                                         [&] { return withArchives(run.tree.meta, names, run.id); }));
 }

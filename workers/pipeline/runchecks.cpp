@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
@@ -48,7 +49,7 @@ StageResult recordMoves(RunContext &context)
         return StageResult::Done;
     const Result<RecordStore> store = context.takeRecords();
     if (!store)
-        return context.fail(store.error().message);
+        return context.fail(store.error());
     const config::Configuration &configuration = *context.emitted;
     Result<void> moved = context.reloadRecords().and_then([&] {
         return writeMoves(context, *store, lifecycle::declaredMoves(configuration, context.tree.meta));
@@ -57,7 +58,7 @@ StageResult recordMoves(RunContext &context)
         moved = writeMoves(
             context, *store,
             lifecycle::reviewIntent(configuration, context.tree.meta, context.options()).likelyMoves);
-    return moved ? StageResult::Done : context.fail(moved.error().message);
+    return moved ? StageResult::Done : context.fail(moved.error());
 }
 
 StageResult checkAccounts(RunContext &context)
@@ -69,7 +70,7 @@ StageResult checkAccounts(RunContext &context)
     events::TargetChecked target{targetName(context.request.target), context.target.description, {}};
     for (const auto &[runtime, roots] : rootsByRuntime.asKeyValueRange()) {
         if (const Result<void> checked = context.checkAccount(runtime, roots); !checked)
-            return context.report(checked.error().message);
+            return context.report(checked.error());
         target.accounts.append({context.conceal(context.accounts.value(runtime)), runtime});
     }
     context.events.send(target);
@@ -83,7 +84,7 @@ StageResult recoverApplies(RunContext &context)
         if (const StageResult released = releaseLeftLocks(context, recorder); released != StageResult::Done)
             return released;
         if (const Result<void> recovered = recorder.recover(); !recovered)
-            return context.report(recovered.error().message);
+            return context.report(recovered.error());
     }
     return StageResult::Done;
 }
@@ -102,7 +103,7 @@ StageResult checkBackends(RunContext &context)
     if (const Result<void> read =
             store.and_then([&](const RecordStore &) { return context.reloadRecords(); });
         !read)
-        return context.fail(read.error().message);
+        return context.fail(read.error());
     context.sharedRecords = process::aside([&] {
         update.compute(context.tree, context.id, context.request.sync);
         return update.records();
@@ -114,25 +115,30 @@ StageResult checkBackends(RunContext &context)
          !lifecycle::deployedItems(context.tree.meta).isEmpty()))
         return context.report(context.conceal(update.problems.join(u'\n')));
     for (const QString &problem : std::as_const(update.problems))
-        context.console.say(tr("warning: %1").arg(context.conceal(problem)));
+        context.warn(Notice::BackendUnread, context.conceal(problem));
     if (!update.blocks.isEmpty()) {
+        const QString sentence = update.blocks.join(u'\n') + u'\n' +
+                                 tr("Get your colleagues' changes. If that does not help, update the "
+                                    "meta-state, which changes no resource.");
         update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
                                 "`%1`, which changes no resource.")
                                  .arg(commandHint({u"state"_s, u"sync"_s})));
         context.isBehind = true;
         return context.block({u"behind"_s,
                               update.blocks.join(u'\n'),
-                              {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}}});
+                              {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}},
+                              sentence});
     }
     const Result<void> written =
         update.write([&](const lifecycle::RecordFiles &files) { return context.writeRecords(*store, files); })
             .and_then([&] { return context.reloadRecords(); });
     if (!written)
-        return context.report(written.error().message);
+        return context.report(written.error());
     if (!update.reports.isEmpty())
-        context.note(update.reports.join(u'\n') + u'\n' +
-                     (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
-                                                      : tr("meta-state is now up to date.")));
+        context.note(Notice::MetaStateUpdated,
+                     update.reports.join(u'\n') + u'\n' +
+                         (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
+                                                          : tr("meta-state is now up to date.")));
     return StageResult::Done;
 }
 
@@ -170,23 +176,30 @@ bool isTerminated(const RunContext &context, const lifecycle::RemovalDecision &r
 events::Note removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal)
 {
     const QString &name = removal.item.name;
+    const auto alreadyGone = [&](const QString &text) {
+        return events::makeNote(Notice::AlreadyGone, text, {.item = removal.item});
+    };
     if (removal.item.kind == aws::instancesKind && isTerminated(context, removal))
-        return {tr("The instance '%1' (%2) is already terminated, so no snapshot is taken.")
-                    .arg(name, removal.id)};
+        return alreadyGone(tr("The instance '%1' (%2) is already terminated, so no snapshot is taken.")
+                               .arg(name, removal.id));
     if (removal.item.kind != "storages"_L1 ||
-        !process::aside([&] { return isVolumeLost(context.tree, name); }).value_or(false))
-        return {.text = lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal),
-                .isDetail = true};
+        !process::aside([&] { return isVolumeLost(context.tree, name); }).value_or(false)) {
+        events::Note note = events::makeNote(
+            Notice::Removal, lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal),
+            {.item = removal.item});
+        note.isDetail = true;
+        return note;
+    }
     const Result<QList<StorageSnapshot>> snapshots =
         process::aside([&] { return listSnapshots(context.tree, name); });
     const QString gone = tr("The volume of storage '%1' (%2) is already gone, so no snapshot is taken.")
                              .arg(name, removal.id) +
                          u' ';
     if (!snapshots)
-        return {gone + snapshots.error().message};
-    return {gone + (snapshots->isEmpty()
-                        ? tr("It has no snapshot.")
-                        : tr("Its newest snapshot is %1.").arg(snapshots->first().snapshot.id))};
+        return alreadyGone(gone + snapshots.error().message);
+    return alreadyGone(gone + (snapshots->isEmpty()
+                                   ? tr("It has no snapshot.")
+                                   : tr("Its newest snapshot is %1.").arg(snapshots->first().snapshot.id)));
 }
 
 StageResult checkIntent(RunContext &context)
@@ -201,7 +214,8 @@ StageResult checkIntent(RunContext &context)
             std::ranges::any_of(block.items, std::bind_front(&RunContext::covers, &context)))
             result = context.blockFor(block);
         else
-            context.console.say(tr("warning: %1").arg(block.message));
+            context.warn(Notice::WouldBlock, block.message,
+                         {.item = block.items.value(0), .advice = {block.sentence, block.remedies}});
     }
     context.removals = review.removals;
     if (result != StageResult::Done || !context.request.plans() || context.request.isShutdown)
@@ -225,8 +239,10 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
                                                     inputs.environment);
                             });
     if (!untracked) {
-        inputs.session.note(tr("%1 was not checked for resources that an interrupted apply left: %2")
-                                .arg(inputs.root.name, untracked.error().message));
+        inputs.session.note(Notice::LeftoversUnchecked,
+                            tr("%1 was not checked for resources that an interrupted apply left: %2")
+                                .arg(inputs.root.name, untracked.error().message),
+                            {.arguments = {{u"cause"_s, untracked.error().message}}});
         return {};
     }
     QList<gate::Block> blocks;
@@ -255,6 +271,7 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
         });
     if (!exists)
         inputs.session.note(
+            Notice::RoleUnchecked,
             tr("Whether the role %1 exists was not checked: %2").arg(role, exists.error().message));
     if (exists.value_or(true))
         return {};
@@ -265,9 +282,12 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
                      message.arg(change.address, role, commandHint({u"bootstrap"_s})),
                      change.address,
                      {},
-                     {{gate::Remedy::Kind::Bootstrap, {u"bootstrap"_s}, tr("Prepare the account")}}}};
+                     {Remedies::prepareAccount()},
+                     tr("Backups or schedules need the role %1, which does not exist yet.").arg(role)}};
     }
-    inputs.session.note(tr("warning: %1").arg(message.arg(users.first().address, role)));
+    inputs.session.warn(Notice::RoleMissing,
+                        message.arg(users.first().address, role, commandHint({u"bootstrap"_s})),
+                        {.arguments = {{u"role"_s, role}}, .advice = {{}, {Remedies::prepareAccount()}}});
     return {};
 }
 

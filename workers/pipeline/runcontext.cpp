@@ -3,7 +3,9 @@
 #include "workers/pipeline/runcontext.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/stockimage.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/moves.h"
 #include "core/stateless/stamping.h"
@@ -21,6 +23,19 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
+namespace {
+
+// Only this program's own requests can find the AMI of a stock image.
+bool needsFirstImage(const RunContext &run, const QString &runtime)
+{
+    return !run.request.isShutdown && run.tree.meta.lineage.isEmpty() &&
+           std::ranges::any_of(run.emitted->instances, [&](const model::Instance &instance) {
+               const model::Image *image = run.emitted->image(instance.image);
+               return run.covers(instance.ref()) && image && aws::stockImageOf(*run.emitted, *image, runtime);
+           });
+}
+
+} // namespace
 
 lifecycle::RunOptions RunContext::options() const
 {
@@ -135,12 +150,20 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
             u"account.wrong"_s,
             tr("The credentials of runtime '%1' switched to another AWS account after the plan. Plan again.")
                 .arg(runtime));
-    if (!account && !accounts.contains(runtime))
-        console.say(tr("warning: cannot confirm the AWS account of runtime '%1': %2")
-                        .arg(runtime, account.error().message) +
-                    u'\n' +
-                    tr("To sign in, run `%1`. Without an account, add --target sandbox.")
-                        .arg(commandHint({u"sign-in"_s, u"PROFILE"_s})));
+    if (!account && !accounts.contains(runtime)) {
+        const Remedy signIn = Remedies::signIn(declared->credentials.profileName);
+        warn(Notice::AccountUnconfirmed,
+             tr("cannot confirm the AWS account of runtime '%1': %2").arg(runtime, account.error().message) +
+                 u'\n' +
+                 tr("To sign in, run `%1`. Without an account, add --target sandbox.")
+                     .arg(commandHint(signIn.arguments)),
+             {.arguments = {{u"cause"_s, account.error().message}}, .advice = {{}, {signIn}}});
+        // Otherwise the provider may still find credentials that this program cannot, such as an instance
+        // role.
+        if (lacksCredentials(account.error()) && needsFirstImage(*this, runtime))
+            return failureWith(account.error().id,
+                               tr("You are not signed in to AWS, so nothing was planned."), {{}, {signIn}});
+    }
     accounts.insert(runtime, account.value_or(QString()));
     return {};
 }

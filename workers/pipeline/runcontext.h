@@ -52,16 +52,16 @@ struct RunContext : RunSession
     review::ApplyProgress progress;
     std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
     QList<live::Shortfall> shortfalls;                          ///< those that block the run
-    bool hasUnconfirmedSetting = false;            ///< a warning has named `access` or the budget
+    QMap<QString, QString> typesInAws;             ///< by instance, where that is not the applied one
     QMap<model::ItemRef, aws::Leftover> leftovers; ///< those that it takes over
     bool followsKilledApply = false;
     bool hasRevoked = false;
-    bool needsBootstrap = false; ///< that is why the run was blocked, and it could run now
-    bool isBehind = false;       ///< likewise; then no tracked file is changed, so that the user can pull
+    bool isBehind = false; ///< that is why the run was blocked; then no tracked file is changed, so that the
+                           ///< user can pull
 
     StageResult blockFor(const lifecycle::Block &why)
     {
-        return block({why.reason, why.message, why.remedies});
+        return block({why.reason, why.message, why.remedies, why.sentence});
     }
     /// Whether the run includes the lifecycle of a storage or an instance.
     bool covers(const model::ItemRef &item) const;

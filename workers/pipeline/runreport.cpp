@@ -65,7 +65,7 @@ StageResult commitRun(RunContext &run)
     const QString &generated = run.emitted->settings.generationDirectory;
     if (run.opened) {
         if (const auto clean = files::guardPlaintext(run.request.root, generated, run.opened->hidden); !clean)
-            return run.fail(clean.error().message);
+            return run.fail(clean.error());
     }
     QStringList body;
     for (const auto &[name, outcome] : run.summary.apply.asKeyValueRange())
@@ -75,7 +75,7 @@ StageResult commitRun(RunContext &run)
     const Result<CommitAnswer> answer = commitFolders(
         {run.request.root, folders, run.folder->path(), message, QProcessEnvironment::systemEnvironment()});
     if (!answer)
-        return run.fail(answer.error().message);
+        return run.fail(answer.error());
     std::ranges::for_each(answer->notes, run.console.say);
     if (!answer->commit.isEmpty() && committedConfiguration(run.tree).isEmpty())
         run.console.say(tr("warning: the configuration has uncommitted changes, which --commit does not "

@@ -73,7 +73,7 @@ public:
             {},
             {{m_session.conceal(inputs->account), m_runtime.name, m_session.conceal(m_runtime.region)}}});
         for (const QString &note : inputs->notes)
-            m_session.note(note);
+            m_session.note(Notice::Preparation, note);
         QDir().mkpath(m_folder);
         QLockFile lock(m_folder + u"/bootstrap.lock"_s);
         lock.setStaleLockTime(0);
@@ -327,6 +327,7 @@ private:
         if (changes && groups.removeAll(m_removedGroup) > 0) {
             if (m_request.isShutdown)
                 m_session.note(
+                    Notice::Preparation,
                     tr("Before you deploy this project again, remove %1 from addl_security_groups in %2.")
                         .arg(m_removedGroup, m_runtime.file));
             else if (const Result<void> saved = saveClientGroups(groups); !saved)
@@ -448,7 +449,8 @@ private:
         if (!saved)
             return failure(saved.error().id, tr("Add %1 to addl_security_groups in %2 yourself: %3")
                                                  .arg(*group, m_runtime.file, saved.error().message));
-        m_session.note(tr("Added %1 to addl_security_groups in %2.").arg(*group, m_runtime.file));
+        m_session.note(Notice::Preparation,
+                       tr("Added %1 to addl_security_groups in %2.").arg(*group, m_runtime.file));
         return {};
     }
 

@@ -56,7 +56,7 @@ void BootstrapRootRun::readGateResult(const process::Outcome &outcome)
 QList<gate::Block> BootstrapRootRun::reviewPlan()
 {
     for (const QString &note : operations::foreignTagNotes(m_gatedPlan))
-        m_session.note(note);
+        m_session.note(Notice::ForeignTags, note);
     const QString address = u"module.bootstrap.aws_iam_role_policy_attachment.access"_s;
     const QString rule = u"policy"_s;
     QStringList policies;

@@ -4,6 +4,7 @@
 
 #include "core/aws/place.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/meta/applied.h"
 #include "workers/cloud/accounts.h"
 #include "workers/runs/say.h"
@@ -22,19 +23,26 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
                               const QStringList &roots, const Result<live::CallerIdentity> &identity)
 {
     const auto &opened = tree.configuration->opened;
-    const auto wrong = [&](const QString &cause) {
+    const auto wrong = [&](const QString &cause, const QString &sentence) {
         const QString message =
             cause + u' ' +
             (tree.target == Target::Sandbox
                  ? tr("Restore account_id, or start over with `%1`.")
                        .arg(commandHint({u"sandbox"_s, u"reset"_s}))
                  : tr("Sign in to the right account, or correct the runtime's profile_name or account_id."));
-        return failure(u"account.wrong"_s, opened ? opened->conceal(message) : message);
+        const auto hidden = [&](const QString &text) { return opened ? opened->conceal(text) : text; };
+        return failureWith(
+            u"account.wrong"_s, hidden(message),
+            {hidden(sentence),
+             {tree.target == Target::Sandbox ? Remedies::resetSandbox() : Remedies::signIn()}});
     };
+    const QString elsewhere =
+        tr("This project belongs to AWS account %1, but you are signed in to account %2.");
     if (identity && !runtime.accountId.isEmpty() && identity->account != runtime.accountId)
         return wrong(tr("Wrong AWS account: runtime '%1' declares account %2, but the credentials belong to "
                         "account %3.")
-                         .arg(runtime.name, runtime.accountId, identity->account));
+                         .arg(runtime.name, runtime.accountId, identity->account),
+                     elsewhere.arg(runtime.accountId, identity->account));
 
     // Without an answer from STS, the provider still enforces the declared account.
     const QString account = identity ? identity->account : runtime.accountId;
@@ -47,10 +55,13 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
         if (!identity)
             return wrong(
                 tr("Cannot confirm that the credentials belong to account %1, where '%2' was applied: %3.")
-                    .arg(recorded, root, identity.error().message));
+                    .arg(recorded, root, identity.error().message),
+                tr("It could not be confirmed that you are signed in to AWS account %1: %2.")
+                    .arg(recorded, identity.error().message));
         return wrong(
             tr("Wrong AWS account: '%1' was applied in account %2, but the credentials belong to account %3.")
-                .arg(root, recorded, account));
+                .arg(root, recorded, account),
+            elsewhere.arg(recorded, account));
     }
     if (!identity)
         return std::unexpected(identity.error());

@@ -190,7 +190,7 @@ void RootRun::finishStep(const process::Outcome &outcome)
         m_gate.root = name();
     }
     if (const Result<void> done = afterStep(step, outcome); !done) {
-        m_session.report(done.error().message);
+        m_session.report(done.error());
         setStatus(Status::Failed);
     }
     if (reviews && m_status == Status::Ok && !m_gate.passed())
@@ -217,7 +217,7 @@ void RootRun::close()
     if (m_next == m_steps.steps.size() && m_status == Status::Ok && !m_session.settings.stopsAtGate())
         m_session.events.send(events::Progress{m_steps.parent.id, m_next, m_next, {}});
     if (const Result<void> recorded = record(); !recorded) {
-        m_session.report(recorded.error().message);
+        m_session.report(recorded.error());
         setStatus(Status::Failed);
     }
     if (m_status == Status::Skipped)
@@ -306,7 +306,7 @@ RootRun::Status RootRun::approve()
     }
     const Result<void> current = checkStillCurrent();
     if (!current)
-        m_session.report(current.error().message);
+        m_session.report(current.error());
     return current ? Status::Ok : Status::Failed;
 }
 

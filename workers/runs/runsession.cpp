@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/runsession.h"
 
+#include "core/base/remedies.h"
 #include "core/terraform/gated.h"
 #include "workers/files/diskfiles.h"
 #include "workers/process/bundle.h"
@@ -34,7 +35,7 @@ int RunSession::finish(int exitCode, const QString &summaryError, const QString 
     const events::RunVerdict verdict = exitCode == 0 ? Ok : stopped() ? Stopped : blocked ? Refused : Failed;
     events.send(events::RunFinished{verdict, exitCode, verdict == Failed && declined && !stepFailed,
                                     clock.elapsed(), summaryError.isEmpty() ? conceal(error) : summaryError,
-                                    conceal(error), summaryPath});
+                                    conceal(error), summaryPath, concealAdvice(advice)});
     return exitCode;
 }
 
@@ -61,6 +62,19 @@ StageResult RunSession::report(const QString &message)
 {
     console.say(errorPrefix + message);
     return fail(message);
+}
+
+StageResult RunSession::fail(const Error &cause)
+{
+    if (error.isEmpty())
+        advice = adviceOf(cause);
+    return fail(cause.message);
+}
+
+StageResult RunSession::report(const Error &cause)
+{
+    console.say(errorPrefix + cause.message);
+    return fail(cause);
 }
 
 StageResult RunSession::block(const events::Blocked &reason)
@@ -90,9 +104,32 @@ bool RunSession::askForName(const QString &question, const QString &prompt, cons
     return matches;
 }
 
+Advice RunSession::concealAdvice(Advice clear) const
+{
+    clear.sentence = conceal(clear.sentence);
+    // A command does not work with a hidden argument.
+    clear.remedies.removeIf([this](const Remedy &remedy) {
+        const QString words = remedy.title + u' ' + remedy.arguments.join(u' ');
+        return conceal(words) != words;
+    });
+    return clear;
+}
+
+void RunSession::noteDetail(Notice kind, const QString &text, const events::NoticeFacts &facts) const
+{
+    events::Note detail = events::makeNote(kind, text, facts);
+    detail.isDetail = true;
+    sendNote(detail);
+}
+
 void RunSession::sendNote(events::Note note) const
 {
     note.text = conceal(note.text);
+    note.item.name = conceal(note.item.name);
+    note.advice = concealAdvice(note.advice);
+    for (QString &value : note.arguments)
+        value = conceal(value);
+    notes.append(note);
     note.isDetail ? console.detail(note.text) : console.say(note.text);
     events.send(note);
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/events/notices.h"
 #include "workers/runs/answers.h"
 #include "workers/runs/steps.h"
 #include "workers/runs/tree.h"
@@ -9,6 +10,8 @@
 #include <QElapsedTimer>
 
 namespace csis::runs {
+
+using events::Notice;
 
 /// How a run talks to whoever started it.
 struct Channels
@@ -40,6 +43,9 @@ struct RunSession : Channels
     bool declined = false;
     bool stepFailed = false;
     QElapsedTimer clock;
+    Advice advice; ///< for `error`
+    mutable QList<events::Note>
+        notes; ///< those that were sent; they decide whether the run is a full success
 
     /// Sends `run-started`. `id` and `opened` must be set.
     void start(RunFolder runFolder, events::RunStarted started);
@@ -51,12 +57,14 @@ struct RunSession : Channels
 
     /// Keeps the first error.
     StageResult fail(const QString &message);
+    StageResult fail(const Error &cause);
     /// Prints the error, too.
     StageResult report(const QString &message);
+    StageResult report(const Error &cause);
     /// Reports the error, if there is one.
     StageResult require(const Result<void> &result)
     {
-        return result ? StageResult::Done : report(result.error().message);
+        return result ? StageResult::Done : report(result.error());
     }
     /// Reports that the run needs a decision from the user.
     StageResult block(const events::Blocked &reason);
@@ -65,10 +73,18 @@ struct RunSession : Channels
     /// Shows `prompt`, and returns whether the user types `name`.
     bool askForName(const QString &question, const QString &prompt, const QString &name) const;
     /// Prints a line that the review also shows, without decrypted values.
-    void note(const QString &text) const { sendNote({text}); }
+    void note(Notice kind, const QString &text, const events::NoticeFacts &facts = {}) const
+    {
+        sendNote(events::makeNote(kind, text, facts));
+    }
+    void warn(Notice kind, const QString &text, const events::NoticeFacts &facts = {}) const
+    {
+        sendNote(events::makeWarning(kind, text, facts));
+    }
+    /// The same for what the summary says in short.
+    void noteDetail(Notice kind, const QString &text, const events::NoticeFacts &facts = {}) const;
     void sendNote(events::Note note) const;
-    /// The same for something that has happened, which is no reason to ask for another approval.
-    void noteResult(const QString &text) const { sendNote({text, true}); }
+    Advice concealAdvice(Advice clear) const;
     QString conceal(const QString &text) const { return opened ? opened->conceal(text) : text; }
 };
 

@@ -340,7 +340,8 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
         }
     }
     const int code = engine.emplace(request, std::move(*tree), started, channels).run();
-    needsBootstrap = engine->needsBootstrap();
+    // Without credentials, an offer to run it now could only fail.
+    needsBootstrap = code != 0 && review.review().needsPreparation() && !review.review().accounts.isEmpty();
 
     if (code == 0)
         review.showNextStep(applyArguments(arguments, global));

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+
+#include <QCoreApplication>
+
+namespace csis {
+
+/// The values of Remedy::task. A command without one only edits the project's files.
+namespace task {
+inline constexpr QLatin1StringView start{"start"};
+inline constexpr QLatin1StringView replace{"replace"};
+inline constexpr QLatin1StringView move{"move"};
+inline constexpr QLatin1StringView upgradeImage{"upgrade-image"};
+inline constexpr QLatin1StringView signIn{"sign-in"};
+inline constexpr QLatin1StringView sync{"sync"};
+inline constexpr QLatin1StringView upgradeModules{"upgrade-modules"};
+inline constexpr QLatin1StringView resetSandbox{"reset-sandbox"};
+inline constexpr QLatin1StringView moveSandboxRecords{"move-sandbox-records"};
+inline constexpr QLatin1StringView show{"show"}; ///< it changes nothing, and its output is the point
+} // namespace task
+
+/// The remedies that several messages offer. A word in capitals is a value that the user must choose.
+class Remedies
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::Remedies)
+
+public:
+    static Remedy start(const QString &instance);
+    static Remedy replace(const QString &instance);
+    static Remedy move(const QString &instance);
+    static Remedy upgradeImage(const QString &instance);
+    static Remedy bootMessages(const QString &instance);
+    /// `kind` is "instances" or "storages".
+    static Remedy remove(const QString &kind, const QString &name);
+    static Remedy undelete(const QString &kind, const QString &name);
+    static Remedy signIn(const QString &profile = {});
+    static Remedy prepareAccount();
+    static Remedy rolePolicies();
+    static Remedy sync();
+    static Remedy upgradeModules();
+    static Remedy resetSandbox();
+    static Remedy moveSandboxRecords();
+};
+
+/// Whether the error means that there are no usable AWS credentials.
+bool lacksCredentials(const Error &error);
+/// The error's own advice, or else what helps against errors of its kind.
+Advice adviceOf(const Error &error);
+/// Replaces the backticks around code by quotation marks, for a view that has only plain text.
+QString withoutCodeMarks(QString sentence);
+
+} // namespace csis

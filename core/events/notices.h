@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/events/events.h"
+
+namespace csis::events {
+
+/// Every kind of note. Its row in notices.cpp gives its ID and what it means for the result of the run.
+enum class Notice {
+    ModulesCopied,
+    OldSandboxRecords,
+    OverBudget,
+    Validation,
+    WouldBlock,
+    AccountUnconfirmed,
+    AccountUnchecked,
+    AccountDoubtful,
+    AccountOutdated,
+    RoleUnchecked,
+    RoleMissing,
+    BackendUnread,
+    MetaStateUpdated,
+    NotRecorded,
+    HistoryUnread,
+    NoLease,
+    LeftoverTaken,
+    LeftoverIgnored,
+    LeftoversUnchecked,
+    Removal,
+    AlreadyGone,
+    InstanceRetained,
+    RestoredFromSnapshot,
+    BackupsFailing,
+    BackupsExpireEarlier,
+    ForeignTags,
+    UnencryptedRoot,
+    PendingInside,
+    InstanceUnread,
+    ProtectionNotSet,
+    WillRevoke,
+    Revoked,
+    RevocationDeferred,
+    OktaChanged,
+    OktaSimulated,
+    OktaUnchecked,
+    OktaNotDone,
+    Builds,
+    BakeLeftovers,
+    Estate,
+    Preparation,
+};
+
+/// What a note is about.
+struct NoticeFacts
+{
+    model::ItemRef item = {};
+    QMap<QString, QString> arguments = {};
+    Advice advice = {}; ///< a sentence here takes the place of the kind's own
+};
+
+/// `text` is what a terminal and a pipe print.
+Note makeNote(Notice kind, const QString &text, const NoticeFacts &facts = {});
+/// The same with "warning:" before the printed text.
+Note makeWarning(Notice kind, const QString &text, const NoticeFacts &facts = {});
+QList<Notice> allNotices();
+
+/// The most serious meaning among the notes.
+Note::Meaning meaningOf(const QList<Note> &notes);
+
+} // namespace csis::events
