@@ -3,7 +3,9 @@
 #include "app/cli/summaryview.h"
 
 #include "app/cli/console.h"
+#include "core/base/commandhint.h"
 #include "core/desk/changesummary.h"
+#include "core/desk/gatetext.h"
 #include "core/desk/reviewtext.h"
 
 #include <algorithm>
@@ -71,20 +73,54 @@ QStringList SummaryView::itemLines(const desk::Review &review)
     return lines;
 }
 
+QStringList SummaryView::rowLines(const desk::Review &review)
+{
+    using enum desk::ChangeRow::State;
+    QStringList lines;
+    for (const desk::ChangeRow &row : review.rows) {
+        if (row.state == Done || row.state == Running ||
+            (m_omitsDeletions && row.verb == review::Verb::Delete))
+            continue;
+        QStringList below;
+        for (const review::ChangeLine &line : row.lines)
+            below.append(line.text);
+        below.append(row.advice);
+        for (const desk::Remedy &remedy : row.remedies) {
+            if (remedy.kind == Remedy::Kind::Command)
+                below.append(u"%1: `%2`"_s.arg(remedy.title, commandHint(remedy.arguments)));
+        }
+        below.removeIf(
+            [&](const QString &text) { return text.isEmpty() || m_shownLines.contains(row.title + text); });
+        if (below.isEmpty() && m_shown.contains({row.item, false}))
+            continue;
+        m_shown.insert({row.item, false});
+        lines.append(desk::ReviewText::heading(row));
+        for (const QString &text : std::as_const(below)) {
+            m_shownLines.insert(row.title + text);
+            lines.append(u"  "_s + text);
+        }
+    }
+    return lines;
+}
+
 void SummaryView::show(const desk::Review &review)
 {
     m_shown.clear();
+    m_shownLines.clear();
     showNews(review);
 }
 
 void SummaryView::showNews(const desk::Review &review)
 {
     const bool isFirst = m_shown.isEmpty();
-    QStringList lines =
-        review.kind == events::RunKind::Bootstrap ? bootstrapLines(review) : itemLines(review);
+    QStringList lines = review.kind == events::RunKind::Bootstrap ? bootstrapLines(review)
+                        : m_isForPerson                           ? rowLines(review)
+                                                                  : itemLines(review);
     if (lines.isEmpty() && isFirst == m_shown.isEmpty())
         return;
     if (isFirst) {
+        if (m_isForPerson)
+            lines += review.commonChanges;
         lines += review.access;
         for (const events::Note &note : review.notices) {
             if (!m_view.hasSaid(note.text) && !note.isDetail)
@@ -95,6 +131,8 @@ void SummaryView::showNews(const desk::Review &review)
             priced.priceSources.clear();
         if (!m_omitsDeletions)
             lines.append(desk::ReviewText::costSummary(priced));
+        if (m_isForPerson && !m_omitsDeletions)
+            lines.append(desk::GateText::result(review));
         lines.removeAll(QString());
     }
     if (lines.isEmpty())

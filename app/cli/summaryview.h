@@ -12,7 +12,8 @@ namespace csis::cli {
 class SummaryView
 {
 public:
-    explicit SummaryView(TerminalView &view) : m_view(view) {}
+    /// A person gets the rows that Studio shows, and a pipe one line for each item.
+    SummaryView(TerminalView &view, bool isForPerson) : m_view(view), m_isForPerson(isForPerson) {}
 
     void show(const desk::Review &review);
     /// After the first call, only what a later plan has added.
@@ -22,8 +23,11 @@ public:
 
 private:
     QStringList itemLines(const desk::Review &review);
+    QStringList rowLines(const desk::Review &review);
 
     TerminalView &m_view;
+    bool m_isForPerson;
+    QSet<QString> m_shownLines; ///< each after the title of its row
     bool m_omitsDeletions = false;
     QSet<std::pair<model::ItemRef, bool>> m_shown; ///< with whether its plan held more than was pending
 };

@@ -24,7 +24,7 @@ QStringList unappliedIn(const desk::Review &review)
     QStringList titles;
     for (const desk::SummaryLine &line : review.summary) {
         if (!line.applied && line.isApplicable)
-            titles.append(desk::ReviewText::item(line.item));
+            titles.append(desk::ReviewText::item(line.item, review.isSingleFile));
     }
     for (const ItemRow &row : itemRowsOf(review))
         titles.append(row.title);
@@ -132,6 +132,9 @@ void TerminalReview::askToApply(const events::Ask &question)
         m_console.answers.approveNext();
         return;
     }
+    if (const QStringList news = m_approval ? m_approval->news(question, now) : QStringList();
+        !news.isEmpty())
+        m_view.message((QStringList{tr("New since your approval:")} + news).join(u"\n  "_s), Color::Yellow);
     m_summary.show(now);
     m_approval.reset();
     if (!::isatty(STDIN_FILENO)) {

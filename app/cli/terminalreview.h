@@ -57,7 +57,7 @@ private:
     bool m_isLive;
     bool m_isShown;
     TerminalView m_view{m_isLive};
-    SummaryView m_summary{m_view};
+    SummaryView m_summary{m_view, m_isLive};
     desk::ReviewBuilder m_builder;
     events::Account m_account;
     QHash<QString, events::Step> m_steps;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/cli/itemrows.h"
+#include "core/desk/itemrows.h"
 #include "core/events/events.h"
 
 #include <QElapsedTimer>
@@ -11,6 +11,8 @@
 #include <QMutex>
 
 namespace csis::cli {
+
+using desk::ItemRow;
 
 /// Shows the progress of a run to a person: one status line while it works, and one line for each finished
 /// item.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/approval.h"
 
+#include "core/desk/reviewtext.h"
 #include "core/desk/unlistedchanges.h"
 #include "core/gate/datalesstypes.h"
 
@@ -71,15 +72,19 @@ bool areSharedChangesExpected(const QList<ExpectedItem> &forecast, ItemChanges p
 
 bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &planned)
 {
-    if (planned.isExposed || planned.isAdopted || planned.blocked)
+    const auto expected = std::ranges::find_if(forecast, [&](const ExpectedItem &one) {
+        return one.root == planned.root && one.ref() == planned.item;
+    });
+    const bool isImplied = expected != forecast.end() && !planned.exposures.isEmpty() &&
+                           std::ranges::all_of(planned.exposures, [&](const QString &rule) {
+                               return isImpliedExposure(rule, *expected);
+                           });
+    if ((planned.isExposed && !isImplied) || planned.isAdopted || planned.blocked)
         return false;
     if (!planned.destroysData && planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())
         return true;
     if (planned.item.kind.isEmpty())
         return areSharedChangesExpected(forecast, planned);
-    const auto expected = std::ranges::find_if(forecast, [&](const ExpectedItem &one) {
-        return one.root == planned.root && one.ref() == planned.item;
-    });
     if (expected == forecast.end())
         return false;
     constexpr double cent = 0.01;
@@ -115,6 +120,36 @@ bool Approval::cover(const events::Ask &question, const Review &now)
            std::ranges::all_of(now.warnings(),
                                [this](const QString &one) { return m_shown.warnings().contains(one); }) &&
            std::ranges::all_of(items, std::bind_front(isExpected, *m_shown.expected));
+}
+
+QStringList Approval::news(const events::Ask &question, const Review &now) const
+{
+    QStringList lines;
+    const QList<events::PendingItem> expected = m_shown.expected.value_or(QList<events::PendingItem>());
+    for (const ItemChanges &planned : now.items) {
+        const auto row = std::ranges::find(now.rows, planned.item, &ChangeRow::item);
+        if (planned.root != question.root || planned.applied || row == now.rows.end() ||
+            isExpected(expected, planned))
+            continue;
+        const auto shown = std::ranges::find(m_shown.rows, planned.item, &ChangeRow::item);
+        const bool isNew = shown == m_shown.rows.end();
+        const qsizetype before = lines.size();
+        if (isNew || ReviewText::heading(*shown) != ReviewText::heading(*row))
+            lines.append(ReviewText::heading(*row));
+        for (const review::ChangeLine &line : row->lines) {
+            if (isNew || !shown->lines.contains(line))
+                lines.append(u"%1: %2"_s.arg(row->title, line.text));
+        }
+        if (lines.size() == before)
+            lines.append(
+                ReviewText::tr("%1: its plan differs in details from what you approved.").arg(row->title));
+    }
+    const QStringList warnings = m_shown.warnings();
+    for (const events::Note &note : now.notices) {
+        if (!warnings.contains(note.text))
+            lines.append(note.advice.sentenceOr(note.text));
+    }
+    return lines;
 }
 
 } // namespace csis::desk

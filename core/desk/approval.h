@@ -19,6 +19,8 @@ public:
     /// Whether the plan that `question` is about needs no new approval. `now` must have its plan details.
     /// Each root module is covered once at most.
     bool cover(const events::Ask &question, const Review &now);
+    /// What that plan has beyond the approved review, in sentences.
+    QStringList news(const events::Ask &question, const Review &now) const;
 
 private:
     Review m_shown;

@@ -40,36 +40,6 @@ QString terminatedFirst()
 
 } // namespace
 
-QStringList ChangeSummary::creationPhrases(const Expected &expected)
-{
-    QStringList phrases;
-    if (expected.type == "efs"_L1)
-        phrases.append(tr("shared folder"));
-    else if (expected.type == "s3"_L1)
-        phrases.append(tr("bucket"));
-    for (const SettingChange &setting : expected.settings) {
-        const QString &key = setting.key;
-        const QString &after = setting.after;
-        if (key == "size"_L1)
-            phrases.append(tr("%1 GiB volume").arg(after));
-        else if (key == "snapshot_id"_L1)
-            phrases.append(tr("restored from %1").arg(after));
-        else if (key == "backup"_L1)
-            phrases.append(tr("with backups"));
-        else if (key == "image"_L1)
-            phrases.append(tr("image %1").arg(after));
-        else if (key == "internet"_L1)
-            phrases.append(tr("internet access"));
-        else
-            phrases.append(after);
-    }
-    if (expected.startsEmpty)
-        phrases.append(tr("empty"));
-    if (!expected.attached.isEmpty())
-        phrases.append(tr("mounts %1").arg(ChangeText::names(expected.attached)));
-    return phrases;
-}
-
 QString ChangeSummary::irreversiblePart(const SummaryLine &line, bool keepsSnapshot,
                                         const QList<SettingChange> &settings)
 {
@@ -107,7 +77,7 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
     }
     const bool isNew = expected.action == Expected::Action::Create;
     if (planned.action == ReviewAction::Create && isNew)
-        phrases = creationPhrases(expected);
+        phrases = ChangeText::creationPhrases(expected);
     else if (planned.action == ReviewAction::Forget)
         phrases.append(tr("it stays in AWS, and is still billed"));
     else if (planned.action < ReviewAction::Forget && !planned.destroysData)
@@ -148,7 +118,7 @@ SummaryLine ChangeSummary::expectedLine(const Expected &expected)
                      .isPlanned = false,
                      .advice = ChangeText::advice(expected),
                      .isApplicable = review::isApplicable(expected)};
-    line.text = line.action == ReviewAction::Create ? creationPhrases(expected).join(u", "_s)
+    line.text = line.action == ReviewAction::Create ? ChangeText::creationPhrases(expected).join(u", "_s)
                                                     : ChangeText::phrases(expected).join(u"; "_s);
     if (line.action == ReviewAction::Replace && expected.kind == "instances"_L1)
         line.text += (line.text.isEmpty() ? QString() : u"; "_s) + terminatedFirst();
@@ -221,7 +191,8 @@ void ChangeSummary::addTo(Review &review, const events::Forecast &forecast)
     for (auto &[change, instances] : access) {
         instances.sort();
         const QString sentence = accessSentence(change.second, instances);
-        review.access.append(change.first ? tr("Not while it is stopped: %1").arg(sentence) : sentence);
+        review.access.append(
+            change.first ? tr("When %1 starts: %2").arg(ChangeText::names(instances), sentence) : sentence);
     }
 }
 

@@ -8,8 +8,9 @@
 
 namespace csis::desk {
 
-/// Puts a project's whole change into one line for each item. A plan decides the action and the cost. The
-/// pending changes give the keys and values, and whatever the plan holds beyond them is added.
+/// Puts a project's whole change into one line for each item, as pipes and JSON have it. A plan decides the
+/// action and the cost. The pending changes give the keys and values, and whatever the plan holds beyond them
+/// is added.
 class ChangeSummary
 {
     Q_DECLARE_TR_FUNCTIONS(csis::desk::ChangeSummary)
@@ -27,7 +28,7 @@ private:
 
     static SummaryLine plannedLine(const ItemChanges &planned, const Expected &expected);
     static SummaryLine expectedLine(const Expected &expected);
-    static QStringList creationPhrases(const Expected &expected);
+
     static QString irreversiblePart(const SummaryLine &line, bool keepsSnapshot,
                                     const QList<SettingChange> &settings);
     static QString accessSentence(const AccessChange &change, const QStringList &instances);

@@ -83,24 +83,33 @@ QList<FailureCause::ResourceError> FailureCause::errorsIn(const QString &output)
     return errors;
 }
 
-void FailureCause::explain(RunBlock &block, const QString &errorOutput, const GateReview &names)
+QList<RunBlock> FailureCause::explain(const RunBlock &failure, const QString &errorOutput,
+                                      const GateReview &names)
 {
-    const ResourceError error = errorsIn(errorOutput).value(0);
-    const model::ItemRef item = names.itemAt(error.address, {});
-    const schema::Kind *kind = model::itemKind(item.kind);
-    if (!kind)
-        return;
-    const schema::Field *field = kind->field(rejectedKey(item.kind, error.message));
-    block.item = item;
-    block.title =
-        field ? tr("%1 failed because of “%2” (%3)").arg(ReviewText::item(item), field->label(), field->name)
-              : tr("%1 failed").arg(ReviewText::item(item));
-    block.advice.append(error.text(item.name));
-    block.remedies.append({{gate::Remedy::Kind::EditItem, {}, tr("Edit %1").arg(item.name)},
-                           item,
-                           {},
-                           field ? QStringList{field->name} : QStringList()});
-    block.remedies.append(Remedy{{gate::Remedy::Kind::RunAgain, {}, tr("Plan again")}});
+    QList<RunBlock> blocks;
+    for (const ResourceError &error : errorsIn(errorOutput)) {
+        const model::ItemRef item = names.itemAt(error.address, {});
+        const schema::Kind *kind = model::itemKind(item.kind);
+        if (!kind || std::ranges::contains(blocks, item, &RunBlock::item))
+            continue;
+        RunBlock &block = blocks.emplace_back(failure);
+        const schema::Field *field = kind->field(rejectedKey(item.kind, error.message));
+        block.item = item;
+        block.heading = block.title = field ? tr("%1 failed because of “%2” (%3)")
+                                                  .arg(ReviewText::item(item), field->label(), field->name)
+                                            : tr("%1 failed").arg(ReviewText::item(item));
+        block.advice.append(error.text(item.name));
+        block.remedies.append({{gate::Remedy::Kind::EditItem, {}, tr("Edit %1").arg(item.name)},
+                               item,
+                               {},
+                               field ? QStringList{field->name} : QStringList()});
+        const Advice advice = error.advice(item.name);
+        block.sentences = {advice.sentence};
+        for (const csis::Remedy &remedy : advice.remedies)
+            block.remedies.append({remedy, item});
+        block.remedies.append(Remedy{{gate::Remedy::Kind::RunAgain, {}, tr("Plan again")}});
+    }
+    return blocks.isEmpty() ? QList{failure} : blocks;
 }
 
 } // namespace csis::desk

@@ -25,8 +25,9 @@ public:
     };
 
     static QList<ResourceError> errorsIn(const QString &output);
-    /// Rewrites the block of a failed step, if `errorOutput` names a resource of an instance or a storage.
-    static void explain(RunBlock &block, const QString &errorOutput, const GateReview &names);
+    /// The block of a failed step, once for each instance or storage whose resource `errorOutput` names.
+    static QList<RunBlock> explain(const RunBlock &failure, const QString &errorOutput,
+                                   const GateReview &names);
 };
 
 } // namespace csis::desk

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
+#include "core/desk/gatetext.h"
 
 #include <QRegularExpression>
 
@@ -26,14 +27,6 @@ std::optional<ReviewAction> reviewActionOf(const gate::Change &change)
     if (change.isImported)
         return ReviewAction::Import;
     return change.previousAddress.isEmpty() ? std::nullopt : std::optional(ReviewAction::Move);
-}
-
-// The resource that is the storage or instance itself, unlike an attachment or a policy.
-bool holdsData(const gate::Change &change)
-{
-    static const QStringList types{u"aws_ebs_volume"_s, u"aws_efs_file_system"_s, u"aws_s3_bucket"_s,
-                                   u"aws_instance"_s};
-    return types.contains(change.type);
 }
 
 // A replacement is half done after its first operation.
@@ -75,6 +68,8 @@ void GateReview::addConsequences(ItemChanges &item, const events::Change &change
     const bool isStateless = m_kind == events::RunKind::Stateless;
     item.blocked |= change.sanction == gate::Sanction::Refused;
     item.destroysData |= change.destroys() && (isStateless || holdsData(change));
+    if (change.destroys() || change.lossClass() >= gate::LossClass::Exposure)
+        item.findings.append(change);
     if (!change.declaredBy.isEmpty())
         item.notes.append(tr("Allowed by the gate: %1").arg(change.declaredBy));
     if (!change.previousAddress.isEmpty())
@@ -86,6 +81,8 @@ void GateReview::addConsequences(ItemChanges &item, const events::Change &change
         item.destroysData |= loss.lossClass == gate::LossClass::Loss;
         (loss.rule == "import"_L1 ? item.isAdopted : item.isExposed) |=
             loss.lossClass == gate::LossClass::Exposure;
+        if (loss.lossClass == gate::LossClass::Exposure && loss.rule != "import"_L1)
+            item.exposures.append(loss.rule);
         item.widensAccess |= loss.lossClass == gate::LossClass::Exposure && isStateless;
         // An outage rule compares old and new values, which says little about a resource that is re-created.
         if (action != ReviewAction::Replace || loss.lossClass != gate::LossClass::Outage)
@@ -165,23 +162,32 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
                        ? tr("The gate blocked the plan of %1").arg(gate.root)
                        : tr("The gate could not evaluate the plan of %1").arg(gate.root),
                    gate::messagesOf(gate.blocks)};
+    shown.rule = gate.rule;
+    const bool isProject = m_kind == events::RunKind::Project;
+    if (isProject)
+        shown.heading = gate.verdict == gate::Outcome::Refused ? tr("Why it is blocked")
+                                                               : tr("The gate could not evaluate the plan");
     for (const events::Change &change : gate.changes)
         shown.advice.append(adviceFor(change, itemAt(change.address, gate.root)));
     QSet<QString> offered;
     QSet<QString> destroyed;
     for (const gate::Block &block : gate.blocks) {
         // A project has no option that allows a destroy, so allowing its consequences would not help.
-        if (m_kind == events::RunKind::Project && block.rule == "destroy"_L1)
+        if (isProject && block.rule == "destroy"_L1)
             destroyed.insert(block.address);
         else if (destroyed.contains(block.address))
             continue;
         shown.advice.append(adviceFor(block));
         const model::ItemRef item =
             block.rule == "check"_L1 ? model::ItemRef{{}, block.address} : itemAt(block.address, gate.root);
+        const auto change = std::ranges::find(gate.changes, block.address, &events::Change::address);
+        if (isProject)
+            shown.sentences.append(GateText::cause(block,
+                                                   change == gate.changes.end() ? events::Change() : *change,
+                                                   itemAt(block.address, gate.root)));
         for (const gate::Remedy &one : block.remedies) {
             Remedy remedy = remedyFor(one, block, item);
-            if (const auto change = std::ranges::find(gate.changes, block.address, &events::Change::address);
-                one.kind == gate::Remedy::Kind::EditItem && change != gate.changes.end())
+            if (one.kind == gate::Remedy::Kind::EditItem && change != gate.changes.end())
                 remedy.attributes = change->replacePaths;
             const QString key = remedy.title + remedy.arguments.join(u' ');
             if (one.kind != gate::Remedy::Kind::Move && !offered.contains(key))
@@ -190,6 +196,7 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
         }
     }
     shown.advice.removeDuplicates();
+    shown.sentences.removeDuplicates();
     shown.advice.removeAll(QString());
     return shown;
 }
@@ -203,9 +210,7 @@ QString GateReview::adviceFor(const events::Change &change, const model::ItemRef
         change.replacePaths.isEmpty())
         return change.explanation;
     // The gate's own explanation also lists allow rules, none of which can let this replacement pass.
-    return tr("AWS cannot change `%1` in place, so storage %2 would be re-created empty. "
-              "Revert the edit, or declare a new storage and copy the data to it.")
-        .arg(change.replacePaths.join(u", "_s), item.name);
+    return GateText::cause({u"destroy"_s, {}}, change, item);
 }
 
 QString GateReview::adviceFor(const gate::Block &block)
@@ -225,10 +230,14 @@ Remedy GateReview::remedyFor(const gate::Remedy &remedy, const gate::Block &bloc
 {
     using enum gate::Remedy::Kind;
     const auto titled = [&](const QString &title) {
-        return Remedy{{remedy.kind, remedy.arguments, title}, item};
+        Remedy shown{remedy, item};
+        shown.title = title;
+        return shown;
     };
     switch (remedy.kind) {
     case AllowChange:
+        if (item.kind.isEmpty() && block.rule != "check"_L1)
+            return titled(tr("Allow this change (%1)").arg(block.arguments[u"allow"_s]));
         return titled(tr("Allow this change: %1 (%2)").arg(item.name, block.arguments[u"allow"_s]));
     case AllowDestroy:
         return titled(tr("Allow destroying %1").arg(item.name));

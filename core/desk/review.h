@@ -5,6 +5,7 @@
 #include "core/cost/plancost.h"
 #include "core/events/notices.h"
 #include "core/model/item.h"
+#include "core/review/rowtext.h"
 
 #include <QDateTime>
 #include <QMap>
@@ -43,8 +44,10 @@ struct ItemChanges
     bool applied = false;
     cost::Difference cost = {};
     QList<events::EffectKind> effects = {};
-    bool isAdopted = false; ///< it exists in AWS, and enters the state
-    bool isExposed = false; ///< the gate found that it widens access, even if that is allowed
+    bool isAdopted = false;              ///< it exists in AWS, and enters the state
+    bool isExposed = false;              ///< the gate found that it widens access, even if that is allowed
+    QStringList exposures = {};          ///< the rules that found it
+    QList<events::Change> findings = {}; ///< the changes that the gate had to allow or block
 
     qsizetype finishedResources() const
     {
@@ -60,6 +63,7 @@ struct Remedy : gate::Remedy
     model::ItemRef item = {};
     QString storage = {};        ///< the storage to unmount from `item`
     QStringList attributes = {}; ///< those that force the replacement which an edit would avoid
+    QString value = {};          ///< if set, the edit writes it under the first of `attributes`
     friend bool operator==(const Remedy &, const Remedy &) = default;
 };
 
@@ -71,9 +75,40 @@ struct RunBlock
     QStringList advice = {};
     QList<Remedy> remedies = {};
     model::ItemRef item = {}; ///< the one that a step failed on, if that is known
+    QString rule = {};
+    // The same for Studio, where it is known in other words than a terminal's.
+    QString heading = {};
+    QStringList sentences = {};
+    QString step = {}; ///< the one that failed
 };
 
-/// What a run does to one item, in the user's words.
+/// One item of a run, from the click to the result.
+struct ChangeRow
+{
+    enum class State { Waiting, Planned, Running, Done, Blocked, Failed, NotApplied, Left };
+
+    model::ItemRef item;
+    QString title;
+    review::Verb verb = review::Verb::Update;
+    QString description = {}; ///< the main settings of a new item
+    QList<review::ChangeLine> lines = {};
+    cost::Difference cost = {};
+    bool isApplicable = true; ///< the run does at least a part of it
+    State state = State::Waiting;
+    QString status = {}; ///< the state in words
+    QString result = {}; ///< its ID and address, once it is applied
+    QString advice = {}; ///< why it is not done
+    QList<Remedy> remedies = {};
+
+    bool operator==(const ChangeRow &) const = default;
+    review::ChangeLine::Weight weight() const
+    {
+        return lines.isEmpty() ? review::ChangeLine::Weight::Routine
+                               : std::ranges::max_element(lines, {}, &review::ChangeLine::weight)->weight;
+    }
+};
+
+/// What a run does to one item, as pipes and JSON have it.
 struct SummaryLine
 {
     model::ItemRef item;
@@ -152,7 +187,11 @@ struct Review
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
     std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
 
-    bool isUntouched = false; ///< the run certainly changed nothing
+    bool isUntouched = false;   ///< the run certainly changed nothing
+    bool isSingleFile = false;  ///< its user has never seen the names of its root modules
+    QList<ChangeRow> rows = {}; ///< of a project or of `bootstrap`; their order never changes during a run
+    QStringList commonChanges = {}; ///< those of many rows, which are named only once
+    QStringList news = {};          ///< what a second question has that was not approved
 
     /// The printed texts of the notices.
     QStringList warnings() const

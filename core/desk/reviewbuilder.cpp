@@ -3,6 +3,8 @@
 #include "core/desk/reviewbuilder.h"
 
 #include "core/base/plainmessage.h"
+#include "core/config/singlefileloader.h"
+#include "core/desk/changerows.h"
 #include "core/desk/changesummary.h"
 #include "core/desk/failurecause.h"
 #include "core/review/changetext.h"
@@ -27,6 +29,26 @@ QString withoutColours(QString text)
 {
     static const QRegularExpression decoration(u"\\x1b\\[[0-9;]*m|[╷│╵]"_s);
     return text.remove(decoration).trimmed();
+}
+
+QString failureHeading(const events::Step &step)
+{
+    if (!step.storage.isEmpty())
+        return ReviewBuilder::tr("%1 could not be unmounted from %2").arg(step.storage, step.item);
+    if (!step.item.isEmpty())
+        return ReviewBuilder::tr("A step for %1 failed").arg(step.item);
+    return step.kind <= events::StepKind::Gate || step.kind == events::StepKind::ListEffects
+               ? ReviewBuilder::tr("The plan could not be made")
+               : ReviewBuilder::tr("The apply failed");
+}
+
+void addAdvice(RunBlock &block, const QString &message, const Advice &advice)
+{
+    block.sentences.append(advice.sentenceOr(message));
+    for (const csis::Remedy &remedy : advice.remedies) {
+        if (!block.remedies.contains(Remedy{remedy}))
+            block.remedies.append({remedy});
+    }
 }
 
 } // namespace
@@ -73,6 +95,8 @@ void ReviewBuilder::take(const events::TargetChecked &target)
 void ReviewBuilder::take(const events::Blocked &blocked)
 {
     RunBlock &block = m_blocks.emplace_back(tr("This run needs a decision"), QStringList{blocked.message});
+    block.rule = blocked.reason;
+    block.sentences = {blocked.sentence.isEmpty() ? blocked.message : blocked.sentence};
     for (const gate::Remedy &remedy : blocked.remedies)
         block.remedies.append({remedy});
 }
@@ -105,10 +129,16 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     RunBlock block{tr("Step “%1” of %2 failed with exit code %3").arg(step.title, step.root).arg(exitCode),
                    {finished.reason, withoutColours(output)}};
     block.reasons.removeAll(QString());
-    if (!step.storage.isEmpty())
+    if (!step.storage.isEmpty()) {
+        block.item = {u"instances"_s, step.item};
+        block.sentences = {tr("It stays attached, and the log has the cause. Try again, or unmount it "
+                              "yourself and confirm that.")};
         block.remedies.append(GateReview::unmountRemedy(step.item, step.storage));
-    FailureCause::explain(block, withoutColours(output), m_gates);
-    m_failures.append(block);
+    }
+    block.step = step.id;
+    if (m_started.kind == events::RunKind::Project || m_started.kind == events::RunKind::Bootstrap)
+        block.heading = failureHeading(step);
+    m_failures += FailureCause::explain(block, withoutColours(output), m_gates);
 }
 
 // A bake has one review for all its builds, each of which is a side effect with a step of its own.
@@ -192,6 +222,7 @@ void ReviewBuilder::setPlanDetails(const QString &root, const PlanDetails &detai
 
 void ReviewBuilder::addNames(const config::Configuration &configuration, const meta::MetaState &state)
 {
+    m_isSingleFile = config::isSingleFile(configuration);
     for (const QString &name : state.storageState.keys())
         m_gates.addName(u"storages"_s, name);
     for (const QString &name : state.launchParams.keys() + state.instanceState.keys())
@@ -305,6 +336,12 @@ void ReviewBuilder::addForecast(Review &review) const
             }))
             planned->destroysData = false;
     }
+    for (const events::PendingItem &one : m_forecast->drift) {
+        if (m_roots.value(one.root).gate)
+            continue;
+        expected.removeIf([&](const events::PendingItem &other) { return other.ref() == one.ref(); });
+        expected.append(one);
+    }
 }
 
 void ReviewBuilder::addCosts(Review &review) const
@@ -411,6 +448,20 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
                : Planned;
 }
 
+void ReviewBuilder::addErrors(Review &review) const
+{
+    if (!m_validationErrors.isEmpty()) {
+        RunBlock &block = review.blocks.emplace_back(tr("The configuration has errors"));
+        for (const Diagnostic &error : m_validationErrors) {
+            block.reasons.append(error.message);
+            addAdvice(block, withPlainMessage(error).message, error.advice);
+        }
+    }
+    if (review.status == Review::Status::Failed && review.blocks.isEmpty())
+        addAdvice(review.blocks.emplace_back(tr("The run failed"), QStringList{m_finished->reason}),
+                  m_finished->reason, m_finished->advice);
+}
+
 Review ReviewBuilder::build() const
 {
     Review review{.run = m_run,
@@ -424,8 +475,8 @@ Review ReviewBuilder::build() const
                   .remaining = m_remaining,
 
                   // An unattended apply can revoke access even though it is blocked.
-                  .isUntouched =
-                      !m_hasApproval && (m_started.options.asks() || !m_started.options.applies())};
+                  .isUntouched = !m_hasApproval && (m_started.options.asks() || !m_started.options.applies()),
+                  .isSingleFile = m_isSingleFile};
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         addRoot(review, root);
         if (root.asked)
@@ -460,13 +511,12 @@ Review ReviewBuilder::build() const
     }
     if (review.status != Review::Status::Stopped && (!m_finished || m_finished->exit != 0))
         review.blocks += m_failures;
-    QStringList errors;
-    for (const Diagnostic &error : m_validationErrors)
-        errors.append(error.message);
-    if (!errors.isEmpty())
-        review.blocks.append({tr("The configuration has errors"), errors});
-    if (review.status == Review::Status::Failed && review.blocks.isEmpty())
-        review.blocks.append({tr("The run failed"), {m_finished->reason}});
+    addErrors(review);
+    if (m_remaining && !m_remaining->unchecked.isEmpty())
+        review.notices.append(events::makeNote(events::Notice::SettingsUnknown,
+                                               review::ChangeText::unknown(m_remaining->unchecked)));
+    if (review.kind == events::RunKind::Project || review.kind == events::RunKind::Bootstrap)
+        ChangeRows::addTo(review, m_forecast.value_or(m_expected));
     return review;
 }
 

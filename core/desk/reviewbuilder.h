@@ -18,6 +18,8 @@ public:
     void setPlanDetails(const QString &root, const PlanDetails &details);
     /// Supplies the YAML names of the items.
     void addNames(const config::Configuration &configuration, const meta::MetaState &state);
+    /// The pending changes that Studio knows. They give the rows until the run has sent its own.
+    void expect(const QList<events::PendingItem> &items) { m_expected = {items}; }
     /// Call when the process has exited. It matters if the run never sent `run-finished`, or if the command
     /// went on afterward and `failed`.
     void processEnded(bool stoppedByUser, const QString &errorOutput, bool failed = false);
@@ -56,6 +58,7 @@ private:
     void addEstate(Review &review) const;
     void addForecast(Review &review) const;
     void addCosts(Review &review) const;
+    void addErrors(Review &review) const;
     QStringList rootNotes() const;
     Review::Status statusOf(const Review &review) const;
 
@@ -76,6 +79,8 @@ private:
     QList<Diagnostic> m_validationErrors;
     QList<events::Note> m_notices;
     bool m_hasApproval = false;
+    bool m_isSingleFile = false;
+    events::Forecast m_expected;
     QList<RunBlock> m_blocks;
     QList<RunBlock> m_failures;
 };

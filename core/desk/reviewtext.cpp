@@ -4,7 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
-#include "core/desk/changesummary.h"
+#include "core/desk/gatetext.h"
 #include "core/gate/valuediff.h"
 #include "core/review/changetext.h"
 
@@ -82,6 +82,21 @@ QStringList markdownItem(const ItemChanges &item)
     return parts << u"</details>"_s;
 }
 
+// The keys of the bootstrap module begin with the name in AWS.
+QString bootstrapTitle(const ResourceChange &resource)
+{
+    const QString name = resource.address.section(u'"', 1, 1).section(u' ', 0, 0);
+    if (resource.type.startsWith("aws_iam_"_L1))
+        return ReviewText::tr("Role %1").arg(name);
+    if (resource.type.startsWith("aws_s3_"_L1))
+        return ReviewText::tr("State bucket %1").arg(name);
+    if (resource.type == "aws_vpc_endpoint"_L1)
+        return ReviewText::tr("VPC endpoint for %1").arg(name.isEmpty() ? u"s3"_s : name);
+    if (resource.type == "aws_security_group"_L1)
+        return ReviewText::tr("Security groups");
+    return resource.type == "aws_budgets_budget"_L1 ? ReviewText::tr("Monthly budget") : resource.address;
+}
+
 bool isOnlyUnchecked(const Review &review)
 {
     return events::meaningOf(review.notices) != events::Note::Meaning::NotDone &&
@@ -96,6 +111,52 @@ QString commandText(const Review &review, const QStringList &arguments)
     for (const QString &argument : arguments)
         line += u' ' + shellQuote(argument);
     return review.sandbox ? QString(line + u" --target sandbox"_s) : line;
+}
+
+QStringList remedyLines(const Review &review, const QList<Remedy> &remedies)
+{
+    QStringList lines;
+    for (const Remedy &remedy : remedies) {
+        if (remedy.kind == Remedy::Kind::Command || remedy.kind == Remedy::Kind::Bootstrap)
+            lines.append(remedy.title + u": "_s + commandText(review, remedy.arguments));
+        else if (!remedy.arguments.isEmpty())
+            lines.append(
+                ReviewText::tr("%1: run again with %2").arg(remedy.title, remedy.arguments.join(u' ')));
+    }
+    return lines;
+}
+
+QString markdownRows(const Review &review)
+{
+    QStringList lines;
+    for (const ChangeRow &row : review.rows) {
+        lines.append(u"- %1 · %2"_s.arg(markdownText(ReviewText::heading(row)), markdownText(row.status)));
+        QStringList below;
+        for (const review::ChangeLine &line : row.lines)
+            below.append(line.text);
+        below << row.advice << remedyLines(review, row.remedies);
+        below.removeAll(QString());
+        for (const QString &text : std::as_const(below))
+            lines.append(u"  - "_s + markdownText(text));
+    }
+    return (lines << markdownList(review.commonChanges + review.access)).join(u'\n').trimmed();
+}
+
+QStringList markdownGate(const Review &review)
+{
+    if (GateText::result(review).isEmpty())
+        return {};
+    QStringList parts{u"## "_s + ReviewText::tr("Gate"), markdownText(GateText::result(review)),
+                      markdownList(GateText::findings(review))};
+    for (const events::Gate &gate : review.gates) {
+        if (!gate.record)
+            continue;
+        QStringList lines{gate.root};
+        for (const auto &[label, value] : ReviewText::gateDetails(*gate.record))
+            lines.append(u"  %1: %2"_s.arg(label, value.simplified()));
+        parts.append(markdownBlock(lines.join(u'\n'), u"text"_s));
+    }
+    return parts;
 }
 
 } // namespace
@@ -140,6 +201,10 @@ QString ReviewText::headline(const Review &review)
         return tr("Delete everything?");
     if (review.isOutdated && review.status == Review::Status::AwaitingApproval)
         return tr("Plan is outdated");
+    if (!review.news.isEmpty() && review.status == Review::Status::AwaitingApproval)
+        return tr("One more approval is needed");
+    if (review.needsPreparation())
+        return tr("Prepare the account first");
     if (review.leavesChanges() && isOnlyUnchecked(review))
         return review.status == Review::Status::Applied ? tr("Applied, but not everything was checked")
                                                         : tr("Not everything was checked");
@@ -203,16 +268,6 @@ QString ReviewText::explanation(const Review &review)
     }
 }
 
-QStringList ReviewText::remainingLines(const Review &review)
-{
-    // If nothing was even tried, the summary has the same list.
-    const bool isUntried =
-        (review.status == Review::Status::Blocked || review.status == Review::Status::Cancelled) &&
-        std::ranges::none_of(review.items, &ItemChanges::applied);
-    return review.remaining && !isUntried ? review::ChangeText::conclusion(*review.remaining).sliced(1)
-                                          : QStringList();
-}
-
 QString ReviewText::action(ReviewAction action)
 {
     using enum ReviewAction;
@@ -240,15 +295,35 @@ QString ReviewText::total(ReviewAction action, int count)
     return u"%1 %2"_s.arg(ReviewText::action(action)).arg(count);
 }
 
-QString ReviewText::item(const model::ItemRef &item)
+QString ReviewText::item(const model::ItemRef &item, bool hidesRoot)
 {
     if (item.kind.isEmpty())
-        return tr("Shared resources of %1").arg(item.name);
+        return hidesRoot ? tr("Shared resources") : tr("Shared resources of %1").arg(item.name);
     if (item.kind == resourceKind)
         return item.name;
     if (item.kind == "images"_L1)
         return tr("Image %1").arg(item.name);
     return review::ChangeText::name(item);
+}
+
+QString ReviewText::title(const ItemChanges &changes, const Review &review)
+{
+    return review.kind == events::RunKind::Bootstrap && !changes.resources.isEmpty()
+               ? bootstrapTitle(changes.resources.first())
+               : item(changes.item, review.isSingleFile);
+}
+
+QString ReviewText::verb(const ChangeRow &row)
+{
+    return row.isApplicable ? review::RowText::word(row.verb) : review::RowText::tr("Not in effect");
+}
+
+QString ReviewText::heading(const ChangeRow &row)
+{
+    QString text = u"%1: %2"_s.arg(row.title, verb(row));
+    if (!row.description.isEmpty())
+        text += u" – "_s + row.description;
+    return row.cost.isEmpty() ? text : u"%1 (%2)"_s.arg(text, cost::CostText::difference(row.cost));
 }
 
 QString ReviewText::progress(const events::ResourceProgress &progress)
@@ -321,23 +396,13 @@ QString ReviewText::markdown(const Review &review)
     QStringList parts{u"# "_s + tr("Run review: %1").arg(headline(review)), explanation(review),
                       totals.join(u" · "_s), markdownList(facts + review.notes)};
     for (const RunBlock &block : review.blocks) {
-        QStringList advice = block.advice;
-        for (const Remedy &remedy : block.remedies) {
-            if (remedy.kind == gate::Remedy::Kind::Command || remedy.kind == gate::Remedy::Kind::Bootstrap)
-                advice.append(remedy.title + u": "_s + commandText(review, remedy.arguments));
-            else if (!remedy.arguments.isEmpty())
-                advice.append(tr("%1: run again with %2").arg(remedy.title, remedy.arguments.join(u' ')));
-        }
+        const QStringList advice = block.advice + remedyLines(review, block.remedies);
         parts << u"## "_s + markdownText(block.title) << markdownBlock(block.reasons.join(u'\n'), u"text"_s)
               << markdownList(advice);
     }
-    if (const QStringList left = remainingLines(review); !left.isEmpty())
-        parts << u"## "_s + tr("What is left") << markdownList(left);
-    QStringList summary;
-    for (const SummaryLine &line : review.summary)
-        summary.append(ChangeSummary::text(line));
-    if (!summary.isEmpty())
-        parts << u"## "_s + tr("Summary") << markdownList(summary + review.access);
+    if (!review.rows.isEmpty())
+        parts << u"## "_s + tr("Summary") << markdownRows(review);
+    parts += markdownGate(review);
     if (!review.notices.isEmpty())
         parts << u"## "_s + tr("Notes") << markdownList(review.warnings());
     if (!review.items.isEmpty())

@@ -23,13 +23,17 @@ public:
     static QString explanation(const Review &review);
     /// The heading of `Review::resources`, which lacks the root modules that a run did not finish.
     static QString resourcesTitle(const Review &review);
-    /// What an apply has left, each with its reason and the next step.
-    static QStringList remainingLines(const Review &review);
+
     static QString action(ReviewAction action);
     /// For example "Destroy 1".
     static QString total(ReviewAction action, int count);
     /// For example "Storage results".
-    static QString item(const model::ItemRef &item);
+    static QString item(const model::ItemRef &item, bool hidesRoot = false);
+    /// The same, or the role or bucket of `bootstrap` that it belongs to.
+    static QString title(const ItemChanges &changes, const Review &review);
+    static QString verb(const ChangeRow &row);
+    /// For example "Storage data: Create – 500 GiB volume (+$40.00/month)".
+    static QString heading(const ChangeRow &row);
     /// For example "Creating… 10s".
     static QString progress(const events::ResourceProgress &progress);
     /// What the gate evaluated, as labels and values.

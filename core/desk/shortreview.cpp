@@ -45,8 +45,12 @@ QString dropAllAttributes(Review &review)
 QString dropRoutineItems(Review &review)
 {
     review.items.removeIf(isRoutine);
-    review.summary.removeIf(
-        [](const SummaryLine &line) { return line.irreversible.isEmpty() && line.advice.isEmpty(); });
+    review.rows.removeIf([](const ChangeRow &row) {
+        return row.weight() == review::ChangeLine::Weight::Routine && row.advice.isEmpty() &&
+               row.verb > review::Verb::Archive;
+    });
+    for (events::Gate &gate : review.gates)
+        gate.record.reset();
     review.drift.removeIf([](const ResourceDrift &drift) { return !drift.deleted; });
     review.resources.clear();
     return ReviewText::tr("This review is shortened: it lists only blocks, destroys and other changes with "

@@ -19,6 +19,7 @@ struct PlanPath
     QString key;
     QString path;
     bool isValue = false;
+    bool restarts = false;
 };
 
 const QList<PlanPath> &planPaths()
@@ -29,7 +30,8 @@ const QList<PlanPath> &planPaths()
             for (const auto &row : rows) {
                 for (const auto &tracked : row.tracked) {
                     if (!tracked.attribute.isEmpty())
-                        paths.append({tracked.key, tracked.attribute, true});
+                        paths.append({tracked.key, tracked.attribute, true,
+                                      tracked.consequence == Consequence::Restart});
                     for (const QString &path : tracked.plan)
                         paths.append({tracked.key, path});
                 }
@@ -99,6 +101,22 @@ bool isListedResource(const ResourceChange &change, const events::PendingItem &l
     return isListedPath(address, true, listed) || followsFromItem(address, listed);
 }
 
+Consequence consequenceOfKey(const QString &key)
+{
+    const bool restarts =
+        std::ranges::any_of(planPaths(), [&](const PlanPath &one) { return one.restarts && one.key == key; });
+    return restarts ? Consequence::Restart : Consequence::InPlace;
+}
+
+// When a default tag changes, the provider reads its old value as the resource's own, and plans to remove
+// that.
+bool isFormerDefaultTag(const gate::Attribute &attribute, const events::PendingItem &listed)
+{
+    const SettingChange *change =
+        attribute.path.startsWith("tags."_L1) ? listed.setting(attribute.path) : nullptr;
+    return change && attribute.kind == gate::Attribute::Kind::Removed && change->before == attribute.before;
+}
+
 // A value that a resource lacks can be anything in a plan, as the IOPS of a gp2 volume are.
 bool isListedValue(const SettingChange &planned, const events::PendingItem &listed)
 {
@@ -108,6 +126,13 @@ bool isListedValue(const SettingChange &planned, const events::PendingItem &list
 }
 
 } // namespace
+
+bool isImpliedExposure(const QString &rule, const events::PendingItem &listed)
+{
+    const SettingChange *docker = listed.setting(u"docker");
+    return (rule == "metadata-hops"_L1 && docker && docker->after == flagValue(true)) ||
+           (rule == "security-groups"_L1 && !listed.attached.isEmpty());
+}
 
 QString keyOfAttribute(const ResourceChange &change, const QString &path)
 {
@@ -133,11 +158,11 @@ QList<SettingChange> unlistedChanges(const ItemChanges &planned, const events::P
             const QString path = tag.isEmpty() ? addressInModule(change) + u'.' + attribute.path : tag;
             const QString key = keyOfAttribute(change, attribute.path);
             const SettingChange one{key.isEmpty() ? path : key, valueOrUnset(ReviewText::before(attribute)),
-                                    valueOrUnset(ReviewText::after(attribute))};
+                                    valueOrUnset(ReviewText::after(attribute)), consequenceOfKey(key)};
             const bool isNewAddress =
                 attribute.unknown && attribute.path.startsWith("public_"_L1); // after a restart
-            if (!isNewAddress && !isListedValue(one, listed) && !isListedPath(path, false, listed) &&
-                !followsFromItem(path, listed) && !found.contains(one))
+            if (!isNewAddress && !isFormerDefaultTag(attribute, listed) && !isListedValue(one, listed) &&
+                !isListedPath(path, false, listed) && !followsFromItem(path, listed) && !found.contains(one))
                 found.append(one);
         }
     }

@@ -11,6 +11,9 @@ namespace csis::desk {
 /// these, and they ask again.
 QList<SettingChange> unlistedChanges(const ItemChanges &planned, const events::PendingItem &listed);
 
+/// Whether a rule of the gate finds only the wider access that the pending changes ask for.
+bool isImpliedExposure(const QString &rule, const events::PendingItem &listed);
+
 /// The YAML key whose value is exactly this attribute; empty if there is none.
 QString keyOfAttribute(const ResourceChange &change, const QString &path);
 

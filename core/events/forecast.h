@@ -37,7 +37,8 @@ struct PendingItem
     double monthly = 0; ///< the difference in US dollars
     bool addsUsage = false;
     bool hasUnknownPrice = false;
-    Advice advice = {}; ///< for `obstacle`
+    Advice advice = {};        ///< for `obstacle`
+    QStringList restated = {}; ///< those of `updates` that only repeat one of `settings`
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }
@@ -54,7 +55,8 @@ struct PendingItem
 struct Forecast
 {
     QList<PendingItem> items;
-    QList<PendingItem> drift = {}; ///< the settings that were changed in AWS, and that an apply changes back
+    /// The instances whose type was changed in AWS, compared with that type instead of the applied one.
+    QList<PendingItem> drift = {};
 };
 
 /// The pending changes after an apply, and in `status`.

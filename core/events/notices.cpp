@@ -104,6 +104,7 @@ constexpr auto noticeRows = [] {
                                "instance gives it an encrypted one, and the files on the old one are lost.")},
         {.kind = PendingInside, .id = "instance.pending", .meaning = Nothing},
         {.kind = InstanceUnread, .id = "instance.unread", .meaning = NotChecked},
+        {.kind = SettingsUnknown, .id = "settings.unknown", .meaning = NotChecked},
         {.kind = ProtectionNotSet, .id = "instance.protection-not-set", .meaning = NotDone, .isResult = true},
         {.kind = WillRevoke, .id = "access.will-revoke", .meaning = Nothing},
         {.kind = Revoked, .id = "access.revoked", .meaning = Nothing, .isResult = true},
@@ -167,6 +168,11 @@ QList<Notice> allNotices()
     for (const NoticeRow &row : noticeRows)
         kinds.append(row.kind);
     return kinds;
+}
+
+bool isOfKind(const Note &note, Notice kind)
+{
+    return note.id == QLatin1StringView(noticeRows.at(std::size_t(kind)).id);
 }
 
 Note::Meaning meaningOf(const QList<Note> &notes)

@@ -37,6 +37,7 @@ enum class Notice {
     UnencryptedRoot,
     PendingInside,
     InstanceUnread,
+    SettingsUnknown,
     ProtectionNotSet,
     WillRevoke,
     Revoked,
@@ -64,6 +65,7 @@ Note makeNote(Notice kind, const QString &text, const NoticeFacts &facts = {});
 /// The same with "warning:" before the printed text.
 Note makeWarning(Notice kind, const QString &text, const NoticeFacts &facts = {});
 QList<Notice> allNotices();
+bool isOfKind(const Note &note, Notice kind);
 
 /// The most serious meaning among the notes.
 Note::Meaning meaningOf(const QList<Note> &notes);

@@ -277,7 +277,7 @@ void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRec
         update.revoked.append(name);
     using enum AccessChange::Kind;
     const auto add = [&](AccessChange::Kind kind, const QString &text) {
-        update.changes.append(text.arg(name));
+        update.addRestated(text.arg(name));
         update.access.append({name, kind});
     };
     if (losesKey)
@@ -358,7 +358,7 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
             compareAccount(name, known.accounts.value(name), account, update);
             continue;
         }
-        update.changes.append(tr("add the account of %1").arg(name));
+        update.addRestated(tr("add the account of %1").arg(name));
         update.access += accessOfNewAccount(name, !account.keys.isEmpty(), account.sudo);
     }
 }
@@ -383,13 +383,13 @@ void InstanceUpdates::compareUpkeep(const aws::InstanceView &view, const QString
     const QString added = without(view.packages, applied.packages);
     const QString dropped = without(applied.packages, view.packages);
     if (!added.isEmpty())
-        update.changes.append(tr("install %1").arg(added));
+        update.addRestated(tr("install %1").arg(added));
     if (!dropped.isEmpty())
         update.changes.append(tr("stop managing %1, without uninstalling anything").arg(dropped));
     if (!added.isEmpty() || !dropped.isEmpty())
         addSetting(update, listChange(u"packages"_s, applied.packages, view.packages));
     if (view.docker != applied.docker) {
-        update.changes.append(
+        update.addRestated(
             view.docker ? tr("set up Docker, which gives every user root access")
                         : tr("take Docker from its users, and end the sessions of those without sudo"));
         addSetting(update,
@@ -401,13 +401,13 @@ void InstanceUpdates::compareUpkeep(const aws::InstanceView &view, const QString
         update.changes.append(tr("leave their containers running; check `docker ps`"));
     if (view.securityUpdates != applied.securityUpdates) {
         const auto text = [](bool isOn) { return isOn ? u"security"_s : unsetValue; };
-        update.changes.append(view.securityUpdates ? tr("turn on security updates")
-                                                   : tr("turn off security updates"));
+        update.addRestated(view.securityUpdates ? tr("turn on security updates")
+                                                : tr("turn off security updates"));
         addSetting(update, {u"updates"_s, text(applied.securityUpdates), text(view.securityUpdates)});
     }
     if (view.idleMinutes != applied.idleMinutes) {
-        update.changes.append(view.idleMinutes > 0 ? tr("stop it after %1 idle minutes").arg(view.idleMinutes)
-                                                   : tr("turn off idle stop"));
+        update.addRestated(view.idleMinutes > 0 ? tr("stop it after %1 idle minutes").arg(view.idleMinutes)
+                                                : tr("turn off idle stop"));
         addSetting(update, {u"idle_stop"_s, model::idleStopValue(applied.idleMinutes),
                             model::idleStopValue(view.idleMinutes)});
     }

@@ -23,8 +23,14 @@ struct PendingUpdate
     QList<AccessChange> access = {};
     QList<SettingChange> settings = {}; ///< the keys behind `changes`, except for mounts and sizes
     bool isPostponed = false;           ///< the last apply had the same to do, but the instance was stopped
+    QStringList restated = {};          ///< those of `changes` that only repeat one of `settings`
 
     bool isEmpty() const { return changes.isEmpty(); }
+    void addRestated(const QString &change)
+    {
+        changes.append(change);
+        restated.append(change);
+    }
 };
 
 /// Compares what is set up inside instances with the configuration, whose values must be decrypted.

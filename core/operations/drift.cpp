@@ -231,6 +231,8 @@ private:
         const SettingsDrift found = compareWithApplied(meta::Resources(m_meta).find(item.kind, item.name), *builder, *runtime, settings, tags);
         for (const QString &difference : found.differences)
             add(item.kind.chopped(1), item.name, changed, difference);
+        if (!found.differences.isEmpty() && settings.contains(u"machine_type"_s))
+            m_report.machineTypes.insert(item.name, settings.value(u"machine_type"_s));
         if (!found.skipped.isEmpty())
             m_report.notCompared.append(u"%1 of %2"_s.arg(found.skipped.join(u", "_s), item.name));
     }
@@ -393,7 +395,10 @@ QStringList StateReport::lines() const
 
 StateReport compareState(const config::Configuration &configuration, const meta::MetaState &meta, const Reality &reality, const QString &run)
 {
-    return Comparison(configuration, meta, reality).take(run);
+    StateReport report = Comparison(configuration, meta, reality).take(run);
+    const auto allFailed = [](const auto &answers) { return std::ranges::none_of(answers, [](const auto &one) { return one.has_value(); }); };
+    report.hasNoAnswer = !report.unavailable.isEmpty() && allFailed(reality.images) && allFailed(reality.storages) && allFailed(reality.instances);
+    return report;
 }
 
 QByteArray withRecordsOf(const StateReport &now, const QByteArray &older)

@@ -29,6 +29,8 @@ struct StateReport {
     QStringList unavailable; ///< what could not be asked, and why
     QStringList notes;       ///< what is so on purpose: a machine that is switched off
     QStringList notCompared; ///< what is managed, and only a plan compares
+    QMap<QString, QString> machineTypes = {}; ///< as AWS has them, of the instances that have drifted
+    bool hasNoAnswer = false;                 ///< every request failed
 
     bool isHard() const;
     /// True when something is missing, foreign or changed, or could not be asked.

@@ -101,6 +101,36 @@ QStringList ChangeText::phrases(const PendingItem &item)
     return all + item.updates;
 }
 
+QStringList ChangeText::creationPhrases(const PendingItem &item)
+{
+    QStringList phrases;
+    if (item.type == "efs"_L1)
+        phrases.append(tr("shared folder"));
+    else if (item.type == "s3"_L1)
+        phrases.append(tr("bucket"));
+    for (const SettingChange &setting : item.settings) {
+        const QString &key = setting.key;
+        const QString &after = setting.after;
+        if (key == "size"_L1)
+            phrases.append(tr("%1 GiB volume").arg(after));
+        else if (key == "snapshot_id"_L1)
+            phrases.append(tr("restored from %1").arg(after));
+        else if (key == "backup"_L1)
+            phrases.append(tr("with backups"));
+        else if (key == "image"_L1)
+            phrases.append(tr("image %1").arg(after));
+        else if (key == "internet"_L1)
+            phrases.append(tr("internet access"));
+        else
+            phrases.append(after);
+    }
+    if (item.startsEmpty)
+        phrases.append(tr("empty"));
+    if (!item.attached.isEmpty())
+        phrases.append(tr("mounts %1").arg(names(item.attached)));
+    return phrases;
+}
+
 QString ChangeText::advice(const PendingItem &item)
 {
     QStringList sentences{item.obstacle};
@@ -111,10 +141,18 @@ QString ChangeText::advice(const PendingItem &item)
 
 QString ChangeText::waiting(const PendingItem &item)
 {
+    const QString cause = whyWaiting(item);
+    return cause.isEmpty()
+               ? cause
+               : joinedSentences(
+                     {cause, tr("To finish, run `%1` and apply.").arg(commandHint({u"start"_s, item.name}))});
+}
+
+QString ChangeText::whyWaiting(const PendingItem &item)
+{
     if (item.power == PendingItem::Power::Stopped && item.action == PendingItem::Action::Update &&
         !item.detached.isEmpty() && !item.updatesAtBoot)
-        return tr("%1 is stopped, and must run to unmount. To finish, run `%2` and apply.")
-            .arg(item.name, commandHint({u"start"_s, item.name}));
+        return tr("%1 is stopped, and must run to unmount.").arg(item.name);
     if (!item.waitsForStart())
         return {};
     return joinedSentences(
@@ -122,8 +160,7 @@ QString ChangeText::waiting(const PendingItem &item)
                                                     : tr("%1 was stopped at the last apply."))
              .arg(item.name),
          item.updatesAtBoot ? tr("It takes the applied accounts and mounts at its next start.")
-                            : tr("Starting it changes nothing inside it."),
-         tr("To finish, run `%1` and apply.").arg(commandHint({u"start"_s, item.name}))});
+                            : tr("Starting it changes nothing inside it.")});
 }
 
 QString ChangeText::describe(const PendingItem &item)
@@ -162,6 +199,7 @@ QStringList ChangeText::conclusion(const events::Remaining &remaining, const QLi
         if (note.meaning != Nothing)
             lines.append(note.text);
     }
+    lines.removeDuplicates();
     return lines;
 }
 

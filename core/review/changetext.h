@@ -8,7 +8,7 @@
 
 namespace csis::review {
 
-/// The words for pending changes, which are the same in every view.
+/// The words for pending changes, as `validate`, `status` and pipes print them. RowText builds on these.
 class ChangeText
 {
     Q_DECLARE_TR_FUNCTIONS(csis::review::ChangeText)
@@ -22,10 +22,14 @@ public:
     static QString setting(const SettingChange &change);
     /// The settings, and then the work that they cause.
     static QStringList phrases(const events::PendingItem &item);
+    /// The main settings of a new item.
+    static QStringList creationPhrases(const events::PendingItem &item);
     /// Why an apply does not do all of it, and the next step, in sentences. Empty if an apply does.
     static QString advice(const events::PendingItem &item);
     /// The part of it that is about a stopped instance.
     static QString waiting(const events::PendingItem &item);
+    /// The same without the next step.
+    static QString whyWaiting(const events::PendingItem &item);
     /// All of that in sentences.
     static QString describe(const events::PendingItem &item);
     /// A sentence on the items that cannot be compared fully.

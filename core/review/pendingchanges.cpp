@@ -236,6 +236,7 @@ private:
                       {Remedies::replace(view.name)}};
         if (view.isLive && !view.replaced) {
             item.updates = update.changes;
+            item.restated = update.restated;
             if (item.power == Unknown && update.isPostponed)
                 item.power = WasStopped;
         } else if (update.settings.isEmpty()) {
@@ -344,6 +345,7 @@ private:
             return m_configuration.opened->conceal(words) != words;
         });
         std::ranges::for_each(item.updates, hide);
+        std::ranges::for_each(item.restated, hide);
         std::ranges::for_each(item.inside.changes, hide);
         for (AccessChange &change : item.access) {
             hide(change.user);

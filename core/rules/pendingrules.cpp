@@ -3,9 +3,11 @@
 // The list of pending changes, as problems.
 #include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/review/changetext.h"
 #include "core/review/pendingchanges.h"
+#include "core/review/rowtext.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 #include "core/terraform/sources.h"
@@ -48,20 +50,31 @@ void checkImmutable(const Subject &subject, Findings &findings)
                     : u". To keep the instance, detach the storage, apply, and attach it again with live updates"_s;
         const meta::LaunchParameters launch = subject.meta.launchParams.value(item.name);
         const QString edits = settingsText(item, std::bind_front(isImmutable, item));
+        Diagnostic &found = findings.add(
+            item.ref(), item.immutable.first(),
+            u"instance '%1' was launched (run %2) and its launch parameters changed (%3); launch "
+            u"parameters are "
+            "immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s
+                    .arg(item.name, launch.launchedRun.isEmpty() ? launch.run : launch.launchedRun,
+                         parameters) +
+                advice);
         setPlainMessage(
-            findings.add(
-                item.ref(), item.immutable.first(),
-                u"instance '%1' was launched (run %2) and its launch parameters changed (%3); launch "
-                u"parameters are "
-                "immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s
-                        .arg(item.name, launch.launchedRun.isEmpty() ? launch.run : launch.launchedRun,
-                             parameters) +
-                    advice),
+            found,
             u"Instance '%1' is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `%3`"_s
                     .arg(item.name, edits.isEmpty() ? parameters : edits,
                          commandHint({u"replace"_s, item.name})) +
                 advice + u'.');
+        found.advice = {ChangeText::tr("Instance '%1' is already launched, so these settings cannot change: "
+                                       "%2. Undo the edit, or replace the instance")
+                                .arg(item.name, edits.isEmpty() ? parameters : edits) +
+                            advice + u'.',
+                        {Remedies::replace(item.name)}};
     }
+}
+
+Advice adviceOnRow(const events::PendingItem &item)
+{
+    return {review::RowText::describe(item, u" · "_s), review::RowText::advice(item).remedies};
 }
 
 void checkInside(const Subject &subject, Findings &findings)
@@ -76,6 +89,9 @@ void checkInside(const Subject &subject, Findings &findings)
             message += u' ' + ChangeText::waiting(item);
         Diagnostic &found = findings.add(item.ref(), u"name"_s, message);
         found.arguments = {{u"instance"_s, item.name}};
+        // Otherwise the message names no command.
+        if (!item.inside.isLive || item.waitsForStart())
+            found.advice = adviceOnRow(item);
         if (item.inside.isLive && item.inside.revoked.isEmpty())
             found.severity = Severity::Info;
     }
@@ -114,6 +130,7 @@ void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
         else if (whole.location.file.isEmpty())
             found.where = placeOfRemoval(subject, whole);
         found.arguments = {{u"kind"_s, item.kind}, {u"name"_s, item.name}};
+        found.advice = adviceOnRow(item);
         if (isHarmless)
             found.severity = Severity::Info;
     }

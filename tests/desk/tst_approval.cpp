@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/approval.h"
+#include "core/desk/changerows.h"
 #include "core/desk/changesummary.h"
 #include "core/desk/failurecause.h"
 #include "core/desk/gatereview.h"
@@ -132,6 +133,44 @@ private Q_SLOTS:
         QCOMPARE(review.access, QStringList{u"owner gains sudo on web."_s});
     }
 
+    void aRowNamesWhatOnlyThePlanHas()
+    {
+        using enum gate::Attribute::Kind;
+        const auto updated = [](const QString &address, const QString &type,
+                                const QList<gate::Attribute> &attributes) {
+            return desk::ResourceChange{.address = address, .attributes = attributes, .type = type};
+        };
+        Review review = firstReview();
+        const QString root = review.items[0].root;
+        review.items = {{{{}, root},
+                         root,
+                         desk::ReviewAction::Update,
+                         {updated(u"aws_security_group.csis_instances"_s, u"aws_security_group"_s,
+                                  {{u"ingress[0].from_port"_s, Changed, u"80"_s, u"22"_s},
+                                   {u"ingress[1].from_port"_s, Removed, u"22"_s, {}}})}},
+                        {{u"instances"_s, u"web"_s},
+                         root,
+                         desk::ReviewAction::Update,
+                         {updated(u"module.instance_web.aws_instance.this"_s, u"aws_instance"_s,
+                                  {{u"monitoring"_s, Changed, u"true"_s, u"false"_s},
+                                   {u"tags.team"_s, Removed, u"a"_s, {}}})}}};
+        const events::PendingItem listed{.root = root,
+                                         .kind = u"instances"_s,
+                                         .name = u"web"_s,
+                                         .settings = {{u"tags.team"_s, u"a"_s, u"b"_s}}};
+        review.gates[0].sideEffects = {
+            {.kind = events::EffectKind::Retire, .item = listed.ref(), .text = u"Retire it."_s}};
+        desk::ChangeRows::addTo(review, {{listed}});
+        QStringList texts;
+        for (const desk::ChangeRow &row : std::as_const(review.rows)) {
+            for (const auto &line : row.lines)
+                texts.append(line.text);
+        }
+        QCOMPARE(texts,
+                 (QStringList{u"tags.team: a → b"_s, u"monitoring of the instance: true → false"_s,
+                              u"Retire it."_s, u"closes port 80 where the project does not open it"_s}));
+    }
+
     void aTaintedVolumeHoldsNoDataOnlyIfItWasNeverApplied()
     {
         using Action = events::PendingItem::Action;
@@ -157,15 +196,16 @@ private Q_SLOTS:
     {
         desk::GateReview names;
         names.addName(u"instances"_s, u"gpu-1"_s);
-        desk::RunBlock block{u"apply failed"_s, {}};
-        desk::FailureCause::explain(
-            block,
-            u"Error: creating EC2 Instance: operation error EC2: RunInstances, https response error "
-            u"StatusCode: "
-            u"400, RequestID: 1-2, api error InvalidParameterValue: Invalid value 't3.larg' for "
-            u"InstanceType.\n\n"
-            u"  with module.instance_gpu_1.aws_instance.this,\n  on main.tf line 30"_s,
-            names);
+        const desk::RunBlock block =
+            desk::FailureCause::explain(
+                {u"apply failed"_s, {}},
+                u"Error: creating EC2 Instance: operation error EC2: RunInstances, https response error "
+                u"StatusCode: "
+                u"400, RequestID: 1-2, api error InvalidParameterValue: Invalid value 't3.larg' for "
+                u"InstanceType.\n\n"
+                u"  with module.instance_gpu_1.aws_instance.this,\n  on main.tf line 30"_s,
+                names)
+                .value(0);
         QCOMPARE(block.title, u"Instance gpu-1 failed because of “Machine type” (machine_type)"_s);
         QCOMPARE(block.advice,
                  QStringList{u"InvalidParameterValue: Invalid value 't3.larg' for InstanceType."_s});

@@ -238,6 +238,10 @@ private Q_SLOTS:
         QVERIFY(std::exchange(review.cost, {}).has_value());
         for (desk::ItemChanges &item : review.items)
             item.cost = {};
+        // Nor did they have the rows and the gate's result.
+        QVERIFY(!std::exchange(review.rows, {}).isEmpty());
+        QVERIFY(desk::ReviewText::markdown(review).contains("\n## Gate\n\nGate "_L1));
+        review.gates.clear();
         QCOMPARE(desk::ReviewText::markdown(review).split(u'\n'),
                  QString::fromUtf8(fileBytes(expected)).split(u'\n'));
     }

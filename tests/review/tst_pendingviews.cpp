@@ -87,7 +87,7 @@ private Q_SLOTS:
                    "warning: Storage spare will be deleted, and no copy is made.");
         QCOMPARE(conclusionOf(lab.apply()), inEffect);
         QVERIFY(writeBytes(lab.path(), yaml));
-        QCOMPARE(shownViews(lab.validate())["Map"], u"Storage spare will be created, empty."_s);
+        QCOMPARE(shownViews(lab.validate())["Map"], u"Storage spare: Create – empty"_s);
         QCOMPARE(shell::pendingMarks(lab.validate()).first().status, desk::MapStatus::New);
     }
 
@@ -113,7 +113,7 @@ private Q_SLOTS:
         shell::EffectView view;
         view.setEffects(shell::effectsOf(SimulatedProject(yaml).validate()));
         const auto *list = view.findChild<QListWidget *>();
-        QCOMPARE(list->item(0)->text(), u"Storage s0 will be created."_s);
+        QCOMPARE(list->item(0)->text(), u"Storage s0: Create"_s);
         QCOMPARE(list->item(list->count() - 1)->text(), u"… and 50 more"_s);
     }
 };

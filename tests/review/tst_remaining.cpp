@@ -61,11 +61,16 @@ private Q_SLOTS:
 
     void whatAPlanHoldsBeyondTheListAsksAgain()
     {
-        setInAws(u"aws_instance"_s, u"web"_s, u"instance_type"_s, u"t3.large"_s);
+        m_lab->onEvent = [&](const events::Event &event, runs::ProjectRun &) {
+            if (event.as<events::Forecast>()) // too late for the first summary
+                setInAws(u"aws_instance"_s, u"web"_s, u"instance_type"_s, u"t3.large"_s);
+        };
         m_lab->edit("500 GiB", "600 GiB");
         m_lab->edit("packages: [git]", "packages: [git], tags: {team: a}");
         const SimulatedRun run = m_lab->apply();
+        m_lab->onEvent = nullptr;
         QCOMPARE(run.questions.size(), 2);
+        VERIFY_HAS(run.err, "New since your approval:\n  Instance web");
         VERIFY_HAS(summaryOf(run.questions.last()),
                    "tags.team: none → a; the plan also changes machine_type: t3.large → t3.micro");
     }
@@ -196,7 +201,7 @@ private Q_SLOTS:
         m_lab->edit("g5.xlarge", "g5.2xlarge");
         const SimulatedRun run = m_lab->apply();
         VERIFY_HAS(summaryOf(run.review), "member loses access to web, and");
-        VERIFY_HAS(summaryOf(run.review), "Not while it is stopped: member loses access to gpu");
+        VERIFY_HAS(summaryOf(run.review), "When gpu starts: member loses access to gpu");
         QCOMPARE(desk::ReviewText::headline(run.review), u"Applied, but not everything is in effect"_s);
         VERIFY_HAS(conclusionOf(run), "Instance gpu – is_enabled of member: true → false; remove the access "
                                       "of member and end their sessions. gpu is stopped.");

@@ -37,7 +37,10 @@ class Format3(ProjectTest):
         shutil.copytree(DATA / "runs", cls.root / ".csis/runs")
 
     def test_01_its_run_has_the_same_review(self):
-        self.assertEqual(self.cli("review").stdout, (DATA / "review.md").read_text())
+        # That version had neither the rows nor the gate's result.
+        review, added = re.subn(r"(?s)## (?:Summary|Gate)\n.*?(?=## )", "", self.cli("review").stdout)
+        self.assertEqual(added, 2)
+        self.assertEqual(review, (DATA / "review.md").read_text())
 
     def test_02_its_states_match_the_recorded_digests(self):
         self.assertEqual(self.cli("state", "sync").stdout, "meta-state is up to date.\n")

@@ -62,7 +62,7 @@ class Runs(ProjectTest):
 
     def test_01_a_plan_is_short_and_downloads_once(self):
         shown = self.terminal("plan")
-        self.assertRegex(shown, r"(?s)Shared resources of disks: Create.*Create a\.b.*\x1b\[1mThe gate allows")
+        self.assertRegex(shown, r"(?s)Shared resources of disks: Create.*creates a\.b.*\x1b\[1mThe gate allows")
         self.assertLess(shown.count("\n"), 20)
         self.assertEqual(self.calls(), ["init", "download", "init", "plan", "plan", "show", "show"])
         self.assertNotRegex(self.terminal("plan", NO_COLOR="1"), r"\x1b\[\d+m")

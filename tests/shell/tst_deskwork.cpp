@@ -318,7 +318,7 @@ private Q_SLOTS:
         QTest::keyClick(history->list(), Qt::Key_Down);
         QTRY_COMPARE(window.runsPage()->past()->state().phase, run::RunState::Phase::Finished);
         QCOMPARE(window.runsPage()->view()->follower(), window.runsPage()->past());
-        QVERIFY(window.runsPage()->view()->statusText().contains(u"blocked by the gate"_s));
+        QVERIFY(window.runsPage()->view()->statusText().contains(u"needs a decision"_s));
         const QString shown = history->list()->currentItem()->data(0, Qt::UserRole).toString();
         QCOMPARE(window.runsPage()->past()->log(u"storage.disks.plan"_s)->plainText(), u"Plan of %1\n"_s.arg(shown));
         // Its gate is shown, and cannot be taken for one of now.
@@ -326,6 +326,7 @@ private Q_SLOTS:
         CSIS_SHOWS(*review, u"This is an earlier run"_s);
 
         // The change in full: what forces it, and no secret.
+        test::click(*review, u"Plan details"_s);
         CSIS_SHOWS(*review, u"true → false forces replacement"_s);
         CSIS_SHOWS(*review, u"(sensitive) → (sensitive)"_s);
         QVERIFY(!test::visibleText(*review).contains(u"topsecret"_s) && !test::visibleText(*review).contains(u"newsecret"_s));

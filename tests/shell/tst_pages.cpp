@@ -296,7 +296,7 @@ private Q_SLOTS:
         openActive(studio);
         studio.playScript(started() + planned("a", "results", "create") + asks("a") + finished("cancelled"));
         press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
-        QTRY_VERIFY(button(studio.window(), u"Apply"_s));
+        QTRY_VERIFY(button(studio.window(), u"Cancel"_s));
         // The script writes no run folder.
         QCOMPARE(
             studio.window().runsPage()->view()->history()->findChild<QTreeWidget *>()->topLevelItemCount(),
@@ -312,7 +312,7 @@ private Q_SLOTS:
         QCOMPARE(headline->text(), u"Plan is outdated"_s);
         keepPictures(&studio.window(), u"stale-plan"_s);
         click(studio.window(), u"Plan again"_s);
-        QTRY_VERIFY(button(studio.window(), u"Apply"_s));
+        QTRY_VERIFY(button(studio.window(), u"Cancel"_s));
         QCOMPARE(headline->text(), u"Ready to apply"_s);
         QCOMPARE(studio.read(u"arguments"_s).count('\n'), 2);
         QCOMPARE(studio.read(u"answers"_s).count("\"no\""), 1);
@@ -446,7 +446,7 @@ private Q_SLOTS:
             "{id: i-1, contents: {instance: i-1, fetches_accounts: true, accounts: {erin: {settings: a}}}}"));
         openActive(studio);
         QVERIFY(studio.window().editPage()->effect()->sentences().join(u'\n').contains(
-            QRegularExpression(u"Instance notebook – .*users: [^→]*erin"_s)));
+            QRegularExpression(u"Instance notebook: .*\nusers: [^→]*erin"_s)));
         clickTab(studio.window(), u"Changes"_s);
         keepPictures(&studio.window(), u"pending-access"_s);
     }
@@ -594,7 +594,7 @@ private Q_SLOTS:
         openActive(studio);
         const QStringList effects = studio.window().editPage()->effect()->sentences();
         QVERIFY(effects.value(0).startsWith(
-            u"Storage results – encrypted: false → true, which cannot be applied; size: 10 → 20."));
+            u"Storage results: Grow\nencrypted: false → true, which cannot be applied\nsize: 10 → 20."));
         const QTableWidget *table = studio.window().statePage()->view()->storages();
         QCOMPARE(table->rowCount(), 1);
         QCOMPARE(table->item(0, 5)->text(), u"29 Nov 2026, 17:02"_s);

@@ -438,8 +438,8 @@ private Q_SLOTS:
         QTest::keyClick(fixes, Qt::Key_Return);
         finishCommand(u"Mark for replacement"_s);
         QTRY_COMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
-        QTRY_VERIFY(window().editPage()->effect()->sentences().value(0).startsWith(
-            "Instance web will be replaced"_L1));
+        QTRY_VERIFY(
+            window().editPage()->effect()->sentences().value(0).startsWith("Instance web: Replace"_L1));
         window().runsPage()->view()->setChoice({{u"instance-image"_s}});
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         awaitStatus(Status::AwaitingApproval);

@@ -334,7 +334,7 @@ private Q_SLOTS:
                           + Studio::event("\"event\":\"ask\",\"id\":\"q1\",\"root\":\"aws-ebs\",\"digest\":\"d1\",\"counts\":{\"create\":2,\"replace\":1,\"destroy\":0}")
                           + "read answer; echo \"$answer\" > answer.txt\n" + Studio::event("\"event\":\"run-finished\",\"exit\":0"));
         window.actions()->action(u"run.apply"_s)->trigger();
-        QTRY_VERIFY(window.runsPage()->review()->approval()->applyButton()->isVisible());
+        QTRY_VERIFY(window.runsPage()->review()->approval()->applyButton()->isVisible() && window.runsPage()->review()->approval()->applyButton()->isEnabled());
         QTest::mouseClick(window.runsPage()->review()->approval()->applyButton(), Qt::LeftButton);
         QTRY_COMPARE(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished);
         QCOMPARE(studio.read(u"answer.txt"_s), "{\"answer\":\"yes\",\"digest\":\"d1\",\"id\":\"q1\"}\n");

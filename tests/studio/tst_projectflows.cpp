@@ -230,7 +230,7 @@ private Q_SLOTS:
         runFromPalette(*m_studio, u"Prepare the AWS account"_s);
         awaitStatus(Status::AwaitingApproval);
         CSIS_SHOWS(window(), u"to AWS (account 123456789012 · us-east-2)?"_s);
-        CSIS_SHOWS(window(), uR"(aws_s3_bucket.state["team-state"])"_s);
+        CSIS_SHOWS(window(), u"Create State bucket team-state"_s);
         keepPictures(&window(), u"prepare-account"_s);
         QCOMPARE(m_aws->query(exists), u"False"_s);
         click(window(), u"Apply"_s);

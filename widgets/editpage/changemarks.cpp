@@ -3,6 +3,7 @@
 #include "widgets/editpage/changemarks.h"
 
 #include "core/review/changetext.h"
+#include "core/review/rowtext.h"
 #include "core/rules/trialedit.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/linemarks.h"
@@ -66,7 +67,7 @@ void ChangeMarks::refresh()
         if (item.location.file == file && isMarkedAsNew(*m_workspace->verdict(), item))
             marks +=
                 csis::editor::markLines(editor, item.location.range.begin.line, item.location.range.end.line,
-                                        look::Role::Create, review::ChangeText::describe(item));
+                                        look::Role::Create, review::RowText::describe(item));
         for (const SettingChange &change : item.settings) {
             const std::pair mark(change.location.range.begin.line, describe(change));
             if (change.location.file != file || seen.contains(mark))

@@ -4,7 +4,7 @@
 
 #include "core/cost/costtext.h"
 #include "core/model/singlefile.h"
-#include "core/review/changetext.h"
+#include "core/review/rowtext.h"
 #include "widgets/editor/linemarks.h"
 #include "widgets/editpage/changemarks.h"
 #include "widgets/preview/previewmodel.h"
@@ -97,9 +97,8 @@ void HclPanel::showHeader(const model::Item *item)
         m_cost->setToolTip(Qt::convertFromPlainText(cost::CostText::details(*now).join(u'\n')));
     }
     if (const review::Pending *pending = m_workspace->verdict()->pending.find(item->ref())) {
-        const QString whole = review::ChangeText::describe(*pending);
-        m_note->setText(pending->settings.isEmpty() ? whole
-                                                    : review::ChangeText::phrases(*pending).join(u"; "_s));
+        const QString whole = review::RowText::describe(*pending, u" · "_s);
+        m_note->setText(pending->settings.isEmpty() ? whole : review::RowText::texts(*pending).join(u"; "_s));
         m_note->setToolTip(Qt::convertFromPlainText(whole, Qt::WhiteSpaceNormal));
     } else if (!path().isEmpty() && preview::moduleCallIn(m_file, item->ref()).isEmpty()) {
         m_note->setText(tr("Its part of %1").arg(preview::shortFileName(path())));
@@ -163,7 +162,7 @@ void HclPanel::markChanges()
             continue;
         if (ChangeMarks::isMarkedAsNew(*m_workspace->verdict(), *pending))
             marks += editor::markLines(m_code, call.first, m_code->blockCount() - 2, look::Role::Create,
-                                       review::ChangeText::describe(*pending));
+                                       review::RowText::describe(*pending));
         for (const SettingChange &change : pending->settings) {
             QStringList added = entriesOfListValue(change.after);
             added.removeIf([before = entriesOfListValue(change.before)](const QString &one) {

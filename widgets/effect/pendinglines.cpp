@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/review/changetext.h"
+#include "core/review/rowtext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -34,7 +35,7 @@ EffectLine lineOf(const rules::Verdict &verdict, const Pending &item)
         const Location cause = !item.settings.isEmpty()       ? item.settings.first().location
                                : item.location.file.isEmpty() ? recordOf(verdict, item)
                                                               : item.location;
-        return {role, icon, ChangeText::describe(item), cause, item.ref()};
+        return {role, icon, review::RowText::describe(item), cause, item.ref()};
     };
     if (item.action == Pending::Action::Create)
         return line(look::Role::Create, u"chip-create"_s);
@@ -69,7 +70,7 @@ Effects effectsOf(const rules::Verdict &verdict, int most)
                                                              : verdict.meta.launchParams.isEmpty();
         if (!isAllNew && !item.location.file.isEmpty())
             effects.pending.insert(item.kind + u':' + item.name,
-                                   isShown ? effects.lines.last().text : ChangeText::describe(item));
+                                   isShown ? effects.lines.last().text : review::RowText::describe(item));
     }
     QStringList unknown;
     for (const model::ItemRef &item : verdict.pending.unknown)
@@ -89,7 +90,7 @@ QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict)
                       item.action == Pending::Action::Update && !review::isApplicable(item)
                           ? Differs
                           : byAction.at(std::size_t(item.action)),
-                      ChangeText::describe(item)});
+                      review::RowText::describe(item)});
     return marks;
 }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/effect/savedplanview.h"
 
+#include "core/base/remedies.h"
+#include "core/desk/gatetext.h"
 #include "core/desk/reviewtext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
@@ -16,13 +18,15 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
-QIcon actionIcon(desk::ReviewAction action)
+QIcon verbIcon(review::Verb verb)
 {
-    using enum desk::ReviewAction;
-    switch (action) {
-    case Destroy:
+    using enum review::Verb;
+    switch (verb) {
+    case Delete:
         return look::icon(u"chip-destroy"_s, look::Role::Destroy);
     case Replace:
+    case RollBack:
+    case Move:
         return look::icon(u"chip-replace"_s, look::Role::Replace);
     case Create:
         return look::icon(u"chip-create"_s, look::Role::Create);
@@ -117,15 +121,19 @@ void SavedPlanView::showPlan(const desk::Review &review)
     m_hasPlan = true;
     for (const desk::RunBlock &block : review.blocks)
         addLine(look::icon(u"error"_s, look::Role::Error),
-                (QStringList{block.title} + block.reasons.mid(0, 3)).join(u'\n'));
-    for (const desk::ItemChanges &changes : review.items) {
-        const QString text = tr("%1: %2 (%n resource(s))", nullptr, int(changes.resources.size()))
-                                 .arg(ReviewText::item(changes.item), ReviewText::action(changes.action));
-        addLine(actionIcon(changes.action), (QStringList{text} + changes.notes).join(u'\n'), changes.item);
+                (QStringList{block.heading.isEmpty() ? block.title : block.heading} << withoutCodeMarks(
+                     (block.sentences.isEmpty() ? block.reasons : block.sentences).mid(0, 3).join(u'\n')))
+                    .join(u'\n'));
+    for (const desk::ChangeRow &row : review.rows) {
+        QStringList texts{ReviewText::heading(row)};
+        for (const review::ChangeLine &line : row.lines)
+            texts.append(withoutCodeMarks(line.text));
+        addLine(verbIcon(row.verb), texts.join(u'\n'), row.item);
     }
-    // These also name the root modules that could not be planned yet.
-    if (!review.notes.isEmpty())
-        addLine(look::icon(u"gate"_s, look::Role::Muted), review.notes.join(u' '));
+    for (const QString &change : review.commonChanges)
+        addLine(verbIcon(review::Verb::Update), change);
+    if (const QString result = desk::GateText::result(review); !result.isEmpty())
+        addLine(look::icon(u"gate"_s, look::Role::Muted), result);
     m_list->setVisible(m_list->count() > 0);
 }
 

@@ -20,7 +20,11 @@ Card::Card(const QString &iconName, const QString &title, Role role, QWidget *pa
 {
     setAccessibleName(title);
     auto *symbol = new QLabel;
-    symbol->setPixmap(look::icon(iconName, role).pixmap(QSize(16, 16), devicePixelRatioF()));
+    const auto paintSymbol = [=, this] {
+        symbol->setPixmap(look::icon(iconName, role).pixmap(QSize(16, 16), devicePixelRatioF()));
+    };
+    paintSymbol();
+    connect(&Look::instance(), &Look::changed, this, paintSymbol);
     auto *heading = new QLabel(title);
     heading->setTextFormat(Qt::PlainText);
     heading->setWordWrap(true);

@@ -14,7 +14,7 @@
 
 namespace csis::look {
 
-/// A rounded panel with a heading. Its colours are those of the scheme at the time it is created.
+/// A rounded panel with a heading.
 class Card : public QFrame
 {
     Q_OBJECT

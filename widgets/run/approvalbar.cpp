@@ -70,7 +70,11 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
                                 return item.destroysData && m_shown.approvable.contains(item.root);
                             }) ||
         (review.expected && std::ranges::any_of(*review.expected, &events::PendingItem::isDeleted));
-    if (review.asksToRevoke())
+    if (review.kind == events::RunKind::Bootstrap)
+        m_question->setText(
+            review.sandbox ? tr("Apply these changes to the sandbox?")
+                           : tr("Apply these changes to AWS (%1)?").arg(desk::ReviewText::account(review)));
+    else if (review.asksToRevoke())
         m_question->setText(review.nameQuestion->prompt);
     else if (review.nameQuestion)
         m_question->setText(review.sandbox ? tr("Delete everything that is listed above from the sandbox?")
@@ -87,6 +91,7 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
                         isOutdated ? QStringList() : names);
     if (isOutdated)
         m_question->setText(tr("This plan is out of date and cannot be applied."));
+    m_cancel->show();
     m_apply->setVisible(!isOutdated);
     m_planAgain->setVisible(isOutdated);
     look::emphasize(m_apply, names.isEmpty() ? look::Role::Accent : look::Role::Destroy);
@@ -98,6 +103,21 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
             (names.isEmpty() || isOutdated ? static_cast<QWidget *>(m_cancel) : m_confirmation)->setFocus();
     }
     updateApplyButton();
+}
+
+void ApprovalBar::awaitGate()
+{
+    m_shown = {.loading = true};
+    m_question->setText(tr("You can apply once the gate has passed."));
+    m_confirmation->ask({}, {});
+    m_apply->setText(tr("Apply"));
+    m_apply->show();
+    m_planAgain->hide();
+    m_cancel->hide();
+    updateApplyButton();
+    if (isHidden())
+        look::emphasize(m_apply, look::Role::Accent);
+    show();
 }
 
 void ApprovalBar::dismiss()

@@ -23,6 +23,8 @@ public:
     explicit ApprovalBar(QWidget *parent = nullptr);
     /// An outdated plan can only be declined or made again.
     void ask(const desk::Review &review, bool isOutdated = false);
+    /// Shows Apply disabled, while the plans are made.
+    void awaitGate();
     void dismiss();
     QPushButton *applyButton() const { return m_apply; }
     QLineEdit *confirmation() const { return m_confirmation->input(); }

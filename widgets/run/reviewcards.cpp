@@ -3,12 +3,12 @@
 #include "widgets/run/reviewcards.h"
 
 #include "core/cost/costtext.h"
+#include "core/desk/gatetext.h"
 #include "core/desk/reviewtext.h"
 #include "core/gate/valuediff.h"
 #include "widgets/look/card.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/textblock.h"
-#include "widgets/run/summarycard.h"
 
 #include <QFrame>
 #include <QHBoxLayout>
@@ -124,6 +124,24 @@ QLabel *progressBadge(const desk::ItemChanges &item)
                                                                                  : look::Role::Accent);
 }
 
+QToolButton *foldingButton(const QString &text, const QString &name, bool isOpen)
+{
+    auto *button = new QToolButton;
+    button->setObjectName(name);
+    button->setAutoRaise(true);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    button->setIcon(look::icon(isOpen ? u"chevron-down"_s : u"chevron-right"_s));
+    button->setText(text);
+    return button;
+}
+
+// Without rows, the details are all that there is.
+bool hasDetailsToggle(const desk::Review &review)
+{
+    return !review.rows.isEmpty() ||
+           (review.isSingleFile && review.items.isEmpty() && !review.gates.isEmpty());
+}
+
 } // namespace
 
 look::Role actionRole(ReviewAction action)
@@ -147,6 +165,25 @@ ReviewCards::ReviewCards(QWidget *parent) : QScrollArea(parent)
     setFrameShape(QFrame::NoFrame);
     setWidgetResizable(true);
     setAccessibleName(tr("Review of the run"));
+    auto *content = new QWidget;
+    auto *layout = new QVBoxLayout(content);
+    layout->setContentsMargins(look::spaceLarge, 0, look::spaceLarge, look::spaceLarge);
+    layout->setSpacing(look::spaceSmall);
+    layout->addWidget(m_above);
+    layout->addWidget(m_summary);
+    layout->addWidget(m_below);
+    layout->addStretch(1);
+    setWidget(content);
+    m_summary->header()->addStrut(m_log->sizeHint().height());
+    m_summary->header()->addWidget(m_log);
+    m_summary->header()->addWidget(m_overview);
+    connect(m_summary, &SummaryCard::remedyChosen, this, &ReviewCards::remedyChosen);
+    connect(m_overview, &QPushButton::clicked, this, &ReviewCards::overviewAsked);
+    connect(m_log, &QPushButton::clicked, this, [this] {
+        const auto failure =
+            std::ranges::find_if_not(m_review.blocks, &QString::isEmpty, &desk::RunBlock::step);
+        Q_EMIT logAsked(failure == m_review.blocks.end() ? QString() : failure->step);
+    });
 }
 
 void ReviewCards::setReview(const desk::Review &review, bool remediesEnabled)
@@ -169,28 +206,77 @@ void ReviewCards::setFilter(const QString &text)
     rebuild();
 }
 
+QLayout *ReviewCards::renew(QWidget *&section)
+{
+    QWidget *old = std::exchange(section, new QWidget);
+    auto *layout = new QVBoxLayout(section);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(look::spaceSmall);
+    delete widget()->layout()->replaceWidget(old, section);
+    // One of the old buttons may be delivering its click right now.
+    old->hide();
+    old->deleteLater();
+    return layout;
+}
+
 void ReviewCards::rebuild()
 {
-    auto *content = new QWidget;
-    auto *layout = new QVBoxLayout(content);
-    layout->setContentsMargins(look::spaceLarge, 0, look::spaceLarge, look::spaceLarge);
-    layout->setSpacing(look::spaceSmall);
-    for (const desk::RunBlock &block : std::as_const(m_review.blocks))
-        layout->addWidget(blockCard(block));
-    const QStringList left = ReviewText::remainingLines(m_review);
-    if (!left.isEmpty()) {
-        auto *card = new look::Card(u"waiting"_s, ReviewText::tr("What is left"), look::Role::Warning);
-        card->body()->addWidget(new look::TextBlock(sentencesHtml(left.mid(0, m_limit))));
-        layout->addWidget(card);
+    const int position = verticalScrollBar()->value();
+    const QString focused =
+        focusWidget() && focusWidget()->hasFocus() && !m_summary->isAncestorOf(focusWidget())
+            ? focusWidget()->objectName()
+            : QString();
+    QLayout *above = renew(m_above);
+    if (!m_review.news.isEmpty()) {
+        auto *card = new look::Card(u"warning"_s, tr("New since your approval"), look::Role::Warning);
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(m_review.news)));
+        above->addWidget(card);
     }
-    if (!m_review.summary.isEmpty())
-        layout->addWidget(new SummaryCard(m_review, m_limit));
-    addNotes(layout);
-    if (!m_review.resources.isEmpty() && m_review.status > desk::Review::Status::Applying)
-        layout->addWidget(resourcesCard());
-    if (!m_review.summary.isEmpty())
-        layout->addWidget(detailsToggle());
-    if (m_showsDetails && !m_review.summary.isEmpty())
+    if (!desk::GateText::result(m_review).isEmpty() ||
+        (!m_review.rows.isEmpty() && m_review.status == desk::Review::Status::Running))
+        above->addWidget(gateCard());
+    m_log->hide();
+    for (const desk::RunBlock &block : std::as_const(m_review.blocks)) {
+        if (std::ranges::contains(m_review.rows, block.item,
+                                  &desk::ChangeRow::item)) // its row has the failure
+            m_log->show();
+        else
+            above->addWidget(blockCard(block));
+    }
+    m_summary->setReview(m_review, m_limit, m_remediesEnabled);
+    m_summary->setVisible(!m_review.rows.isEmpty());
+    m_overview->setText(m_review.sandbox ? tr("Show in State") : tr("Connect from State"));
+    m_overview->setVisible(!m_review.resources.isEmpty() && m_review.status == desk::Review::Status::Applied);
+
+    QLayout *below = renew(m_below);
+    const qsizetype longest =
+        std::max({m_review.rows.size(), m_review.notices.size(),
+                  showsDetails() ? std::max(m_review.items.size(), m_review.drift.size()) : 0});
+    addNotes(below);
+    if (hasDetailsToggle(m_review) && !m_review.gates.isEmpty())
+        below->addWidget(detailsToggle());
+    if (showsDetails())
+        addDetails(below);
+    if (longest > m_limit) {
+        auto *more = new QPushButton(tr("Show more (%1 of %2 shown)").arg(m_limit).arg(longest));
+        more->setObjectName(u"show-more"_s);
+        connect(more, &QPushButton::clicked, this, [this] {
+            m_limit += pageSize;
+            rebuild();
+        });
+        below->addWidget(more);
+    }
+    for (QWidget *section : {m_above, m_below}) {
+        section->setVisible(section->layout()->count() > 0);
+        if (auto *again = focused.isEmpty() ? nullptr : section->findChild<QWidget *>(focused))
+            again->setFocus();
+    }
+    QTimer::singleShot(0, m_below, [this, position] { verticalScrollBar()->setValue(position); });
+}
+
+void ReviewCards::addDetails(QLayout *layout)
+{
+    if (hasDetailsToggle(m_review))
         layout->addWidget(new look::TextBlock(sentencesHtml({m_review.notes.join(u' ')})));
     QList<desk::ItemChanges> items = m_review.items;
     items.removeIf([this](const desk::ItemChanges &item) {
@@ -203,115 +289,100 @@ void ReviewCards::rebuild()
         layout->addWidget(new QLabel(tr("The filter hides %1 of %2 items.")
                                          .arg(m_review.items.size() - items.size())
                                          .arg(m_review.items.size())));
-    items.removeIf([this](const desk::ItemChanges &item) {
-        const bool isUnderWay =
-            !item.applied && std::ranges::any_of(item.resources, [](const desk::ResourceChange &one) {
-                return one.progress.has_value();
-            });
-        return !showsDetails() && !isUnderWay && (!item.isExposed || isCalledOff(m_review));
-    });
     for (const desk::ItemChanges &item : items.mid(0, m_limit))
         layout->addWidget(itemCard(item));
     if (!m_review.drift.isEmpty())
         layout->addWidget(driftCard());
-    const qsizetype longest =
-        std::max({items.size(), left.size(), m_review.summary.size(), m_review.notices.size(),
-                  m_review.drift.size(), m_review.resources.size()});
-    if (longest > m_limit) {
-        auto *more = new QPushButton(tr("Show more (%1 of %2 shown)").arg(m_limit).arg(longest));
-        connect(more, &QPushButton::clicked, this, [this] {
-            m_limit += pageSize;
-            rebuild();
-        });
-        layout->addWidget(more);
-    }
-    if (std::ranges::any_of(m_review.gates, [](const events::Gate &gate) { return gate.record.has_value(); }))
-        layout->addWidget(gateCard());
-    layout->addStretch(1);
-
-    const int position = verticalScrollBar()->value();
-    // One of the old buttons may be delivering its click right now.
-    if (QWidget *old = takeWidget()) {
-        old->setParent(this);
-        old->hide();
-        old->deleteLater();
-    }
-    setWidget(content);
-    QTimer::singleShot(0, content, [this, position] { verticalScrollBar()->setValue(position); });
 }
 
 bool ReviewCards::showsDetails() const
 {
-    return m_showsDetails || m_review.summary.isEmpty();
+    return m_showsDetails || !hasDetailsToggle(m_review);
 }
 
 QWidget *ReviewCards::detailsToggle()
 {
-    auto *toggle = new QToolButton;
-    toggle->setObjectName(u"plan-details"_s);
-    toggle->setAutoRaise(true);
-    toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    toggle->setIcon(look::icon(m_showsDetails ? u"chevron-down"_s : u"chevron-right"_s));
-    toggle->setText(tr("Plan details"));
+    QToolButton *toggle = foldingButton(tr("Plan details"), u"plan-details"_s, m_showsDetails);
     connect(toggle, &QToolButton::clicked, this, [this] {
         m_showsDetails = !m_showsDetails;
         rebuild();
         Q_EMIT detailsToggled();
-        widget()->findChild<QWidget *>(u"plan-details"_s)->setFocus();
+        m_below->findChild<QWidget *>(u"plan-details"_s)->setFocus();
     });
     return toggle;
 }
 
-void ReviewCards::addNotes(QLayout *layout) const
+QWidget *ReviewCards::buttonsFor(const QList<desk::Remedy> &remedies)
 {
-    const auto add = [&](const QString &title, look::Role role, const QStringList &sentences) {
+    QWidget *buttons = remedyButtons(remedies.mid(0, m_limit),
+                                     [this](const desk::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
+    buttons->setEnabled(m_remediesEnabled);
+    return buttons;
+}
+
+void ReviewCards::addNotes(QLayout *layout)
+{
+    const auto add = [&](const QString &title, look::Role role, const QList<events::Note> &notes) {
+        QStringList sentences;
+        QList<desk::Remedy> remedies;
+        for (const events::Note &note : notes) {
+            sentences.append(note.advice.sentenceOr(note.text));
+            for (const Remedy &remedy : note.advice.remedies) {
+                if (!remedies.contains(desk::Remedy{remedy}))
+                    remedies.append({remedy});
+            }
+        }
         if (sentences.isEmpty())
             return;
-        auto *card = new look::Card(u"warning"_s, title, role);
+        sentences.removeDuplicates();
+        auto *card = new look::Card(role == look::Role::Info ? u"info"_s : u"warning"_s, title, role);
         card->body()->addWidget(new look::TextBlock(sentencesHtml(sentences)));
+        if (!remedies.isEmpty())
+            card->body()->addWidget(buttonsFor(remedies));
         layout->addWidget(card);
     };
-    QStringList losses;
-    QStringList others;
-    for (const events::Note &note : m_review.notices) {
+    using enum events::Note::Meaning;
+    QList<events::Note> losses;
+    QMap<events::Note::Meaning, QList<events::Note>> others;
+    for (const events::Note &note : std::as_const(m_review.notices)) {
         if (note.isFinal && m_review.asksToDelete())
-            losses.append(note.text);
-        else if (showsDetails() || !note.isDetail)
-            others.append(note.text);
+            losses.append(note);
+        else if (showsDetails() || !(note.isDetail || events::isOfKind(note, events::Notice::PendingInside)))
+            others[note.meaning].append(note);
     }
     add(tr("Deleted without a copy"), look::Role::Destroy, losses);
-    add(!m_review.asksToDelete() ? tr("Notes")
-        : losses.isEmpty()       ? tr("What is deleted")
-                                 : tr("The rest"),
-        look::Role::Warning, others.mid(0, m_limit));
+    add(tr("Not in effect"), look::Role::Warning, others[NotDone]);
+    add(tr("Not checked"), look::Role::Warning, others[NotChecked]);
+    if (m_review.asksToDelete())
+        add(losses.isEmpty() ? tr("What is deleted") : tr("The rest"), look::Role::Warning,
+            others[Nothing].mid(0, m_limit));
+    else
+        add(tr("Notes"), look::Role::Info, others[Nothing].mid(0, m_limit));
 }
 
 QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
 {
-    auto *card = new look::Card(u"error"_s, block.title, look::Role::Error);
-    const QString reasons = block.reasons.join(u'\n');
-    card->body()->addWidget(new look::TextBlock(block.advice.isEmpty() ? monospaced(escapedLines(reasons))
-                                                                       : sentencesHtml(block.advice)));
-    constexpr int rowWidth = 560;
-    QHBoxLayout *row = nullptr;
-    int used = 0;
-    for (const desk::Remedy &remedy : block.remedies.mid(0, m_limit)) {
-        auto *button = new QPushButton(look::icon(u"fix"_s, look::Role::Accent),
-                                       QString(remedy.title).replace(u'&', u"&&"_s));
-        button->setEnabled(m_remediesEnabled);
-        connect(button, &QPushButton::clicked, this, [this, remedy] { Q_EMIT remedyChosen(remedy); });
-        used += button->sizeHint().width();
-        if (!row || used > rowWidth) {
-            row = new QHBoxLayout;
-            row->addStretch(1);
-            card->body()->addLayout(row);
-            used = button->sizeHint().width();
-        }
-        row->insertWidget(row->count() - 1, button);
+    auto *card = m_review.needsPreparation()
+                     ? new look::Card(u"cloud"_s, tr("This project needs something that the account lacks"),
+                                      look::Role::Accent)
+                     : new look::Card(u"error"_s, block.heading.isEmpty() ? block.title : block.heading,
+                                      look::Role::Error);
+    const QStringList sentences = block.sentences.isEmpty() ? block.advice : block.sentences;
+    if (!sentences.isEmpty())
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(sentences)));
+    if (sentences.isEmpty() || (showsDetails() && !m_review.gates.isEmpty() && sentences != block.reasons)) {
+        auto *excerpt = new look::TextBlock(monospaced(
+            tinted(block.reasons.join(u'\n'), sentences.isEmpty() ? look::Role::Text : look::Role::Muted)));
+
+        card->body()->addWidget(excerpt);
     }
-    // The advice of a blocked plan says the same as the gate.
-    if (!block.advice.isEmpty() && (showsDetails() || m_review.status != desk::Review::Status::Blocked))
-        card->body()->addWidget(new look::TextBlock(monospaced(tinted(reasons, look::Role::Muted))));
+    if (!block.remedies.isEmpty())
+        card->body()->addWidget(buttonsFor(block.remedies));
+    if (!block.step.isEmpty() && m_review.kind != events::RunKind::Stateless) {
+        auto *log = new QPushButton(m_log->text());
+        connect(log, &QPushButton::clicked, this, [this, step = block.step] { Q_EMIT logAsked(step); });
+        card->header()->addWidget(log);
+    }
     return card;
 }
 
@@ -372,30 +443,6 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
     return card;
 }
 
-QWidget *ReviewCards::resourcesCard()
-{
-    auto *card = new look::Card(u"ok"_s, ReviewText::resourcesTitle(m_review), look::Role::Ok);
-    if (m_review.kind == events::RunKind::Project) {
-        auto *overview = new QPushButton(m_review.sandbox ? tr("Show in State") : tr("Connect from State"));
-        connect(overview, &QPushButton::clicked, this, &ReviewCards::overviewAsked);
-        card->header()->addWidget(overview);
-    }
-    QString html = u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"3\"><tr>"_s;
-    for (const QString &heading : {tr("Item"), tr("ID"), tr("Private address")})
-        html += u"<td>%1</td>"_s.arg(tinted(heading, look::Role::Muted));
-    for (const desk::DeployedResource &one : m_review.resources.mid(0, m_limit)) {
-        html += u"</tr><tr><td>%1</td>"_s.arg(escapedLines(ReviewText::item(one.item)));
-        for (const QString &value : {one.id, one.address})
-            html += u"<td>%1</td>"_s.arg(monospaced(escapedLines(value)).replace("pre-wrap"_L1, "pre"_L1));
-    }
-    card->body()->addWidget(new look::TextBlock(html + u"</tr></table>"_s));
-    if (m_review.sandbox)
-        card->body()->addWidget(new look::TextBlock(
-            tinted(tr("These resources are emulated. You can connect only to instances in the cloud."),
-                   look::Role::Muted)));
-    return card;
-}
-
 QWidget *ReviewCards::driftCard() const
 {
     auto *card = new look::Card(u"warning"_s, tr("Drift: changed outside this project"), look::Role::Warning);
@@ -409,31 +456,21 @@ QWidget *ReviewCards::driftCard() const
 
 QWidget *ReviewCards::gateCard()
 {
-    auto *card = new look::Card(u"gate"_s, tr("Gate details"), look::Role::Muted);
-    QString html;
-    for (const events::Gate &gate : std::as_const(m_review.gates)) {
-        if (!gate.record)
-            continue;
-        html += u"<p style=\"margin:8px 0 2px 0\"><b>%1</b></p><table width=\"99%\" cellpadding=\"2\">"_s.arg(
-            escapedLines(gate.root));
-        for (const auto &[label, value] : ReviewText::gateDetails(*gate.record))
-            html += u"<tr><td width=\"20%\">"_s + tinted(label, look::Role::Muted) + u"</td><td>"_s +
-                    monospaced(escapedLines(value)) + u"</td></tr>"_s;
-        html += u"</table>"_s;
-    }
-    auto *details = new look::TextBlock(html);
-    card->body()->addWidget(details);
-    auto *toggle = new QToolButton;
-    toggle->setAutoRaise(true);
-    toggle->setAccessibleName(tr("Show or hide the gate details"));
+    const QString result = desk::GateText::result(m_review);
+    const bool hasPassed = std::ranges::all_of(m_review.gates, &events::Gate::passed);
+    auto *card = result.isEmpty()
+                     ? new look::Card(u"gate"_s, tr("The gate checks each plan before it is applied."),
+                                      look::Role::Muted)
+                     : new look::Card(u"gate"_s, result, hasPassed ? look::Role::Ok : look::Role::Destroy);
+    if (m_showsGateDetails && !result.isEmpty())
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(desk::GateText::findings(m_review))));
+    QToolButton *toggle = foldingButton(tr("Gate details"), u"gate-details"_s, m_showsGateDetails);
+    toggle->setEnabled(!result.isEmpty());
     card->header()->addWidget(toggle);
-    const auto expand = [this, details, toggle](bool expanded) {
-        m_showsGateDetails = expanded;
-        toggle->setIcon(look::icon(expanded ? u"chevron-down"_s : u"chevron-right"_s));
-        details->setVisible(expanded);
-    };
-    expand(m_showsGateDetails);
-    connect(toggle, &QToolButton::clicked, this, [this, expand] { expand(!m_showsGateDetails); });
+    connect(toggle, &QToolButton::clicked, this, [this] {
+        m_showsGateDetails = !m_showsGateDetails;
+        rebuild();
+    });
     return card;
 }
 

@@ -4,8 +4,10 @@
 
 #include "core/desk/review.h"
 #include "widgets/look/look.h"
+#include "widgets/run/summarycard.h"
 
 #include <QHash>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QWidget>
 
@@ -13,7 +15,7 @@ namespace csis::run {
 
 look::Role actionRole(desk::ReviewAction action);
 
-/// The body of a review: blocks, notes, deployed resources, changes by item, drift and gate details.
+/// The body of a review: blocks, the gate's result, the rows, notes and the plan details.
 class ReviewCards : public QScrollArea
 {
     Q_OBJECT
@@ -29,19 +31,28 @@ Q_SIGNALS:
     void detailsToggled();
     void remedyChosen(const csis::desk::Remedy &remedy);
     void overviewAsked();
+    void logAsked(const QString &step);
 
 private:
     void rebuild();
     QWidget *detailsToggle();
-    void addNotes(QLayout *layout) const;
+    void addNotes(QLayout *layout);
+    void addDetails(QLayout *layout);
+    QLayout *renew(QWidget *&section);
+    QWidget *buttonsFor(const QList<desk::Remedy> &remedies);
     QWidget *blockCard(const desk::RunBlock &block);
     QWidget *itemCard(const desk::ItemChanges &item);
-    QWidget *resourcesCard();
+
     QWidget *driftCard() const;
     QWidget *gateCard();
 
     static constexpr qsizetype pageSize = 30;
     desk::Review m_review;
+    QWidget *m_above = new QWidget;
+    SummaryCard *m_summary = new SummaryCard;
+    QWidget *m_below = new QWidget;
+    QPushButton *m_overview = new QPushButton(tr("Show in State"));
+    QPushButton *m_log = new QPushButton(tr("Show the log"));
     QHash<model::ItemRef, bool> m_expanded; ///< the user's choices
     QString m_filter;
     bool m_showsDetails = false;

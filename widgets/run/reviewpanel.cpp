@@ -29,7 +29,7 @@ look::Role headlineRole(const desk::Review &review)
     const desk::Review::Status status = review.status;
     if ((status == AwaitingApproval && review.isOutdated) || review.leavesChanges())
         return look::Role::Warning;
-    if (status == Blocked || status == Failed || review.asksToDelete())
+    if ((status == Blocked && !review.needsPreparation()) || status == Failed || review.asksToDelete())
         return look::Role::Error;
     return status == Applied || status == NoChanges || status == DryRunPassed ? look::Role::Ok
                                                                               : look::Role::Text;
@@ -118,8 +118,10 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     showProgress();
     m_stack->setCurrentIndex(review.status == desk::Review::Status::None ? 0 : 1);
     const look::Look &theme = look::Look::instance();
-    m_progress->setStyleSheet(u"QProgressBar{border:0;background:%1}QProgressBar::chunk{background:%2}"_s.arg(
-        theme.line().name(), theme.colour(look::Role::Accent).name()));
+    const QString style = u"QProgressBar{border:0;background:%1}QProgressBar::chunk{background:%2}"_s.arg(
+        theme.line().name(), theme.colour(look::Role::Accent).name());
+    if (m_progress->styleSheet() != style)
+        m_progress->setStyleSheet(style);
     m_target->setTarget(review.sandbox ? Target::Sandbox : Target::Cloud, ReviewText::account(review));
     m_planAgain->setVisible(remediesEnabled && review.status == desk::Review::Status::Planned &&
                             review.kind != events::RunKind::Bootstrap &&
@@ -127,7 +129,7 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     while (m_totals->count() > 1)
         delete m_totals->itemAt(0)->widget();
     // These count resources, which would contradict the items of a summary.
-    const auto totals = review.summary.isEmpty() ? review.totals : decltype(review.totals)();
+    const auto totals = review.rows.isEmpty() ? review.totals : decltype(review.totals)();
     for (const auto &[action, count] : totals.asKeyValueRange())
         m_totals->insertWidget(m_totals->count() - 1,
                                look::makeBadge(ReviewText::total(action, count), actionRole(action)));
@@ -135,12 +137,18 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     withoutSources.priceSources.clear();
     m_cost->setText((ReviewText::costSummary(withoutSources, costInWords) + u' ' + m_costNote).trimmed());
     m_cost->setToolTip(Qt::convertFromPlainText(review.priceSources.join(u'\n'), Qt::WhiteSpaceNormal));
-    m_cost->setVisible(review.cost && !isCalledOff(review));
+    // The line is there from the start, so that the rows do not move.
+    const bool awaitsCost =
+        !review.cost && !review.rows.isEmpty() && review.status <= desk::Review::Status::Applying;
+    if (awaitsCost)
+        m_cost->setText(tr("Estimating the cost…"));
+    m_cost->setVisible((review.cost || awaitsCost) && !isCalledOff(review));
     QString explanation = ReviewText::explanation(review);
     if (explanation.isEmpty() && isCalledOff(review) && review.isUntouched)
         explanation = tr("Nothing was touched.");
-    m_summary->setText(
-        (explanation + u' ' + (review.summary.isEmpty() ? review.notes.join(u' ') : QString())).trimmed());
+    m_summary->setText((explanation + u' ' +
+                        (review.rows.isEmpty() && !review.isSingleFile ? review.notes.join(u' ') : QString()))
+                           .trimmed());
     m_summary->setVisible(!m_summary->text().isEmpty());
     m_cards->setReview(review, remediesEnabled);
     showFilter();

@@ -6,8 +6,6 @@
 
 namespace csis::run {
 
-/// As in "Update web".
-QString changeName(events::PendingItem::Action action, const QString &names);
 /// What a run set out to change, with the most serious first, as in "Delete scratch · Update web".
 QString runName(const desk::PastRun &run);
 

@@ -3,6 +3,7 @@
 #include "widgets/run/runview.h"
 
 #include "widgets/log/logpanel.h"
+#include "widgets/log/logview.h"
 #include "widgets/look/elidedlabel.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
@@ -209,9 +210,17 @@ void RunView::stepBegan(const QString &step)
     const QModelIndex index = m_follower->model()->indexOf(step);
     for (QModelIndex up = index.parent(); up.isValid(); up = up.parent())
         m_tree->expand(up);
+    m_chosen = m_chosen || m_log->view()->hasSelection();
     if (!m_chosen)
         m_tree->setCurrentIndex(index);
     m_tree->scrollTo(index);
+}
+
+void RunView::showLog(const QString &step)
+{
+    m_tabs->setCurrentWidget(m_tree->parentWidget());
+    m_tree->setCurrentIndex(m_follower->model()->indexOf(step));
+    m_chosen = true;
 }
 
 QWidget *RunView::makeSetup()
@@ -371,13 +380,13 @@ void RunView::refreshStatus()
         else if (state.exitCode == 0)
             text = tr("finished");
         else if (state.finished && state.finished->verdict == events::RunVerdict::Refused)
-            text = tr("blocked by the gate");
+            text = tr("needs a decision");
         else if (state.finished && state.finished->cancelled == true)
             text = tr("cancelled");
         else if (m_follower->isAttached() && !state.finished)
             text = tr("interrupted");
         else
-            text = tr("failed with exit code %1").arg(state.exitCode.value_or(-1));
+            text = tr("failed");
         if (state.finished && state.finished->duration)
             text += u" · "_s + durationText(double(*state.finished->duration) / 1000);
         break;

@@ -55,6 +55,8 @@ public:
     QTabWidget *tabs() const { return m_tabs; }
     /// Adds a control to the row that sets up a run.
     void addOption(QWidget *control);
+    /// Opens the log of a step.
+    void showLog(const QString &step);
     QString statusText() const;
     /// Puts the focus where a run is set up.
     void focusChoice();

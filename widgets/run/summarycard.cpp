@@ -3,15 +3,21 @@
 #include "widgets/run/summarycard.h"
 
 #include "core/cost/costtext.h"
-#include "core/desk/changesummary.h"
 #include "core/desk/reviewtext.h"
-#include "widgets/look/textblock.h"
-#include "widgets/run/reviewcards.h"
+#include "widgets/look/icons.h"
+
+#include <QElapsedTimer>
+#include <QPushButton>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::run {
 namespace {
+
+using RowState = desk::ChangeRow::State;
+
+constexpr int verbColumnWidth = 96;
 
 QString inColor(const QString &text, look::Role role)
 {
@@ -19,32 +25,59 @@ QString inColor(const QString &text, look::Role role)
                                                        withCodeSpans(text));
 }
 
-// Red and the present tense are for what will happen.
-QString summaryRow(const desk::SummaryLine &line, const desk::Review &review)
+look::Role verbRole(review::Verb verb)
 {
-    const bool isOff = isCalledOff(review) && !line.applied;
-    using desk::ReviewText;
-    QString text = u"<b>%1</b>"_s.arg(ReviewText::item(line.item).toHtmlEscaped());
-    if (!line.text.isEmpty())
-        text += u": "_s + line.text.toHtmlEscaped();
-    if (!line.irreversible.isEmpty() && isOff)
-        text += u". "_s + SummaryCard::tr("If it were applied: %1").arg(line.irreversible).toHtmlEscaped();
-    else if (!line.irreversible.isEmpty())
-        text += u". <b>%1</b>"_s.arg(
-            inColor(line.irreversible, line.isFinal ? look::Role::Destroy : look::Role::Text));
-    if (line.applied && !std::ranges::all_of(review.summary, &desk::SummaryLine::applied))
-        text += u' ' + inColor(SummaryCard::tr("(applied)"), look::Role::Muted);
-    const auto planned = std::ranges::find(review.items, line.item, &desk::ItemChanges::item);
-    if (!line.advice.isEmpty() &&
-        (planned == review.items.end() || !planned->blocked)) // its block has the advice
-        text += u"<br>"_s + inColor(line.advice, look::Role::Warning);
-    return u"<tr><td width=\"70\" style=\"white-space:nowrap;padding-right:8px\"><b>%1</b></td><td>%2</td>"
-           u"<td align=\"right\" style=\"white-space:nowrap\">%3</td></tr>"_s.arg(
-               inColor(line.isApplicable && line.action == desk::ReviewAction::Destroy
-                           ? SummaryCard::tr("Delete")
-                           : desk::ChangeSummary::actionText(line),
-                       line.applied || isOff ? look::Role::Muted : actionRole(line.action)),
-               text, line.cost.isEmpty() ? QString() : costInWords(line.cost).toHtmlEscaped());
+    using enum review::Verb;
+    if (verb == Delete)
+        return look::Role::Destroy;
+    return verb <= Archive ? look::Role::Replace : verb <= Update ? look::Role::Change : look::Role::Create;
+}
+
+look::Role rowStateRole(RowState state)
+{
+    static const QMap<RowState, look::Role> roles{{RowState::Running, look::Role::Accent},
+                                                  {RowState::Done, look::Role::Ok},
+                                                  {RowState::Blocked, look::Role::Error},
+                                                  {RowState::Failed, look::Role::Error},
+                                                  {RowState::Left, look::Role::Warning}};
+    return roles.value(state, look::Role::Muted);
+}
+
+QString tableRow(const QString &label, const QString &text, const QString &right = {})
+{
+    return u"<table width=\"100%\" cellspacing=\"0\" cellpadding=\"0\"><tr><td width=\"%1\"><b>%2</b></td><td>%3</td>%4</tr></table>"_s
+        .arg(QString::number(verbColumnWidth), label, text, right);
+}
+
+// Red and the present tense are for what will happen.
+QString rowHtml(const desk::ChangeRow &row)
+{
+    using enum review::ChangeLine::Weight;
+    const bool isOff = row.state == RowState::Blocked || row.state == RowState::NotApplied;
+    QStringList lines{u"<b>%1</b>"_s.arg(row.title.toHtmlEscaped())};
+    if (!row.description.isEmpty())
+        lines.first() += u": "_s + row.description.toHtmlEscaped();
+    for (const review::ChangeLine &line : row.lines) {
+        if (line.weight == Routine || row.state == RowState::Done)
+            lines.append(withCodeSpans(line.text));
+        else if (isOff)
+            lines.append(withCodeSpans(SummaryCard::tr("If it were applied: %1").arg(line.text)));
+        else
+            lines.append(u"<b>%1</b>"_s.arg(
+                inColor(line.text, line.weight == Loss ? look::Role::Destroy : look::Role::Text)));
+    }
+    if (!row.result.isEmpty())
+        lines.append(inColor(row.result, look::Role::Muted));
+    if (!row.advice.isEmpty())
+        lines.append(
+            inColor(row.advice, row.state == RowState::Failed ? look::Role::Error : look::Role::Warning));
+    return tableRow(
+        inColor(desk::ReviewText::verb(row),
+                isOff || !row.isApplicable ? look::Role::Muted : verbRole(row.verb)),
+        lines.join(u"<br>"_s),
+        u"<td align=\"right\" width=\"%3\">%1</td><td align=\"right\" width=\"116\">%2</td>"_s.arg(
+            costInWords(row.cost).toHtmlEscaped(), inColor(row.status, rowStateRole(row.state)),
+            row.cost.isEmpty() ? u"1"_s : u"160"_s));
 }
 
 } // namespace
@@ -75,26 +108,123 @@ QString withCodeSpans(const QString &text)
     return text.toHtmlEscaped().replace(u'\n', u"<br>"_s).replace(code, u"<code>\\1</code>"_s);
 }
 
-SummaryCard::SummaryCard(const desk::Review &review, qsizetype limit)
-    : Card(u"effect"_s,
-           isCalledOff(review) && review.isUntouched ? tr("What was not applied") : tr("Summary"),
-           look::Role::Accent)
+QWidget *remedyButtons(const QList<desk::Remedy> &remedies,
+                       const std::function<void(const desk::Remedy &)> &chosen)
 {
-    QString html = u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"3\">"_s;
-    for (qsizetype i = 0; i < review.summary.size(); ++i) {
-        if (i < limit || !review.summary[i].irreversible.isEmpty())
-            html += summaryRow(review.summary[i], review);
+    constexpr int rowWidth = 520;
+    auto *buttons = new QWidget;
+    auto *rows = new QVBoxLayout(buttons);
+    rows->setContentsMargins(0, 0, 0, 0);
+    QHBoxLayout *row = nullptr;
+    int used = 0;
+    for (const desk::Remedy &remedy : remedies) {
+        auto *button = new QPushButton(look::icon(u"fix"_s, look::Role::Accent),
+                                       QString(remedy.title).replace(u'&', u"&&"_s));
+        QObject::connect(button, &QPushButton::clicked, buttons, [chosen, remedy] { chosen(remedy); });
+        used += button->sizeHint().width();
+        if (!row || used > rowWidth) {
+            row = new QHBoxLayout;
+            row->addStretch(1);
+            rows->addLayout(row);
+            used = button->sizeHint().width();
+        }
+        row->insertWidget(row->count() - 1, button);
     }
+    return buttons;
+}
+
+SummaryCard::SummaryCard() : Card(u"effect"_s, tr("Summary"), look::Role::Accent)
+{
+    body()->addLayout(m_list);
+    body()->addWidget(m_footer);
+    m_footer->setAccessibleName(tr("Tags and access"));
+    m_more.setSingleShot(true);
+    connect(&m_more, &QTimer::timeout, this, &SummaryCard::showSomeRows);
+    connect(&look::Look::instance(), &look::Look::changed, this, [this] {
+        for (ShownRow &shown : m_shown)
+            shown.row.title.clear(); // so that it counts as changed
+        showSomeRows();
+    });
+}
+
+void SummaryCard::setReview(const desk::Review &review, qsizetype limit, bool remediesEnabled)
+{
+    m_rows.clear();
+    for (desk::ChangeRow row : review.rows) {
+        const bool needsAttention = row.weight() != review::ChangeLine::Weight::Routine ||
+                                    row.verb <= review::Verb::Archive || !row.advice.isEmpty() ||
+                                    !row.remedies.isEmpty() || row.state == RowState::Blocked;
+        if (m_rows.size() >= limit && !needsAttention)
+            continue;
+        // An edit is possible while the run waits for its approval.
+        row.remedies.removeIf([&](const desk::Remedy &remedy) {
+            return !remediesEnabled && (remedy.kind != Remedy::Kind::EditItem ||
+                                        review.status != desk::Review::Status::AwaitingApproval);
+        });
+        m_rows.append(row);
+    }
+    QString footer;
+    if (!review.commonChanges.isEmpty())
+        footer += tableRow(inColor(tr("Tags"), look::Role::Change),
+                           withCodeSpans(review.commonChanges.join(u'\n')));
+    QStringList access = review.access;
+    if (review.status > desk::Review::Status::Applied)
+        access.prepend(tr("Once everything is applied:"));
     if (!review.access.isEmpty())
-        html += u"<tr><td style=\"white-space:nowrap\"><b>%1</b></td><td>%2</td><td></td></tr>"_s.arg(
-            inColor(tr("Access"), look::Role::Info),
-            review.access.join(u'\n').toHtmlEscaped().replace(u'\n', u"<br>"_s));
-    auto *lines = new look::TextBlock(html + u"</table>"_s);
-    lines->setAccessibleName(tr("Summary of the change"));
-    body()->addWidget(lines);
+        footer += tableRow(inColor(tr("Access"), look::Role::Info), withCodeSpans(access.join(u'\n')));
+    if (std::exchange(m_footerHtml, footer) != footer)
+        m_footer->setHtml(footer);
+    m_footer->setVisible(!footer.isEmpty());
+    while (m_shown.size() > m_rows.size()) {
+        m_shown.last().widget->hide();
+        m_shown.takeLast().widget->deleteLater();
+    }
+    showSomeRows();
+}
+
+void SummaryCard::showSomeRows()
+{
+    constexpr int sliceMilliseconds = 4;
+    constexpr qsizetype screenful = 10; // these never lag behind the headline
+    QElapsedTimer clock;
+    clock.start();
+    for (qsizetype i = 0; i < m_rows.size(); ++i) {
+        if (i < m_shown.size() && m_shown.at(i).row == m_rows.at(i))
+            continue;
+        showRow(i < m_shown.size() ? m_shown[i] : m_shown.emplace_back(), m_rows.at(i));
+        if (i >= screenful && clock.elapsed() >= sliceMilliseconds) {
+            m_more.start();
+            return;
+        }
+    }
+}
+
+void SummaryCard::showRow(ShownRow &shown, const desk::ChangeRow &row)
+{
+    if (!shown.widget) {
+        auto *column = new QVBoxLayout(shown.widget = new QWidget);
+        column->setContentsMargins(0, 0, 0, 0);
+        column->addWidget(shown.text = new look::TextBlock({}));
+        shown.text->setObjectName(u"change-row"_s);
+        m_list->addWidget(shown.widget);
+    }
+    shown.text->setHtml(rowHtml(row));
+    shown.text->setAccessibleName(u"%1, %2"_s.arg(desk::ReviewText::heading(row), row.status));
+    if (std::exchange(shown.row, row).remedies == row.remedies)
+        return;
+    // One of the old buttons may be delivering its click right now.
+    if (QWidget *old = std::exchange(shown.buttons, nullptr)) {
+        old->hide();
+        old->deleteLater();
+    }
+    if (row.remedies.isEmpty())
+        return;
+    shown.buttons =
+        remedyButtons(row.remedies, [this](const desk::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
+    shown.buttons->setContentsMargins(verbColumnWidth, 0, 0, 0);
+    shown.widget->layout()->addWidget(shown.buttons);
 }
 
 } // namespace csis::run
 
 #include "moc_summarycard.cpp"
-#include <QRegularExpression>

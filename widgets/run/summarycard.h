@@ -4,19 +4,50 @@
 
 #include "core/desk/review.h"
 #include "widgets/look/card.h"
+#include "widgets/look/textblock.h"
+
+#include <QTimer>
 
 namespace csis::run {
 
-/// One line for each item of the whole change, and who gains or loses access.
+/// The rows of a run, and who gains or loses access. A row keeps its widget, and is drawn again only if it
+/// has changed.
 class SummaryCard : public look::Card
 {
     Q_OBJECT
 
 public:
-    /// Shows `limit` routine lines at most. What cannot be undone is never left out.
-    SummaryCard(const desk::Review &review, qsizetype limit);
+    SummaryCard();
+
+    /// Shows `limit` routine rows at most. What cannot be undone or needs attention is never left out.
+    void setReview(const desk::Review &review, qsizetype limit, bool remediesEnabled);
+
+Q_SIGNALS:
+    void remedyChosen(const csis::desk::Remedy &remedy);
+
+private:
+    struct ShownRow
+    {
+        QWidget *widget = nullptr;
+        look::TextBlock *text = nullptr;
+        QWidget *buttons = nullptr;
+        desk::ChangeRow row = {};
+    };
+
+    void showSomeRows();
+    void showRow(ShownRow &shown, const desk::ChangeRow &row);
+
+    QVBoxLayout *m_list = new QVBoxLayout;
+    look::TextBlock *m_footer = new look::TextBlock({});
+    QString m_footerHtml;
+    QList<desk::ChangeRow> m_rows;
+    QList<ShownRow> m_shown;
+    QTimer m_more; ///< many rows take several turns of the event loop
 };
 
+/// A button for each remedy, in as many lines as they need.
+QWidget *remedyButtons(const QList<desk::Remedy> &remedies,
+                       const std::function<void(const desk::Remedy &)> &chosen);
 /// Whether the run was blocked or cancelled, so that the rest of its changes will not happen.
 bool isCalledOff(const desk::Review &review);
 /// A change of cost, with words for what has no amount.

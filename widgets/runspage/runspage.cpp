@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/runspage/runspage.h"
 
+#include "core/config/projectedit.h"
 #include "core/desk/remedylocation.h"
 #include "core/desk/reviewtext.h"
 #include "widgets/log/logpanel.h"
@@ -50,7 +51,8 @@ QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
         if (!applied.contains(drift.item) &&
             (drift.deleted || (line != review.summary.end() && line->exceedsList)))
             marks.append({drift.item, MapStatus::Drifted,
-                          RunsPage::tr("%1 changed outside this project.").arg(drift.address)});
+                          RunsPage::tr("%1 changed outside this project.")
+                              .arg(desk::ReviewText::item(drift.item, review.isSingleFile))});
     }
     return marks;
 }
@@ -92,7 +94,10 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     m_refreshSoon.setInterval(30);
     connect(&m_refreshSoon, &QTimer::timeout, this, &RunsPage::refreshReview);
     for (const run::RunFollower *follower : {m_follower, m_past})
-        connect(follower, &run::RunFollower::reviewChanged, &m_refreshSoon, qOverload<>(&QTimer::start));
+        connect(follower, &run::RunFollower::reviewChanged, this, [this] {
+            if (!m_refreshSoon.isActive()) // a stream of events must not put it off
+                m_refreshSoon.start();
+        });
     connect(&look::Look::instance(), &look::Look::changed, this, &RunsPage::refreshReview);
     connect(workspace, &Workspace::targetChanged, this, &RunsPage::refreshReview);
     connect(workspace, &Workspace::runAsked, this, &RunsPage::start);
@@ -119,6 +124,7 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     connect(m_review->cards(), &run::ReviewCards::remedyChosen, this, &RunsPage::applyRemedy);
     connect(m_review->cards(), &run::ReviewCards::overviewAsked, this,
             [workspace] { workspace->action(u"view.state"_s)->trigger(); });
+    connect(m_review->cards(), &run::ReviewCards::logAsked, m_runView, &run::RunView::showLog);
     connectCurrentRun();
     connectHistory();
 }
@@ -202,6 +208,7 @@ void RunsPage::connectCurrentRun()
     });
     connect(m_review->approval(), &run::ApprovalBar::declined, this, [this] {
         m_declined = true;
+
         m_workspace->message(Topic::Run)->dismiss();
         answerIfDecided();
     });
@@ -351,6 +358,14 @@ void RunsPage::start(run::RunChoice choice)
     m_declined = m_plansAgain = false;
     m_stopClicks = {};
     m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
+    m_pending.clear();
+    if (m_workspace->verdict() && choice.kind == events::RunKind::Project && !choice.isShutdown &&
+        choice.mode != run::Mode::Dry) {
+        for (const events::PendingItem &item : m_workspace->verdict()->pending.items) {
+            if (choice.lifecycles.contains(item.kind == "storages"_L1 ? "storage"_L1 : "instance-image"_L1))
+                m_pending.append(item);
+        }
+    }
     m_follower->forget();
     if (choice.kind == events::RunKind::Project && !choice.isShutdown)
         choice.arguments += m_options->arguments();
@@ -396,6 +411,9 @@ desk::Review RunsPage::reviewOf(const run::RunFollower *follower) const
     desk::ReviewBuilder builder = follower->review();
     if (const auto project = m_workspace->configuration(); project && follower->state().started)
         builder.addNames(*project, m_workspace->verdict()->meta);
+    if (follower == m_follower && !follower->isAttached() &&
+        follower->state().phase != run::RunState::Phase::Idle)
+        builder.expect(m_pending);
     desk::Review review = builder.build();
     review.sandbox = follower->choice().target == run::Target::Sandbox;
     if (!follower->state().isActive())
@@ -425,6 +443,12 @@ void RunsPage::reportResult()
         m_workspace->message(Topic::Run)
             ->showMessage(Ok, tr("The deletion has finished. State lists what is still billed."),
                           {m_workspace->action(u"view.state"_s)});
+    else if (review.kind == events::RunKind::Bootstrap && review.status == desk::Review::Status::Applied &&
+             m_workspace->verdict() && !m_workspace->verdict()->pending.items.isEmpty())
+        m_workspace->message(Topic::Run)
+            ->showMessage(Info,
+                          tr("That changed only the account. The project's own changes are not applied yet."),
+                          {m_workspace->action(u"run.apply"_s)});
     else if (failed && !review.sandbox && review.accounts.isEmpty() && review.gates.isEmpty() &&
              std::ranges::all_of(review.blocks, &QList<desk::Remedy>::isEmpty, &desk::RunBlock::remedies))
         m_workspace->message(Topic::Run)
@@ -470,14 +494,27 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         m_resources->confirmUnmount(remedy.item.name, remedy.storage);
         break;
     case EditItem:
-        if (const auto project = m_workspace->configuration(); project && project->item(remedy.item)) {
-            m_workspace->jump(desk::locationOf(remedy, *project));
-            Q_EMIT m_workspace->fieldNeeded(remedy.attributes.value(0));
-        } else {
-            m_workspace->showItem(remedy.item);
-        }
+        editItem(remedy);
         break;
     }
+}
+
+void RunsPage::editItem(const desk::Remedy &remedy)
+{
+    const auto project = m_workspace->configuration();
+    if (!project || !project->item(remedy.item)) {
+        m_workspace->showItem(remedy.item);
+        return;
+    }
+    if (const rules::VerdictPtr verdict = m_workspace->validated(); verdict && !remedy.value.isEmpty()) {
+        config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
+        edit.setYaml(edit.entry(remedy.item) / remedy.attributes.first(), remedy.value);
+        const auto madeFor = [verdict](const QString &file) { return verdict->tree.files.value(file); };
+        if (const auto edits = edit.edits(); edits && m_workspace->applyEdits(*edits, remedy.title, madeFor))
+            return;
+    }
+    m_workspace->jump(desk::locationOf(remedy, *project));
+    Q_EMIT m_workspace->fieldNeeded(remedy.attributes.value(0));
 }
 
 void RunsPage::confirmMigration(const QString &root)
@@ -542,6 +579,8 @@ void RunsPage::refreshReview()
         notice = tr("This is an earlier run. Plan again to see what would change now.");
     else if (!review.gates.isEmpty() && m_shownOutdated)
         notice = tr("The configuration changed after this plan was made. Plan again to include your edits.");
+    if (asks && m_approval)
+        review.news = m_approval->news(*shown->state().asked, review);
     m_review->setNotice(notice);
     m_review->setCostNote(m_workspace->views() && review.kind == events::RunKind::Project
                               ? endpointsNote(m_workspace->views()->cost)
@@ -549,6 +588,9 @@ void RunsPage::refreshReview()
     m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());
     if (asks)
         m_review->approval()->ask(review, m_shownOutdated);
+    else if (isOwn && m_requested.mode == run::Mode::Apply && !m_pending.isEmpty() && !m_approval &&
+             !m_declined && review.blocks.isEmpty() && review.status == desk::Review::Status::Running)
+        m_review->approval()->awaitGate();
     else
         m_review->approval()->dismiss();
     if (isCurrent && sameTarget && review.kind == events::RunKind::Project)

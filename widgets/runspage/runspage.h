@@ -58,6 +58,7 @@ private:
     desk::Review reviewOf(const run::RunFollower *follower) const;
     void reportResult();
     void applyRemedy(const desk::Remedy &remedy);
+    void editItem(const desk::Remedy &remedy);
     void confirmMigration(const QString &root);
     void notify(look::MessageBar::Kind kind, const QString &text);
     void showCurrentRun();
@@ -75,7 +76,8 @@ private:
     QTimer m_refreshSoon;
     run::RunChoice m_requested; ///< the current run, with the remedies chosen so far
     std::optional<desk::Approval> m_approval;
-    QString m_evaluated; ///< the ID of the question that `m_approval` has been tried on
+    QString m_evaluated;                  ///< the ID of the question that `m_approval` has been tried on
+    QList<events::PendingItem> m_pending; ///< at the start of the current run
     bool m_declined = false;
     bool m_plansAgain = false; ///< once the declined run has ended
     run::StopClicks m_stopClicks;

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/statepage/deployedmodel.h"
 
+#include "core/base/remedies.h"
 #include "core/cost/costtext.h"
 #include "core/review/changetext.h"
+#include "core/review/rowtext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 
@@ -80,10 +82,10 @@ QString backupText(const DeployedRow &row)
 QString pendingStep(const events::PendingItem &item)
 {
     using review::ChangeText;
-    const QString edits = ChangeText::phrases(item).join(u"; "_s);
-    const QString advice = ChangeText::advice(item);
+    const QString edits = review::RowText::texts(item).join(u"; "_s);
+    const QString advice = withoutCodeMarks(review::RowText::advice(item).sentence);
     if (item.action != events::PendingItem::Action::Update || edits.isEmpty())
-        return ChangeText::describe(item);
+        return review::RowText::describe(item, u" · "_s);
     if (!review::isApplicable(item))
         return advice + u' ' + ChangeText::tr("Changes: %1.").arg(edits);
     return DeployedModel::tr("Apply: %1").arg(advice.isEmpty() ? edits : edits + u". "_s + advice);
@@ -98,7 +100,7 @@ QString stepOfPerson(const DeployedRow &row)
         if (item.ref() == row.item)
             steps.append(pendingStep(item));
         else if (item.access.isEmpty() || item.waitsForStart() || !item.obstacle.isEmpty())
-            steps.append(review::ChangeText::advice(item));
+            steps.append(withoutCodeMarks(review::RowText::advice(item).sentence));
         else
             steps.prepend(losesLogin ? DeployedModel::tr("Apply to revoke the access")
                                      : DeployedModel::tr("Apply to change the access"));

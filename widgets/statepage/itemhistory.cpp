@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/statepage/itemhistory.h"
 
-#include "core/review/changetext.h"
+#include "core/review/rowtext.h"
 #include "widgets/run/historyview.h"
 #include "widgets/run/runname.h"
 #include "widgets/statepage/statetables.h"
@@ -14,10 +14,8 @@ namespace {
 
 QString historyLine(const events::PendingItem &change)
 {
-    const QString action = run::changeName(change.action, change.name);
-    const QStringList phrases = change.action == events::PendingItem::Action::Create
-                                    ? QStringList()
-                                    : review::ChangeText::phrases(change);
+    const QString action = review::RowText::task(review::RowText::verbOf(change), change.name);
+    const QStringList phrases = review::RowText::texts(change);
     return phrases.isEmpty() ? action : action + u": "_s + phrases.join(u"; "_s);
 }
 

@@ -7,6 +7,7 @@
 #include "core/meta/fields.h"
 #include "core/model/registry.h"
 #include "core/review/changetext.h"
+#include "core/review/rowtext.h"
 #include "widgets/effect/effect.h"
 
 #include <QCoreApplication>
@@ -178,7 +179,7 @@ StateTable pendingTable(const review::PendingChanges &pending)
             row.role = look::Role::Change;
             row.icon = u"chip-change"_s;
             row.item = item.ref();
-            row.may = review::ChangeText::describe(item);
+            row.may = review::RowText::describe(item);
             row.details = [change](const meta::MetaState &) {
                 return section(StateWords::tr("In effect"), change.before) + section(StateWords::tr("Declared"), change.after);
             };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The judging side of a session: jobs, their outcomes, and what the computer is asked for them.
 #include "core/base/plainmessage.h"
+#include "core/base/remedies.h"
 #include "core/rules/publickeys.h"
 #include "workers/live/sessionjob.h"
 
@@ -41,6 +42,7 @@ Session::Outcome Session::Job::judge()
     for (qsizetype i = 0; i < verdict->diagnostics.size(); ++i) {
         if (hasPlainMessage(verdict->diagnostics.at(i)))
             verdict->diagnostics[i] = withPlainMessage(verdict->diagnostics.at(i));
+        verdict->diagnostics[i].message = withoutCodeMarks(verdict->diagnostics.at(i).advice.sentenceOr(verdict->diagnostics.at(i).message));
         const QString file = verdict->diagnostics.at(i).where.file;
         if (verdict->diagnostics.at(i).id.startsWith("executable."_L1) && !file.isEmpty())
             verdict->diagnostics[i].message.replace("cfg/executables.yml"_L1, file);

@@ -2,11 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/pendingreports.h"
 
+#include "core/aws/addresses.h"
+#include "core/meta/resources.h"
 #include "core/review/changetext.h"
 #include "core/review/forecaster.h"
+#include "core/review/rowtext.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/instances/instanceupdater.h"
+#include "workers/instances/snapshots.h"
 #include "workers/pipeline/reviewfile.h"
+#include "workers/process/aside.h"
+
+using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
@@ -18,6 +25,44 @@ review::PendingChanges pendingIn(const RunContext &context, const LaunchScripts 
                                   {&options, context.isStopped, scripts.byId});
 }
 
+// The instances are planned last, which can be after the approval and after their volumes have changed.
+QList<events::PendingItem> driftForecast(const RunContext &context)
+{
+    meta::Resources resources(context.tree.meta);
+    QSet<model::ItemRef> drifted;
+    for (const auto &[name, type] : context.typesInAws.asKeyValueRange()) {
+        meta::ResourceRecord record = resources.find(aws::instancesKind, name);
+        if (record.settings.value(u"machine_type"_s, type) == type)
+            continue;
+        record.settings.insert(u"machine_type"_s, type);
+        resources.set(aws::instancesKind, name, record);
+        drifted.insert({aws::instancesKind, name});
+    }
+    if (drifted.isEmpty())
+        return {};
+    meta::MetaState actual = context.tree.meta;
+    actual.files.insert(meta::file::resources, resources.record());
+    const lifecycle::RunOptions options = context.options();
+    review::PendingChanges pending =
+        review::pendingChanges(*context.emitted, actual, {&options, context.isStopped});
+    pending.items.removeIf([&](const review::Pending &item) { return !drifted.contains(item.ref()); });
+    // If the YAML has taken the type over, nothing is left of that change.
+    for (const events::PendingItem &listed : context.forecast.items) {
+        if (drifted.contains(listed.ref()) && !pending.find(listed.ref()))
+            pending.items.append(review::Pending{{listed.root, listed.kind, listed.name}});
+    }
+    return review::forecastOf(pending, *context.emitted, actual, context.plannedRoots, cloud::cachedPrices())
+        .items;
+}
+
+// If that fails, the row has only the snapshot's ID, and a step before the approval checks that it exists.
+void addSnapshotTime(events::PendingItem &item, const LoadedTree &tree)
+{
+    SettingChange &change = *std::ranges::find(item.settings, u"snapshot_id"_s, &SettingChange::key);
+    if (const auto found = process::aside([&] { return findSnapshot(tree, item.name, change.after); }))
+        change.label = found->snapshot.settings.value(u"started"_s);
+}
+
 } // namespace
 
 void sendForecast(RunContext &context)
@@ -26,6 +71,11 @@ void sendForecast(RunContext &context)
                                           context.plannedRoots, cloud::cachedPrices());
     for (const QString &root : std::as_const(context.plannedRoots))
         context.forecastDigests.insert(root, forecastDigest(context, root));
+    context.forecast.drift = driftForecast(context);
+    for (events::PendingItem &item : context.forecast.items) {
+        if (review::RowText::verbOf(item) == review::Verb::RollBack)
+            addSnapshotTime(item, context.tree);
+    }
     context.events.send(context.forecast);
 }
 

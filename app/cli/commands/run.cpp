@@ -4,6 +4,7 @@
 #include "app/cli/bootstraprun.h"
 #include "app/cli/console.h"
 #include "app/cli/problemtext.h"
+#include "app/cli/reviewjson.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/terminalreview.h"
 #include "app/cli/usagecheck.h"

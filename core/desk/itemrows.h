@@ -4,9 +4,7 @@
 
 #include "core/desk/review.h"
 
-#include <QJsonObject>
-
-namespace csis::cli {
+namespace csis::desk {
 
 /// The planned changes of something that has a name for the user: an item, or a role or bucket of
 /// `bootstrap`.
@@ -14,17 +12,17 @@ struct ItemRow
 {
     QString title;
     QString root;
-    desk::ReviewAction action = desk::ReviewAction::Update;
-    QList<desk::ResourceChange> resources = {};
+    ReviewAction action = ReviewAction::Update;
+    QList<ResourceChange> resources = {};
 };
 
 /// Those that are not applied yet.
-QList<ItemRow> itemRowsOf(const desk::Review &review);
+QList<ItemRow> itemRowsOf(const Review &review);
 
 /// True for shared resources that are only created or destroyed along with the items of their root module.
-bool isIncidental(const desk::ItemChanges &shared, const desk::Review &review);
+bool isIncidental(const ItemChanges &shared, const Review &review);
 
-/// What --json adds to the summary of `plan` and `apply`.
-QJsonObject reviewJson(const desk::Review &review);
+/// Whether it is a policy or a setting of a role or a bucket that `bootstrap` manages.
+bool isAccountPart(const ResourceChange &resource);
 
-} // namespace csis::cli
+} // namespace csis::desk

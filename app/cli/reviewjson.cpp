@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/reviewjson.h"
+
+#include "core/desk/changesummary.h"
+#include "core/events/codec.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+namespace {
+
+QJsonObject costJson(const cost::Difference &cost)
+{
+    return {{u"monthly"_s, qRound64(cost.monthly * 100) / 100.0},
+            {u"adds_usage"_s, cost.addsUsage},
+            {u"has_unknown"_s, cost.hasUnknown}};
+}
+
+} // namespace
+
+QJsonObject reviewJson(const desk::Review &review)
+{
+    constexpr std::array actions{"destroy"_L1, "replace"_L1, "forget"_L1, "update"_L1,
+                                 "create"_L1,  "import"_L1,  "move"_L1};
+    QJsonArray changes;
+    for (const desk::SummaryLine &line : review.summary)
+        changes.append(QJsonObject{{u"kind"_s, line.item.kind},
+                                   {u"name"_s, line.item.name},
+                                   {u"action"_s, actions.at(std::size_t(line.action))},
+                                   {u"text"_s, desk::ChangeSummary::text(line)},
+                                   {u"planned"_s, line.isPlanned},
+                                   {u"applied"_s, line.applied},
+                                   {u"cost"_s, costJson(line.cost)}});
+    QJsonObject roots;
+    for (const events::Gate &gate : review.gates)
+        roots.insert(gate.root, events::toJson(gate));
+    QJsonArray resources;
+    for (const desk::DeployedResource &one : review.resources)
+        resources.append(
+            QJsonObject{{u"kind"_s, one.item.kind}, {u"name"_s, one.item.name}, {u"id"_s, one.id}});
+    const QJsonValue passed =
+        roots.isEmpty() ? QJsonValue() : std::ranges::all_of(review.gates, &events::Gate::passed);
+    return {{u"changes"_s, changes},
+            {u"gate"_s, QJsonObject{{u"passed"_s, passed}, {u"roots"_s, roots}}},
+            {u"cost"_s, review.cost ? costJson(*review.cost) : QJsonValue()},
+            {u"resources"_s, resources}};
+}
+
+} // namespace csis::cli

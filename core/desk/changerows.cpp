@@ -1,0 +1,394 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/desk/changerows.h"
+
+#include "core/desk/gatetext.h"
+#include "core/desk/itemrows.h"
+#include "core/desk/reviewtext.h"
+#include "core/desk/unlistedchanges.h"
+#include "core/review/changetext.h"
+
+#include <algorithm>
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::desk {
+namespace {
+
+using review::ChangeLine;
+using review::ChangeText;
+using review::RowText;
+
+void mergePass(ItemChanges &whole, const ItemChanges &pass)
+{
+    // An update in one pass says less than any other action in another.
+    if (whole.action == ReviewAction::Update || pass.action < std::min(whole.action, ReviewAction::Update))
+        whole.action = pass.action;
+    whole.resources += pass.resources;
+    whole.effects += pass.effects;
+    whole.findings += pass.findings;
+    whole.applied &= pass.applied;
+    whole.blocked |= pass.blocked;
+    whole.destroysData |= pass.destroysData;
+}
+
+// Where the two disagree about the action, the plan is what would happen.
+events::PendingItem asPlanned(events::PendingItem pending, const ItemChanges &planned)
+{
+    using enum events::PendingItem::Action;
+    const bool archives = RowText::verbOf(pending) == review::Verb::Archive;
+    pending.kind = planned.item.kind;
+    if (planned.action <= ReviewAction::Replace && planned.destroysData && !archives) {
+        pending.action = planned.action == ReviewAction::Destroy ? Destroy : Replace;
+        pending.keepsSnapshot = planned.effects.contains(events::EffectKind::Snapshot);
+    } else if (pending.name.isEmpty() && planned.action == ReviewAction::Forget) {
+        pending.action = Forget;
+    } else if (pending.action == Replace && planned.action == ReviewAction::Create &&
+               pending.kind == "instances"_L1) {
+        pending.action = Create; // the old one is gone, so there is no snapshot to promise
+        pending.settings.clear();
+    }
+    return pending;
+}
+
+review::Verb verbOfAction(ReviewAction action)
+{
+    using enum review::Verb;
+    constexpr std::array verbs{Delete, Replace, StopManaging, Update, Create, Import, Rename};
+    return verbs.at(std::size_t(action));
+}
+
+// Whether the value came from AWS, and is one that the item's entry can have.
+bool hasDrifted(const Review &review, const ResourceChange &resource, const SettingChange &change)
+{
+    const auto drift = std::ranges::find(review.drift, resource.address, &ResourceDrift::address);
+    return drift != review.drift.end() && holdsData({.type = resource.type}) &&
+           std::ranges::any_of(drift->attributes, [&](const gate::Attribute &one) {
+               return !one.sensitive && keyOfAttribute(resource, one.path) == change.key;
+           });
+}
+
+// The side effects that do not follow from the row's verb or settings.
+QList<ChangeLine> effectLines(const Review &review, const model::ItemRef &item)
+{
+    using enum events::EffectKind;
+    QList<ChangeLine> lines;
+    for (const events::Gate &gate : review.gates) {
+        for (const events::SideEffect &effect : gate.sideEffects) {
+            if ((effect.kind == Empty || effect.kind == DeleteSnapshot || effect.kind >= Retire) &&
+                effect.item == item)
+                lines.append({effect.text,
+                              effect.destroysData ? ChangeLine::Weight::Loss : ChangeLine::Weight::Routine});
+        }
+    }
+    return lines;
+}
+
+// A removed rule shifts those after it, so only the difference of the two lists counts.
+QStringList portsOnlyIn(const ResourceChange &group, QString gate::Attribute::*side,
+                        QString gate::Attribute::*other)
+{
+    QList<gate::Attribute> attributes = group.attributes;
+    attributes.removeIf([](const gate::Attribute &one) {
+        return !one.path.startsWith("ingress["_L1) || !one.path.endsWith(".from_port"_L1);
+    });
+    QStringList ports;
+    for (const gate::Attribute &one : std::as_const(attributes))
+        ports.append(one.*side);
+    for (const gate::Attribute &one : std::as_const(attributes))
+        ports.removeOne(one.*other);
+    ports.removeAll(QString());
+    return ports;
+}
+
+} // namespace
+
+void ChangeRows::addTo(Review &review, const events::Forecast &forecast)
+{
+    ChangeRows rows(review);
+    rows.collect(forecast);
+    rows.nameCommonTags();
+    for (const model::ItemRef &item : std::as_const(rows.m_order))
+        review.rows.append(rows.rowOf(item, rows.m_subjects[item]));
+}
+
+ChangeRows::Subject &ChangeRows::subjectOf(const model::ItemRef &item)
+{
+    if (!m_subjects.contains(item))
+        m_order.append(item);
+    return m_subjects[item];
+}
+
+void ChangeRows::collect(const events::Forecast &forecast)
+{
+    for (const events::PendingItem &one : forecast.items) {
+        subjectOf(one.ref()).pending = one;
+        for (const QString &storage : one.attached)
+            m_mountedOn[storage].append(one.name);
+    }
+    // Only what Studio knows before the run may decide the order. It cannot tell a restore from a creation.
+    std::ranges::stable_sort(m_order, {}, [this](const model::ItemRef &item) {
+        return std::min(RowText::verbOf(m_subjects[item].pending), review::Verb::Restore);
+    });
+    const qsizetype listed = m_order.size();
+    for (const events::PendingItem &one : forecast.drift)
+        subjectOf(one.ref()) = {.pending = one, .keyChangedInAws = u"machine_type"_s};
+    const bool isAccount = m_review.kind == events::RunKind::Bootstrap;
+    for (ItemChanges one : std::as_const(m_review.items)) {
+        const bool isPlanned = std::ranges::contains(m_review.gates, one.root, &events::Gate::root);
+        if ((!isPlanned && !one.applied) || isIncidental(one, m_review))
+            continue;
+        if (isAccount && isAccountPart(one.resources.value(0)))
+            one.action = ReviewAction::Update;
+        std::optional<ItemChanges> &planned =
+            subjectOf(isAccount ? model::ItemRef{resourceKind, ReviewText::title(one, m_review)} : one.item)
+                .planned;
+        if (planned && isAccount)
+            planned->cost += one.cost;
+        if (planned)
+            mergePass(*planned, one);
+        else
+            planned = one;
+    }
+    const events::Remaining remaining = m_review.remaining.value_or(events::Remaining());
+    for (const events::PendingItem &one : remaining.items) {
+        m_left.insert(one.ref(), one);
+        if (!m_subjects.contains(one.ref()))
+            subjectOf(one.ref()).pending = one;
+    }
+    std::sort(m_order.begin() + listed, m_order.end());
+}
+
+void ChangeRows::nameCommonTags()
+{
+    constexpr qsizetype many = 3;
+    QMap<QString, QStringList> namesByLine;
+    for (const model::ItemRef &item : std::as_const(m_order)) {
+        for (const SettingChange &change : std::as_const(m_subjects[item].pending.settings)) {
+            if (change.key.startsWith("tags."_L1))
+                namesByLine[RowText::line(change).text].append(item.name);
+        }
+    }
+    for (const auto &[line, names] : namesByLine.asKeyValueRange()) {
+        if (names.size() < many)
+            continue;
+        m_commonTags.insert(line);
+        m_review.commonChanges.append(tr("%1 on %2").arg(line, ChangeText::names(names)));
+    }
+}
+
+ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) const
+{
+    const std::optional<ItemChanges> &planned = subject.planned;
+    const events::PendingItem pending = planned ? asPlanned(subject.pending, *planned) : subject.pending;
+    const bool isOnlyRecorded =
+        !subject.keyChangedInAws.isEmpty() && !pending.setting(subject.keyChangedInAws);
+    ChangeRow row{.item = item,
+                  .title = ReviewText::item(item, m_review.isSingleFile),
+                  .verb = planned && pending.name.isEmpty() ? verbOfAction(planned->action)
+                                                            : RowText::verbOf(pending),
+                  .lines = RowText::lines(pending, m_mountedOn.value(item.name)),
+                  .cost = {.monthly = pending.monthly,
+                           .addsUsage = pending.addsUsage,
+                           .hasUnknown = pending.hasUnknownPrice},
+                  .isApplicable = planned || isOnlyRecorded || review::isApplicable(pending)};
+    if (pending.action == events::PendingItem::Action::Create)
+        row.description = ChangeText::creationPhrases(pending).join(u", "_s);
+    if (row.lines.removeIf([this](const ChangeLine &line) { return m_commonTags.contains(line.text); }) > 0)
+        row.description = tr("tags, as listed below");
+    if (isOnlyRecorded)
+        row.lines.append({tr("AWS has the new `%1` already.").arg(subject.keyChangedInAws)});
+    if (const SettingChange *change = pending.setting(subject.keyChangedInAws))
+        addChangeFromAws(row, *change);
+    if (planned && (!m_review.loading || planned->applied)) {
+        row.cost = planned->cost;
+        addUnlisted(row, subject);
+    }
+    addOutcome(row, subject);
+    return row;
+}
+
+void ChangeRows::addChangeFromAws(ChangeRow &row, const SettingChange &change)
+{
+    if (change.before == hiddenValue || change.before == unsetValue)
+        return;
+    row.lines.append(
+        {tr("Someone changed that in AWS. To keep it, write `%1: %2`.").arg(change.key, change.before)});
+    row.remedies.append({{Remedy::Kind::EditItem, {}, tr("Keep %1: %2").arg(change.key, change.before)},
+                         row.item,
+                         {},
+                         {change.key},
+                         change.before});
+}
+
+QStringList ChangeRows::partLines(const ResourceChange &change)
+{
+    QStringList lines;
+    if (change.action == ReviewAction::Update) {
+        for (const QString &port : portsOnlyIn(change, &gate::Attribute::before, &gate::Attribute::after))
+            lines.append(tr("closes port %1 where the project does not open it").arg(port));
+        for (const QString &port : portsOnlyIn(change, &gate::Attribute::after, &gate::Attribute::before))
+            lines.append(tr("opens port %1").arg(port));
+    }
+    const std::array byAction{tr("deletes %1"), tr("replaces %1"), tr("stops managing %1"), tr("updates %1"),
+                              tr("creates %1"), tr("imports %1"),  tr("renames %1")};
+    return lines.isEmpty() ? QStringList{byAction.at(std::size_t(change.action))
+                                             .arg(GateText::part(change.type, change.address))}
+                           : lines;
+}
+
+// Returns false for a change that has no short form.
+bool ChangeRows::addUnlistedSetting(ChangeRow &row, const ResourceChange &resource,
+                                    SettingChange change) const
+{
+    constexpr qsizetype longest = 60;
+    const bool isKey = std::ranges::any_of(resource.attributes, [&](const gate::Attribute &one) {
+        return keyOfAttribute(resource, one.path) == change.key;
+    });
+    if (change.key.startsWith("tags.csis_"_L1) || resource.type == "aws_security_group"_L1 ||
+        std::max(change.before.size(), change.after.size()) > longest)
+        return false;
+    if (!isKey && !change.key.startsWith("tags."_L1)) {
+        // The key is the resource's type and name, followed by the attribute.
+        change.key = change.key.section(u'.', 2);
+        change.owner = GateText::part(resource.type, resource.address);
+        if (resource.action != ReviewAction::Update || change.key.isEmpty())
+            return false;
+    }
+    if (const ChangeLine line = RowText::line(change); !row.lines.contains(line))
+        row.lines.append(line);
+    if (isKey && hasDrifted(m_review, resource, change))
+        addChangeFromAws(row, change);
+    return true;
+}
+
+void ChangeRows::addUnlisted(ChangeRow &row, const Subject &subject) const
+{
+    const ItemChanges &planned = *subject.planned;
+    const auto add = [&row](const ChangeLine &line) {
+        if (!row.lines.contains(line))
+            row.lines.append(line);
+    };
+    const bool isItem = !row.item.kind.isEmpty() && row.item.kind != resourceKind;
+    for (const ResourceChange &resource : planned.action == ReviewAction::Update || row.item.kind.isEmpty()
+                                              ? planned.resources
+                                              : QList<ResourceChange>()) {
+        const QList<SettingChange> unlisted =
+            isItem ? unlistedChanges({.resources = {resource}}, subject.pending) : QList<SettingChange>();
+        bool isDescribed = isItem;
+        for (const SettingChange &change : unlisted)
+            isDescribed &= addUnlistedSetting(row, resource, change);
+        for (const QString &text : isDescribed ? QStringList() : partLines(resource))
+            add({text});
+    }
+    if (planned.action == ReviewAction::Replace && !planned.destroysData && isItem)
+        add({tr("An earlier run ended while creating it, and it was never used.")});
+    std::ranges::for_each(effectLines(m_review, row.item), add);
+    if (planned.isAdopted)
+        add({tr("What already exists in AWS is adopted.")});
+    for (const events::Change &change :
+         planned.action == ReviewAction::Replace ? QList<events::Change>() : planned.findings) {
+        for (const gate::Loss &loss : change.losses) {
+            if (loss.lossClass >= gate::LossClass::Exposure && loss.rule != "import"_L1 &&
+                loss.rule != "forget"_L1 && !isImpliedExposure(loss.rule, subject.pending))
+                add({GateText::consequence(loss), loss.lossClass == gate::LossClass::Loss
+                                                      ? ChangeLine::Weight::Loss
+                                                      : ChangeLine::Weight::Irreversible});
+        }
+    }
+    if (planned.destroysData && row.weight() == ChangeLine::Weight::Routine && row.verb != review::Verb::Move)
+        add({tr("This change destroys data."), ChangeLine::Weight::Loss});
+}
+
+ChangeRow::State ChangeRows::stateOf(const ChangeRow &row, const Subject &subject) const
+{
+    using enum ChangeRow::State;
+    using Status = Review::Status;
+    const std::optional<ItemChanges> &planned = subject.planned;
+    const Status status = m_review.status;
+    const bool hasBegun = planned && (planned->applied ||
+                                      std::ranges::any_of(planned->resources, [](const ResourceChange &one) {
+                                          return one.progress.has_value();
+                                      }));
+    const bool isFinished =
+        planned &&
+        (planned->applied || (hasBegun && planned->finishedResources() == planned->resources.size()));
+    if (planned && planned->blocked)
+        return Blocked;
+    if (std::ranges::contains(m_review.blocks, row.item, &RunBlock::item))
+        return Failed;
+    const bool hasSucceeded = status == Status::Applied || status == Status::NoChanges;
+    if (m_left.contains(row.item) || !row.isApplicable)
+        return hasBegun || hasSucceeded || !row.isApplicable ? Left : NotApplied;
+    // Only the comparison after the apply knows what has happened inside an instance.
+    const bool hasCompared = m_review.remaining || hasSucceeded;
+    if (planned ? isFinished && (hasCompared || (planned->applied && row.item.kind != "instances"_L1))
+                : hasCompared && (hasSucceeded || subject.keyChangedInAws.isEmpty()) &&
+                      m_review.status != Status::Cancelled)
+        return Done;
+    if (status > Status::Applying && status != Status::Planned)
+        return hasBegun ? Left : NotApplied;
+    if (hasBegun)
+        return Running;
+    return planned || std::ranges::contains(m_review.gates, subject.pending.root, &events::Gate::root)
+               ? Planned
+               : Waiting;
+}
+
+QString ChangeRows::statusOf(const ChangeRow &row, const Subject &subject) const
+{
+    using enum ChangeRow::State;
+    switch (row.state) {
+    case Waiting:
+        return m_review.status <= Review::Status::Running ? tr("Planning…") : tr("Not planned yet");
+    case Planned:
+        return tr("Planned");
+    case Done:
+        return tr("Done");
+    case Blocked:
+        return tr("Blocked");
+    case Failed:
+        return tr("Failed");
+    case NotApplied:
+        return tr("Not applied");
+    case Left:
+        return tr("Not finished");
+    case Running:
+        break;
+    }
+    for (const ResourceChange &one : subject.planned->resources) {
+        if (one.progress && one.progress->state != events::ResourceProgress::State::Done)
+            return ReviewText::progress(*one.progress);
+    }
+    return tr("Finishing…");
+}
+
+void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
+{
+    using enum ChangeRow::State;
+    row.state = stateOf(row, subject);
+    row.status = statusOf(row, subject);
+    if (row.state == Done || row.state == Running)
+        row.remedies.clear();
+    if (const auto found = std::ranges::find(m_review.resources, row.item, &DeployedResource::item);
+        found != m_review.resources.end() && row.state == Done)
+        row.result = found->address.isEmpty() ? found->id : u"%1 · %2"_s.arg(found->id, found->address);
+    if (row.state == Failed) {
+        const RunBlock &failure = *std::ranges::find(m_review.blocks, row.item, &RunBlock::item);
+        row.advice = u"%1. %2"_s.arg(failure.heading, failure.sentences.join(u' '));
+        row.remedies = failure.remedies;
+        return;
+    }
+    // A block has its own advice, and the result of a run that tried nothing is the same for every row.
+    if (row.state == Done || row.state == Blocked ||
+        (m_review.status == Review::Status::Blocked && m_review.gates.isEmpty()))
+        return;
+    const Advice advice =
+        RowText::advice(row.state == NotApplied ? subject.pending : m_left.value(row.item, subject.pending));
+    row.advice = advice.sentence;
+    for (const csis::Remedy &remedy : advice.remedies)
+        row.remedies.append({remedy, row.item});
+}
+
+} // namespace csis::desk

@@ -1,0 +1,218 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/review/rowtext.h"
+
+#include "core/aws/addresses.h"
+#include "core/base/remedies.h"
+#include "core/model/schedule.h"
+#include "core/review/changetext.h"
+
+#include <QDateTime>
+#include <QLocale>
+
+#include <array>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::review {
+namespace {
+
+bool growsVolume(const SettingChange &change)
+{
+    return (change.key == "size"_L1 || change.key == "root_volume_size"_L1) && change.obstacle.isEmpty() &&
+           change.after.toInt() >= change.before.toInt();
+}
+
+// As in "Mon–Fri".
+QString daysInWords(const QStringList &days)
+{
+    const QStringList week = model::weekdays();
+    QStringList names;
+    for (const QString &day : days)
+        names.append(QLocale().dayName(int(week.indexOf(day)) + 1, QLocale::ShortFormat));
+    const bool isRange = days.size() > 2 && week.mid(week.indexOf(days.first()), days.size()) == days;
+    return isRange ? QString(names.first() + u'–' + names.last()) : names.join(u", "_s);
+}
+
+QString snapshotInWords(const SettingChange &snapshot)
+{
+    const QDateTime taken = QDateTime::fromString(snapshot.label, Qt::ISODate).toLocalTime();
+    return taken.isValid() ? u"%1 (%2)"_s.arg(QLocale().toString(taken, u"d MMM yyyy, HH:mm"), snapshot.after)
+                           : snapshot.after;
+}
+
+} // namespace
+
+Verb RowText::verbOf(const events::PendingItem &item)
+{
+    using enum events::PendingItem::Action;
+    if (item.action == Destroy)
+        return Verb::Delete;
+    if (item.action == Forget)
+        return Verb::StopManaging;
+    if (item.action == Create)
+        return item.setting(u"snapshot_id") ? Verb::Restore : Verb::Create;
+    if (item.action == Replace) {
+        if (const SettingChange *zone = item.setting(u"availability_zone"); zone && zone->obstacle.isEmpty())
+            return Verb::Move;
+        return item.setting(u"snapshot_id") ? Verb::RollBack : Verb::Replace;
+    }
+    if (const SettingChange *state = item.setting(u"state"))
+        return state->after == "archived"_L1 ? Verb::Archive : Verb::Restore;
+    if (!item.formerName.isEmpty())
+        return Verb::Rename;
+    return std::ranges::any_of(item.settings, growsVolume) ? Verb::Grow : Verb::Update;
+}
+
+QString RowText::word(Verb verb)
+{
+    const std::array words{tr("Delete"),  tr("Replace"),       tr("Roll back"), tr("Move"),
+                           tr("Archive"), tr("Stop managing"), tr("Rename"),    tr("Grow"),
+                           tr("Update"),  tr("Restore"),       tr("Create"),    tr("Import")};
+    return words.at(std::size_t(verb));
+}
+
+QString RowText::task(Verb verb, const QString &names)
+{
+    return tr("%1 %2", "a verb and its objects").arg(word(verb), names);
+}
+
+ChangeLine RowText::line(const SettingChange &change)
+{
+    const QString text = ChangeText::setting(change);
+    if (growsVolume(change))
+        return {tr("%1. The volume cannot shrink again.").arg(text), ChangeLine::Weight::Irreversible};
+    if (!change.obstacle.isEmpty())
+        return {text};
+    if (change.key == "docker"_L1)
+        return {
+            (change.after == flagValue(true)
+                 ? tr("%1, which gives every user root access, and lets containers use the instance's role")
+                 : tr("%1, which ends the sessions of users without sudo"))
+                .arg(text)};
+    return {text, change.consequence == Consequence::Deletion ? ChangeLine::Weight::Irreversible
+                                                              : ChangeLine::Weight::Routine};
+}
+
+// Empty unless a schedule is added or removed as a whole.
+QString RowText::wholeSchedule(const events::PendingItem &item)
+{
+    const SettingChange *zone = item.setting(u"schedule.time_zone");
+    if (!zone || (zone->before != unsetValue && zone->after != unsetValue))
+        return {};
+    const bool isAdded = zone->before == unsetValue;
+    const auto value = [&](const QString &key) {
+        const SettingChange *change = item.setting(u"schedule."_s.append(key));
+        return !change ? QString() : isAdded ? change->after : change->before;
+    };
+    const QString start = value(u"start"_s);
+    const QString stop = value(u"stop"_s);
+    QStringList parts{daysInWords(entriesOfListValue(value(u"days"_s))),
+                      start.isEmpty()  ? tr("stops at %1").arg(stop)
+                      : stop.isEmpty() ? tr("starts at %1").arg(start)
+                                       : u"%1–%2"_s.arg(start, stop)};
+    parts.removeAll(QString());
+    const QString words = u"%1 (%2)"_s.arg(parts.join(u", "_s), value(u"time_zone"_s));
+    return ChangeText::setting({u"schedule"_s, isAdded ? unsetValue : words, isAdded ? words : unsetValue});
+}
+
+QList<ChangeLine> RowText::fate(const events::PendingItem &item, const QStringList &mountedOn)
+{
+    using enum ChangeLine::Weight;
+    const Verb verb = verbOf(item);
+    if (verb == Verb::StopManaging)
+        return {{tr("It stays in AWS, and is still billed.")}};
+    if (!item.isDeleted())
+        return {};
+    if (verb == Verb::Delete && !item.obstacle.isEmpty())
+        return {{tr("It is deployed, but no longer declared.")}};
+    if (item.kind == aws::instancesKind) {
+        const ChangeLine root =
+            item.keepsSnapshot ? ChangeLine{tr("Its root volume is deleted after a snapshot."), Irreversible}
+                               : ChangeLine{tr("The files on its root volume are lost."), Loss};
+        if (verb == Verb::Delete)
+            return {root};
+        return {{tr("It is terminated before the new one is launched, which will be running. Its storages "
+                    "are kept.")},
+                root};
+    }
+    if (verb == Verb::Move)
+        return {{tr("Its data moves with it.")}};
+    if (verb == Verb::RollBack)
+        return {{tr("Its data goes back to %1.").arg(snapshotInWords(*item.setting(u"snapshot_id"))),
+                 Irreversible},
+                {tr("A new snapshot keeps the current data.")},
+                {mountedOn.isEmpty()
+                     ? tr("This ends any programs that use it.")
+                     : tr("This ends the programs that use it on %1.").arg(ChangeText::names(mountedOn))}};
+    return {item.keepsSnapshot ? ChangeLine{tr("Its volume is deleted after a snapshot."), Irreversible}
+                               : ChangeLine{tr("Its data is lost."), Loss}};
+}
+
+QList<ChangeLine> RowText::lines(const events::PendingItem &item, const QStringList &mountedOn)
+{
+    using enum events::PendingItem::Action;
+    if (item.action == Create)
+        return {};
+    QList<ChangeLine> all;
+    const QString schedule = wholeSchedule(item);
+    if (!schedule.isEmpty())
+        all.append({schedule});
+    for (const SettingChange &change : item.settings) {
+        const bool isSaid = (!schedule.isEmpty() && change.key.startsWith("schedule."_L1)) ||
+                            (item.action == Replace && change.key == "snapshot_id"_L1);
+        if (!isSaid)
+            all.append(line(change));
+    }
+    if (!item.detached.isEmpty() && item.action == Update)
+        all.append({ChangeText::tr("unmounts %1, which ends the programs that use it")
+                        .arg(ChangeText::names(item.detached))});
+    for (const QString &work : item.updates) {
+        if (!item.restated.contains(work))
+            all.append({work});
+    }
+    return all + fate(item, mountedOn);
+}
+
+QStringList RowText::texts(const events::PendingItem &item)
+{
+    QStringList all;
+    for (const ChangeLine &one : lines(item))
+        all.append(withoutCodeMarks(one.text));
+    return all;
+}
+
+Advice RowText::advice(const events::PendingItem &item)
+{
+    QStringList sentences;
+    QList<Remedy> remedies;
+    const auto add = [&](const QString &message, const Advice &one) {
+        if (message.isEmpty())
+            return;
+        sentences.append(one.sentenceOr(message));
+        for (const Remedy &remedy : one.remedies) {
+            if (!remedies.contains(remedy))
+                remedies.append(remedy);
+        }
+    };
+    add(item.obstacle, item.advice);
+    for (const SettingChange &change : item.settings)
+        add(change.obstacle, change.advice);
+    if (const QString cause = ChangeText::whyWaiting(item); !cause.isEmpty())
+        add(cause + u' ' + tr("To finish, start it and apply."), {{}, {Remedies::start(item.name)}});
+    sentences.removeDuplicates();
+    return {sentences.join(u' '), remedies};
+}
+
+QString RowText::describe(const events::PendingItem &item, const QString &separator)
+{
+    QString heading = u"%1: %2"_s.arg(ChangeText::name(item.ref()),
+                                      isApplicable(item) ? word(verbOf(item)) : tr("Not in effect"));
+    if (item.action == events::PendingItem::Action::Create && !ChangeText::creationPhrases(item).isEmpty())
+        heading += u" – "_s + ChangeText::creationPhrases(item).join(u", "_s);
+    QStringList parts = QStringList{heading} << texts(item) << withoutCodeMarks(advice(item).sentence);
+    parts.removeAll(QString());
+    return parts.join(separator);
+}
+
+} // namespace csis::review

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/events/forecast.h"
+
+#include <QCoreApplication>
+
+namespace csis::review {
+
+/// What the user does to an item, from the most to the least serious.
+enum class Verb {
+    Delete,
+    Replace,
+    RollBack,
+    Move,
+    Archive,
+    StopManaging,
+    Rename,
+    Grow,
+    Update,
+    Restore,
+    Create,
+    Import
+};
+
+/// One change of an item, with its consequence.
+struct ChangeLine
+{
+    enum class Weight { Routine, Irreversible, Loss };
+
+    QString text;
+    Weight weight = Weight::Routine;
+
+    bool operator==(const ChangeLine &) const = default;
+};
+
+/// The words of an item's row, which are the same in Studio's views, on a terminal and in the export.
+class RowText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::review::RowText)
+
+public:
+    static Verb verbOf(const events::PendingItem &item);
+    static QString word(Verb verb);
+    /// As in "Roll back data".
+    static QString task(Verb verb, const QString &names);
+    /// `mountedOn` has the instances that use a storage, as far as they are known.
+    static QList<ChangeLine> lines(const events::PendingItem &item, const QStringList &mountedOn = {});
+    static ChangeLine line(const SettingChange &change);
+    static QStringList texts(const events::PendingItem &item);
+    /// Why an apply does not do all of it, and what helps. Empty if an apply does.
+    static Advice advice(const events::PendingItem &item);
+    /// The whole row as plain text: its heading, and then its lines and its advice.
+    static QString describe(const events::PendingItem &item, const QString &separator = QStringLiteral("\n"));
+
+private:
+    static QList<ChangeLine> fate(const events::PendingItem &item, const QStringList &mountedOn);
+    static QString wholeSchedule(const events::PendingItem &item);
+};
+
+} // namespace csis::review
