@@ -32,6 +32,22 @@ void warnWhileDeclared(shell::Workspace *workspace, const QString &snapshot)
     QObject::connect(workspace, &shell::Workspace::verdictChanged, workspace->project(), update);
 }
 
+QStringList projectOptions(const shell::CommandRequest &request)
+{
+    QStringList options{u"--root-dir"_s, u"--overlay"_s};
+    if (!request.isAboutSandbox)
+        options.append(u"--target"_s);
+    return options;
+}
+
+std::shared_ptr<QByteArray> collectOutput(const BackgroundCommand *command)
+{
+    auto output = std::make_shared<QByteArray>();
+    QObject::connect(command, &BackgroundCommand::output, command,
+                     [output](const QByteArray &bytes) { *output += bytes; });
+    return output;
+}
+
 } // namespace
 
 CommandLauncher::CommandLauncher(shell::MainWindow *window, SaveGuard *saving,
@@ -39,18 +55,16 @@ CommandLauncher::CommandLauncher(shell::MainWindow *window, SaveGuard *saving,
     : m_window(window), m_workspace(window->workspace()), m_saving(saving), m_project(std::move(project))
 {
     connect(m_workspace, &shell::Workspace::commandAsked, this, &CommandLauncher::launch);
-    // Its "Try again" is for the other target.
-    connect(m_workspace, &shell::Workspace::targetChanged, m_workspace->message(shell::Topic::Command),
-            &look::MessageBar::dismiss);
+    // Their buttons are for the other target.
+    for (const shell::Topic topic : {shell::Topic::Command, shell::Topic::Prepared})
+        connect(m_workspace, &shell::Workspace::targetChanged, m_workspace->message(topic),
+                &look::MessageBar::dismiss);
 }
 
 void CommandLauncher::launch(const shell::CommandRequest &request)
 {
     if (request.declaration.isEmpty()) {
-        QStringList globalOptions{u"--root-dir"_s, u"--overlay"_s};
-        if (request.arguments.first() != "sandbox"_L1)
-            globalOptions.append(u"--target"_s);
-        showDialog(request, invocationOf(request, globalOptions));
+        showDialog(request, invocationOf(request, projectOptions(request)));
         return;
     }
     if (m_declarations.isEmpty()) {
@@ -71,9 +85,7 @@ void CommandLauncher::readDeclarations(const shell::CommandRequest &request)
 {
     auto *command = new BackgroundCommand;
     command->setParent(m_workspace->project());
-    const auto output = std::make_shared<QByteArray>();
-    connect(command, &BackgroundCommand::output, this,
-            [output](const QByteArray &bytes) { *output += bytes; });
+    const auto output = collectOutput(command);
     connect(command, &BackgroundCommand::finished, this,
             [this, command, output, request](int, const QString &errors) {
                 command->deleteLater();
@@ -101,6 +113,8 @@ Invocation CommandLauncher::invocationOf(const shell::CommandRequest &request,
     arguments += request.arguments;
     if (globalOptions.contains("--target"_L1))
         arguments << u"--target"_s << run::targetName(m_workspace->target());
+    if (!request.applyPrompt.isEmpty() || !request.items.isEmpty())
+        arguments.append(u"--json"_s);
     invocation.arguments = arguments;
     if (m_workspace->root().isEmpty())
         invocation.directory = QDir::homePath();
@@ -115,7 +129,7 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
         return;
     }
     std::optional<run::Target> target;
-    if (request.arguments.first() == "sandbox"_L1)
+    if (request.isAboutSandbox)
         target = run::Target::Sandbox;
     else if (invocation.arguments.contains("--target"_L1))
         target = m_workspace->target();
@@ -123,6 +137,12 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
     auto *dialog = new CommandDialog(request, target, parent ? parent : m_window);
     m_workspace->closeWithProject(dialog);
     dialog->open();
+    connect(dialog, &CommandDialog::remedyChosen, m_workspace, &shell::Workspace::remedyAsked,
+            Qt::QueuedConnection);
+    for (const shell::CommandField &field : request.fields) {
+        if (!field.listedBy.isEmpty())
+            readChoices(dialog, field);
+    }
     if (!request.items.isEmpty() || request.run) {
         connect(dialog, &CommandDialog::confirmed, this, [this, dialog, request, invocation] {
             std::optional<run::RunChoice> choice = request.run;
@@ -136,11 +156,39 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
         });
         return;
     }
+    runInDialog(dialog, request, invocation);
+}
+
+void CommandLauncher::readChoices(shell::CommandDialog *dialog, const shell::CommandField &field)
+{
+    auto *command = new BackgroundCommand;
+    command->setParent(this);
+    connect(dialog, &QObject::destroyed, command, &BackgroundCommand::cancel);
+    connect(command, &BackgroundCommand::finished, command, &QObject::deleteLater);
+    connect(command, &BackgroundCommand::finished, dialog,
+            [dialog, option = field.option, output = collectOutput(command)](int exitCode,
+                                                                             const QString &errors) {
+                const auto result = desk::CommandResult::read(*output, errors);
+                dialog->form()->setChoices(option, result.choices);
+                if (exitCode != 0)
+                    dialog->showProblem(result);
+            });
+    const shell::CommandRequest list{.arguments = field.listedBy + QStringList{u"--json"_s}};
+    command->start(invocationOf(list, projectOptions(list)));
+}
+
+void CommandLauncher::runInDialog(shell::CommandDialog *dialog, const shell::CommandRequest &request,
+                                  const Invocation &invocation)
+{
+    using shell::CommandDialog;
     auto *command = new CommandController(dialog, invocation, request.interactive);
-    const auto start = [this, command = QPointer(command), savesFirst = request.savesFirst] {
-        const auto run = [command] {
-            if (command)
-                command->start();
+    const auto before = std::make_shared<shell::ReviewOffer::Texts>();
+    const auto start = [this, before, command = QPointer(command), savesFirst = request.savesFirst] {
+        const auto run = [this, before, command] {
+            if (!command)
+                return;
+            *before = shell::ReviewOffer::textsOf(m_workspace);
+            command->start();
         };
         if (savesFirst)
             m_workspace->commitEdits();
@@ -151,34 +199,56 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
             [this, name = request.outputName](const QByteArray &bytes) {
                 Q_EMIT m_workspace->saveBytesAsked(name, bytes);
             });
-    connect(command, &CommandController::finished, this, [this, dialog, request](int exitCode) {
+    connect(command, &CommandController::finished, this, [this, dialog, request, before](int exitCode) {
         Q_EMIT finished();
         if (exitCode == 0 && !request.applyPrompt.isEmpty())
-            m_workspace->showStatus(request.applyPrompt);
-        if (exitCode == 0 && request.arguments.mid(0, 2) == QStringList{u"snapshot"_s, u"restore"_s})
-            finishRestore(dialog);
+            finishPreparing(dialog, request, *before);
     });
     if (request.confirmation.isEmpty())
         start();
 }
 
-void CommandLauncher::finishRestore(shell::CommandDialog *dialog)
+void CommandLauncher::finishPreparing(shell::CommandDialog *dialog, const shell::CommandRequest &request,
+                                      const shell::ReviewOffer::Texts &before)
 {
-    if (m_workspace->target() == run::Target::Sandbox)
-        warnWhileDeclared(m_workspace, dialog->value(u"name"_s));
-    m_workspace->action(u"tools.validate"_s)->trigger(); // the edit may have been read already
-    const QString storage = safeName(dialog->value(u"--as"_s));
-    if (storage.isEmpty())
-        return;
+    using shell::ReviewOffer;
+    if (!request.snapshotOption.isEmpty() && m_workspace->target() == run::Target::Sandbox)
+        warnWhileDeclared(m_workspace, dialog->value(request.snapshotOption));
+    const QString storage = safeName(dialog->value(request.newStorageOption));
+    m_workspace->log()->feed(u"%1\n%2\n"_s.arg(request.title, dialog->output().trimmed()).toUtf8());
     dialog->accept();
+    const shell::CommandRequest undo{.title = tr("Take back"),
+                                     .arguments = request.undoArguments,
+                                     .applyPrompt = request.undonePrompt,
+                                     .savesFirst = true};
+    ReviewOffer::show(
+        m_workspace, request.applyPrompt,
+        undo.arguments.isEmpty() ? std::function<void()>() : [this, undo] { launch(undo); });
+    if (!request.isUndoneByText)
+        return;
+    // Studio learns of the command's edit by reading the files again.
     auto *waiting = new QObject(m_workspace->project());
-    connect(m_workspace, &shell::Workspace::verdictChanged, waiting, [this, waiting, storage] {
-        if (!m_workspace->configuration() || !m_workspace->configuration()->storage(storage))
+    connect(m_workspace->message(shell::Topic::Prepared), &look::MessageBar::dismissed, waiting,
+            &QObject::deleteLater);
+    connect(m_workspace, &shell::Workspace::unsavedChanged, waiting, [this, waiting] {
+        if (!m_workspace->unsaved().isEmpty()) // the user's own edits are not ours to take back
+            m_workspace->disconnect(waiting);
+    });
+    connect(m_workspace, &shell::Workspace::verdictChanged, waiting, [=, this] {
+        if (!m_workspace->isCurrent() || ReviewOffer::textsOf(m_workspace) == before)
             return;
         m_workspace->disconnect(waiting);
         waiting->deleteLater();
-        m_window->resources()->attach(storage, {});
+        const auto offer = [this, text = request.applyPrompt, before] {
+            ReviewOffer::showForEdit(m_workspace, text, before);
+        };
+        offer();
+        if (const QDialog *sheet = storage.isEmpty()
+                                       ? nullptr
+                                       : m_window->resources()->attach(storage, {}, request.proposedInstance))
+            connect(sheet, &QDialog::accepted, this, offer);
     });
+    m_workspace->action(u"tools.validate"_s)->trigger(); // the edit may have been read already
 }
 
 void CommandLauncher::runInRows(const shell::CommandRequest &request, const Invocation &invocation)
@@ -194,13 +264,14 @@ void CommandLauncher::runInRows(const shell::CommandRequest &request, const Invo
         Q_EMIT finished();
     });
     connect(command, &BackgroundCommand::finished, this,
-            [this, live, command, request, invocation, root = m_workspace->root(),
+            [this, live, command, request, invocation, output = collectOutput(command),
+             root = m_workspace->root(),
              target = m_workspace->target()](int exitCode, const QString &errors) {
                 command->deleteLater();
                 // The user may have gone on to another target or project, whose rows these are not.
                 const bool isShown = root == m_workspace->root() && target == m_workspace->target();
-                const QString cause =
-                    errors.isEmpty() ? tr("The command exited with code %1.").arg(exitCode) : errors;
+                const Advice problem = desk::CommandResult::read(*output, errors).problem;
+                const QString &cause = problem.sentence;
                 if (isShown && exitCode == 0)
                     live->setActivity(request.items, {request.activity, Finished});
                 else if (isShown)
@@ -216,7 +287,8 @@ void CommandLauncher::runInRows(const shell::CommandRequest &request, const Invo
                         Qt::QueuedConnection);
                     m_workspace->message(shell::Topic::Command)
                         ->showMessage(look::MessageBar::Kind::Error, u"%1: %2"_s.arg(request.title, cause),
-                                      isShown ? QList{again} : QList<QAction *>());
+                                      isShown ? QList{again} + m_workspace->remedyActions(problem.remedies)
+                                              : QList<QAction *>());
                 }
                 Q_EMIT finished();
             });

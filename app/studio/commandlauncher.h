@@ -5,6 +5,7 @@
 #include "app/studio/backgroundcommand.h"
 #include "app/studio/saveguard.h"
 #include "widgets/operations/commanddialog.h"
+#include "widgets/operations/reviewoffer.h"
 #include "widgets/shell/mainwindow.h"
 
 namespace csis::studio {
@@ -28,7 +29,11 @@ Q_SIGNALS:
 private:
     void readDeclarations(const shell::CommandRequest &request);
     void showDialog(const shell::CommandRequest &request, const Invocation &invocation);
-    void finishRestore(shell::CommandDialog *dialog);
+    void runInDialog(shell::CommandDialog *dialog, const shell::CommandRequest &request,
+                     const Invocation &invocation);
+    void readChoices(shell::CommandDialog *dialog, const shell::CommandField &field);
+    void finishPreparing(shell::CommandDialog *dialog, const shell::CommandRequest &request,
+                         const shell::ReviewOffer::Texts &before);
     void runInRows(const shell::CommandRequest &request, const Invocation &invocation);
     Invocation invocationOf(const shell::CommandRequest &request, const QStringList &globalOptions) const;
 

@@ -93,6 +93,11 @@ Remedy Remedies::upgradeModules()
                    Remedy::command(tr("Upgrade the OpenTofu modules"), {u"upgrade-modules"_s, u"--write"_s}));
 }
 
+Remedy Remedies::startSandbox()
+{
+    return forTask(task::startSandbox, Remedy::command(tr("Start the sandbox"), {u"sandbox"_s, u"start"_s}));
+}
+
 Remedy Remedies::resetSandbox()
 {
     return forTask(task::resetSandbox, Remedy::command(tr("Reset the sandbox"), {u"sandbox"_s, u"reset"_s}));

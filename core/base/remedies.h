@@ -17,6 +17,7 @@ inline constexpr QLatin1StringView upgradeImage{"upgrade-image"};
 inline constexpr QLatin1StringView signIn{"sign-in"};
 inline constexpr QLatin1StringView sync{"sync"};
 inline constexpr QLatin1StringView upgradeModules{"upgrade-modules"};
+inline constexpr QLatin1StringView startSandbox{"start-sandbox"};
 inline constexpr QLatin1StringView resetSandbox{"reset-sandbox"};
 inline constexpr QLatin1StringView moveSandboxRecords{"move-sandbox-records"};
 inline constexpr QLatin1StringView show{"show"}; ///< it changes nothing, and its output is the point
@@ -41,6 +42,7 @@ public:
     static Remedy rolePolicies();
     static Remedy sync();
     static Remedy upgradeModules();
+    static Remedy startSandbox();
     static Remedy resetSandbox();
     static Remedy moveSandboxRecords();
 };

@@ -158,7 +158,7 @@ private Q_SLOTS:
         CSIS_SHOWS(*dialog(studio), u"Stops analysis, notebook."_s);
         QVERIFY(!QFile::exists(studio.path(u"commands.txt"_s)));
         click(*dialog(studio), u"Stop"_s);
-        QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes analysis notebook --target cloud\n");
+        QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes analysis notebook --target cloud --json\n");
         QTRY_VERIFY(!dialog(studio));
     }
 
@@ -210,8 +210,8 @@ private Q_SLOTS:
         QTest::keyClicks(name, u"monday"_s);
         click(*dialog(studio), u"Declare storage"_s);
         QTRY_VERIFY(!studio.window().findChild<shell::CommandDialog *>());
-        QVERIFY(
-            studio.read(u"commands.txt"_s).endsWith("snapshot restore --target cloud snap-2 --as=monday\n"));
+        QVERIFY(studio.read(u"commands.txt"_s)
+                    .endsWith("snapshot restore --target cloud --json snap-2 --as=monday\n"));
         CSIS_SHOWS(studio.window(), u"The next apply restores the snapshot."_s);
     }
 
@@ -223,9 +223,9 @@ private Q_SLOTS:
         click(studio.window(), u"Roll back…"_s);
         keepPictures(dialog(studio), u"roll-back"_s);
         click(*dialog(studio), u"Request rollback"_s);
-        QTRY_COMPARE(dialog(studio)->exitCode(), 0);
-        QVERIFY(
-            studio.read(u"commands.txt"_s).endsWith("snapshot restore --in-place --target cloud snap-2\n"));
+        CSIS_SHOWS(studio.window(), u"The next apply rolls back results."_s);
+        QVERIFY(studio.read(u"commands.txt"_s)
+                    .endsWith("snapshot restore --in-place --target cloud --json snap-2\n"));
     }
 
     void importOffersTheStoragesThatAreNotDeployed()
@@ -237,7 +237,7 @@ private Q_SLOTS:
         QTest::keyClicks(dialog(studio)->findChild<QLineEdit *>(), u"vol-9"_s);
         click(*dialog(studio), u"Import"_s);
         QTRY_COMPARE(studio.read(u"commands.txt"_s),
-                     "state import --target cloud --storage=scratch --id=vol-9\n");
+                     "state import --target cloud --json --storage=scratch --id=vol-9\n");
     }
 
     void aPortIsForwardedInATerminal()

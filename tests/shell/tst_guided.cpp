@@ -132,7 +132,7 @@ private Q_SLOTS:
         apply(sheet);
         QVERIFY(!textOf(studio, instances).contains(u"name: results"_s));
         QVERIFY(textOf(studio, instances).contains(u"      - name: homes\n        mount_point: /mnt/homes\n"_s));
-        QVERIFY(studio.window().statusLine()->statusText().contains(u"The next apply detaches the storage from analysis."_s));
+        QVERIFY(studio.window().workspace()->messages()->text().contains(u"The next apply detaches the storage from analysis."_s));
         QVERIFY(studio.settle());
         QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
     }

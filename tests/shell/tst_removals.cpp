@@ -90,7 +90,7 @@ private Q_SLOTS:
         click(studio.window(), u"Edit the project"_s);
         QTRY_VERIFY(textOf(studio, m_file).contains("name: data"_L1));
         CSIS_SHOWS(studio.window(), u"ready for a new plan"_s);
-        keepPictures(QApplication::activeModalWidget(), u"missing-entry-restored"_s);
+        keepPictures(&studio.window(), u"missing-entry-restored"_s);
     }
 
     // Both runs are simulated.

@@ -241,7 +241,13 @@ inline void finishCommand(Studio &studio, const QString &confirmation = {}, cons
     }
     if (!confirmation.isEmpty())
         click(*dialog, confirmation);
-    QTRY_VERIFY_WITH_TIMEOUT(dialog->exitCode(), 120'000);
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog || dialog->exitCode(), 120'000);
+    if (!dialog || dialog->result() == QDialog::Accepted) { // one that prepares an apply closes by itself
+        QTRY_VERIFY(!dialog);
+        activate(studio.window());
+        QVERIFY(studio.settle());
+        return;
+    }
     const bool succeeded = dialog->exitCode() == 0;
     const QString output = dialog->output();
     keepPictures(dialog, dialog->windowTitle().section(u' ', 0, 0).toLower());
@@ -271,7 +277,11 @@ inline void awaitReview(Studio &studio, desk::Review::Status status)
     QTRY_VERIFY(studio.window().workspace()->project()->afterValidation.isEmpty() &&
                 state.phase != run::RunState::Phase::Idle);
     QVERIFY(QTest::qWaitFor(
-        [&] { return (state.asked && bar->isVisible() && !review().loading) || !state.isActive(); },
+        [&] {
+            return (state.asked && bar->isVisible() &&
+                    review().status == desk::Review::Status::AwaitingApproval && !review().loading) ||
+                   !state.isActive();
+        },
         900'000));
     QTRY_VERIFY2(review().status == status && !review().loading,
                  qPrintable(desk::ReviewText::markdown(review())));

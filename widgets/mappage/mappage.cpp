@@ -47,7 +47,10 @@ MapPage::MapPage(Workspace *workspace, ItemOperations *items, ResourceOperations
             items->startRename(m_view->selectedItem());
     });
     connect(m_view, &map::MapView::itemActivated, workspace, &Workspace::showItem);
-    connect(m_view, &map::MapView::attachAsked, resources, &ResourceOperations::attach);
+    connect(m_view, &map::MapView::attachAsked, resources,
+            [resources](const QString &storage, const QString &instance) {
+                resources->attach(storage, instance);
+            });
     connect(m_view, &map::MapView::groupActivated, this, [this](const QString &group) {
         m_expanded.insert(group);
         refresh();

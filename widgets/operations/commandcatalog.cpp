@@ -4,6 +4,7 @@
 
 #include "core/config/runtimes.h"
 #include "core/lifecycle/removals.h"
+#include "core/review/changetext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -60,8 +61,13 @@ CommandCatalog::Requests CommandCatalog::requests() const
 CommandRequest CommandCatalog::request(const QString &id, const QMap<QString, QString> &values) const
 {
     CommandRequest request = requests().value(id);
-    for (CommandField &field : request.fields)
+    for (CommandField &field : request.fields) {
         field.value = values.value(field.option, field.value);
+        // A list would fall back to its first entry.
+        if (values.contains(field.option) &&
+            !std::ranges::contains(field.choices, field.value, &CommandField::Choice::value))
+            field.choices.clear();
+    }
     // The self-test deletes only what it creates.
     if (const auto project = m_workspace->configuration();
         project && request.isIrreversible && id != "self-test"_L1)
@@ -76,6 +82,24 @@ CommandField CommandCatalog::nameField(const QString &label, const QString &opti
         for (const QString &name : project->names(kind))
             field.choices.append({name, name});
     }
+    return field;
+}
+
+CommandField CommandCatalog::deletedItemField() const
+{
+    CommandField field = requiredField(tr("Name"), u"name"_s);
+    const auto project = m_workspace->configuration();
+    if (!project)
+        return field;
+    const meta::MetaState &meta = m_workspace->verdict()->meta;
+    const auto add = [&](const model::ItemRef &item, bool isGone) {
+        if (isGone || !project->item(item))
+            field.choices.append({item.name, review::ChangeText::name(item), item.kind.chopped(1)});
+    };
+    for (const auto &[name, record] : meta.storageState.asKeyValueRange())
+        add({u"storages"_s, name}, record.state == "destroyed"_L1);
+    for (const QString &name : meta.launchParams.keys())
+        add({u"instances"_s, name}, false);
     return field;
 }
 
@@ -224,16 +248,14 @@ CommandCatalog::Requests CommandCatalog::accountRequests() const
 
 CommandCatalog::Requests CommandCatalog::recoveryRequests() const
 {
-    const CommandField kind{
-        tr("Kind"), u"kind"_s, {{u"storage"_s, tr("Storage")}, {u"instance"_s, tr("Instance")}}};
+
     Requests all{
         {u"undelete"_s,
          declared(u"undelete"_s, tr("Bring back a deleted item"),
                   tr("Declares a removed instance or storage again. If a volume is already deleted, the next "
                      "apply restores it from its snapshot."),
                   tr("Bring it back"),
-                  {kind,
-                   requiredField(tr("Name"), u"name"_s),
+                  {deletedItemField(),
                    {.label = tr("Snapshot"), .option = u"--snapshot"_s, .hint = tr("the final one")}})},
         {u"snapshot-list"_s,
          declared(u"snapshot list"_s, tr("List the snapshots"), tr("Also lists those of deleted storages."),
@@ -250,6 +272,9 @@ CommandCatalog::Requests CommandCatalog::recoveryRequests() const
                                         tr("Delete"), {requiredField(tr("Snapshots"), u"name"_s)})}};
     all[u"undelete"_s].applyPrompt = tr("It is declared again. The next apply brings it back.");
     all[u"snapshot-restore"_s].applyPrompt = tr("The next apply restores the snapshot.");
+    all[u"snapshot-restore"_s].isUndoneByText = true;
+    all[u"snapshot-restore"_s].snapshotOption = u"name"_s;
+    all[u"snapshot-restore"_s].newStorageOption = u"--as"_s;
     all[u"snapshot-restore"_s].withheld = {u"--in-place"_s}; // that is "Roll back"
     all[u"snapshot-delete"_s].isIrreversible = true;
     return all;

@@ -35,6 +35,8 @@ private:
     /// A required choice among the names of a kind.
     CommandField nameField(const QString &label, const QString &option, const QString &kind) const;
 
+    CommandField deletedItemField() const;
+
     const Workspace *m_workspace;
 };
 

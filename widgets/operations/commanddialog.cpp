@@ -45,6 +45,12 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     m_progress->setRange(0, 0);
     m_progress->setAccessibleName(tr("The command is running"));
     auto *buttons = new QHBoxLayout;
+    m_hidesOutput = !request.applyPrompt.isEmpty();
+    m_showLog->setText(tr("Show the log"));
+    m_showLog->setCheckable(true);
+    m_showLog->setAutoDefault(false);
+    connect(m_showLog, &QPushButton::toggled, m_output, &QWidget::setVisible);
+    buttons->addWidget(m_showLog);
     buttons->addWidget(m_progress);
     buttons->addStretch(1);
     if (!request.outputName.isEmpty()) {
@@ -68,6 +74,7 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     layout->addWidget(m_result);
     layout->addLayout(buttons);
     m_output->hide();
+    m_showLog->hide();
     m_progress->hide();
     m_form->setVisible(!request.fields.isEmpty());
     // Enter chooses the marked button, which is the action unless that cannot be undone.
@@ -96,9 +103,12 @@ void CommandDialog::setRunning()
     m_result->dismiss();
     m_output->clear();
     m_resultBytes.clear();
-    m_output->show();
+    m_showLog->setVisible(m_hidesOutput);
     m_progress->show();
     m_close->setText(tr("Stop"));
+    if (m_hidesOutput)
+        return;
+    m_output->show();
     resize(size().expandedTo({720, 440}));
 }
 
@@ -111,8 +121,9 @@ void CommandDialog::appendOutput(const QByteArray &bytes)
 
 void CommandDialog::appendResult(const QByteArray &bytes)
 {
-    appendOutput(bytes);
-    if (m_save)
+    if (!m_hidesOutput)
+        appendOutput(bytes);
+    if (m_save || m_hidesOutput)
         m_resultBytes += bytes;
 }
 
@@ -129,14 +140,32 @@ void CommandDialog::setFinished(int exitCode, bool stopped)
     if (m_save)
         m_save->setVisible(exitCode == 0);
     m_close->setText(tr("Close"));
+    const auto result = desk::CommandResult::read(m_resultBytes, output());
+    if (m_hidesOutput && !output().contains(result.text))
+        appendOutput(result.text.toUtf8());
     if (stopped)
         m_result->showMessage(Info, tr("Stopped."), {}, false);
     else if (exitCode == 0)
         m_result->showMessage(Ok, tr("Finished."), {}, false);
+    else if (m_hidesOutput)
+        showProblem(result);
     else
-        m_result->showMessage(
-            Error, tr("The command exited with code %1. The output above gives the cause.").arg(exitCode), {},
-            false);
+        m_result->showMessage(Error, tr("That did not succeed, for the reason above."), {}, false);
+}
+
+void CommandDialog::showProblem(const desk::CommandResult &result)
+{
+    if (result.problem.remedies.isEmpty() && m_form->showProblem(result.option, result.problem.sentence))
+        return;
+    QList<QAction *> actions;
+    for (const Remedy &remedy : result.problem.remedies) {
+        actions.append(new QAction(QString(remedy.title).replace(u'&', u"&&"_s), this));
+        connect(actions.last(), &QAction::triggered, this, [this, remedy] {
+            QDialog::reject();
+            Q_EMIT remedyChosen(remedy);
+        });
+    }
+    m_result->showMessage(look::MessageBar::Kind::Error, result.problem.sentence, actions, false);
 }
 
 void CommandDialog::reject()

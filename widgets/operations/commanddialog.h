@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/desk/commandresult.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/look/typedconfirmation.h"
 #include "widgets/operations/commandform.h"
@@ -20,7 +21,8 @@
 
 namespace csis::shell {
 
-/// Confirms a command, then shows its progress, output and result.
+/// Confirms a command, then shows its progress, output and result. One that prepares an apply shows its
+/// output only on request, and a problem at its field.
 class CommandDialog : public QDialog
 {
     Q_OBJECT
@@ -29,6 +31,8 @@ public:
     /// The arguments that the user entered.
     QStringList arguments() const { return m_form->arguments(); }
     QString value(const QString &option) const { return m_form->value(option); }
+    CommandForm *form() const { return m_form; }
+    void showProblem(const desk::CommandResult &result);
     void setRunning();
     void appendOutput(const QByteArray &bytes);
     /// Also keeps the bytes, if the request lets the user save them.
@@ -42,6 +46,7 @@ Q_SIGNALS:
     /// The user started the command.
     void confirmed();
     void stopAsked();
+    void remedyChosen(const csis::Remedy &remedy);
     void saveAsked(const QByteArray &result);
 
 private:
@@ -54,6 +59,8 @@ private:
     QPushButton *m_confirm;
     QPushButton *m_close;
     QPushButton *m_save = nullptr;
+    QPushButton *m_showLog = new QPushButton;
+    bool m_hidesOutput = false;
     QByteArray m_resultBytes;
     QStringDecoder m_decoder{QStringDecoder::Utf8};
     std::optional<int> m_exitCode;

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/commandform.h"
 
+#include "core/base/names.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/look.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -31,6 +33,22 @@ void addBrowseButton(QLineEdit *line, CommandField::Browse browse)
     });
 }
 
+// Empty if the value can be sent.
+QString problemOf(const CommandField &field)
+{
+    if (field.isPositional() && field.value.startsWith(u'-')) // it would be read as an option
+        return CommandForm::tr("This cannot begin with a dash.");
+    if (field.taken.contains(safeName(field.value)))
+        return CommandForm::tr("This name is in use. Choose another.");
+    if (!field.current.isEmpty() && field.value == field.current)
+        return CommandForm::tr("It is there already.");
+    if (field.pattern.isEmpty() ||
+        field.value.contains(QRegularExpression(QRegularExpression::anchoredPattern(field.pattern))))
+        return {};
+    return field.value.isEmpty() ? CommandForm::tr("This is required.")
+                                 : CommandForm::tr("This value is not valid. %1").arg(field.hint).trimmed();
+}
+
 } // namespace
 
 CommandForm::CommandForm(const QList<CommandField> &fields) : m_fields(fields)
@@ -52,6 +70,18 @@ CommandForm::CommandForm(const QList<CommandField> &fields) : m_fields(fields)
             rows->addRow(input);
         else
             rows->addRow(field.label, input);
+        QLabel *problem = m_problems[field.option] = new QLabel;
+        problem->setTextFormat(Qt::PlainText);
+        problem->setWordWrap(true);
+        const auto tint = [problem] {
+            QPalette colors;
+            colors.setColor(QPalette::WindowText, look::Look::instance().colour(look::Role::Error));
+            problem->setPalette(colors);
+        };
+        tint();
+        connect(&look::Look::instance(), &look::Look::changed, problem, tint);
+        rows->addRow(QString(), problem);
+        rows->setRowVisible(problem, false);
         if (!focusProxy() && !field.isAdvanced)
             setFocusProxy(input);
     }
@@ -73,6 +103,7 @@ QWidget *CommandForm::makeInput(qsizetype index)
     const CommandField field = m_fields.at(index);
     const auto setValue = [this, index](const QString &value) {
         m_fields[index].value = value.trimmed();
+        showProblem(m_fields.at(index).option, problemOf(m_fields.at(index)));
         Q_EMIT changed();
     };
     if (field.type == CommandField::Type::Flag) {
@@ -82,7 +113,7 @@ QWidget *CommandForm::makeInput(qsizetype index)
                 [setValue](bool on) { setValue(on ? u"true"_s : QString()); });
         return box;
     }
-    if (field.choices.isEmpty()) {
+    if (field.choices.isEmpty() && field.listedBy.isEmpty()) {
         auto *line = new QLineEdit(field.value);
         line->setPlaceholderText(field.hint);
         if (field.browse != CommandField::Browse::None)
@@ -93,11 +124,36 @@ QWidget *CommandForm::makeInput(qsizetype index)
     auto *box = new QComboBox;
     for (const CommandField::Choice &choice : field.choices)
         box->addItem(choice.text, choice.value);
+    box->setPlaceholderText(field.listedBy.isEmpty() ? QString() : tr("Asking AWS…"));
     box->setCurrentIndex(std::max(box->findData(field.value), 0));
-    setValue(box->currentData().toString());
-    connect(box, &QComboBox::currentIndexChanged, this,
-            [box, setValue] { setValue(box->currentData().toString()); });
+    const auto choose = [this, index, box, setValue] {
+        m_kinds.insert(m_fields.at(index).option, m_fields.at(index).choices.value(box->currentIndex()).kind);
+        setValue(box->currentData().toString());
+    };
+    choose();
+    connect(box, &QComboBox::currentIndexChanged, this, choose);
     return box;
+}
+
+void CommandForm::setChoices(const QString &option, const QStringList &values)
+{
+    auto *box = findChild<QComboBox *>(option);
+    const QString current = std::ranges::find(m_fields, option, &CommandField::option)->current;
+    for (const QString &value : values)
+        box->addItem(value == current ? tr("%1 (current)").arg(value) : value, value);
+    box->setPlaceholderText(tr("There is nothing to choose from"));
+    box->setCurrentIndex(values.size() > 1 && values.first() == current ? 1 : 0);
+}
+
+bool CommandForm::showProblem(const QString &option, const QString &text)
+{
+    QLabel *problem = m_problems.value(option);
+    if (!problem || !problem->parentWidget()->isVisibleTo(this))
+        return false;
+    problem->setText(text);
+    qobject_cast<QFormLayout *>(problem->parentWidget()->layout())->setRowVisible(problem, !text.isEmpty());
+    findChild<QWidget *>(option)->setAccessibleDescription(text);
+    return true;
 }
 
 QString CommandForm::value(const QString &option) const
@@ -108,14 +164,7 @@ QString CommandForm::value(const QString &option) const
 
 bool CommandForm::isComplete() const
 {
-    return std::ranges::all_of(m_fields, [](const CommandField &field) {
-        if (field.isPositional() && field.value.startsWith(u'-')) // it would be read as an option
-            return false;
-        return field.pattern.isEmpty() ||
-               QRegularExpression(QRegularExpression::anchoredPattern(field.pattern))
-                   .match(field.value)
-                   .hasMatch();
-    });
+    return std::ranges::all_of(m_fields, &QString::isEmpty, problemOf);
 }
 
 QStringList CommandForm::arguments() const
@@ -128,6 +177,8 @@ QStringList CommandForm::arguments() const
             arguments.append(field.option);
             continue;
         }
+        if (const QString kind = m_kinds.value(field.option); !kind.isEmpty())
+            arguments.append(kind);
         const bool isList = field.type == CommandField::Type::List && field.choices.isEmpty();
         for (QString value :
              isList ? field.value.split(u',', Qt::SkipEmptyParts) : QStringList{field.value}) {
@@ -176,7 +227,11 @@ Result<CommandRequest> withDeclaration(CommandRequest request, const desk::Comma
             request.arguments.contains(option.name) ||
             std::ranges::contains(request.fields, option.name, &CommandField::option))
             continue;
-        const QString label = option.type == Option::Type::Flag ? option.help : option.name;
+        QString label = option.help;
+        if (option.type != Option::Type::Flag) {
+            label = option.name.sliced(2).replace(u'-', u' ');
+            label[0] = label.at(0).toUpper();
+        }
         complete(request.fields.emplaceBack(
                      CommandField{.label = label, .option = option.name, .isAdvanced = true}),
                  option);

@@ -4,6 +4,7 @@
 
 #include "widgets/workspace/commandrequest.h"
 
+#include <QLabel>
 #include <QWidget>
 
 namespace csis::shell {
@@ -20,6 +21,10 @@ public:
     QString value(const QString &option) const;
     /// An option whose value is empty is left out.
     QStringList arguments() const;
+    /// Fills a field whose choices come from a command.
+    void setChoices(const QString &option, const QStringList &values);
+    /// Shows it below that field until its value changes. False if there is no such field.
+    bool showProblem(const QString &option, const QString &text);
 
 Q_SIGNALS:
     void changed();
@@ -27,7 +32,9 @@ Q_SIGNALS:
 private:
     QWidget *makeInput(qsizetype index);
 
-    QList<CommandField> m_fields; ///< with the current values
+    QList<CommandField> m_fields;        ///< with the current values
+    QHash<QString, QLabel *> m_problems; ///< by option
+    QHash<QString, QString> m_kinds;     ///< those of the current choices, likewise
 };
 
 /// Gives the request's fields the types and requirements that the command declares, and adds its other

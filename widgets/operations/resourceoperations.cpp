@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/resourceoperations.h"
 
+#include "core/base/remedies.h"
 #include "core/base/result.h"
+#include "core/meta/resources.h"
 #include "core/model/singlefile.h"
 #include "core/operations/pinning.h"
 #include "core/rules/verdict.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/operations/itemoperations.h"
+#include "widgets/operations/reviewoffer.h"
 #include "widgets/run/runchoice.h"
 
 #include <QCheckBox>
@@ -51,7 +54,7 @@ QString whenMounted(const rules::Verdict &verdict, const QString &instance)
         return ResourceOperations::tr("The instance mounts the storage when it first boots.");
     return verdict.loaded.configuration->settings.config.liveUpdates
                ? ResourceOperations::tr("The next apply mounts the storage on the running instance.")
-               : ResourceOperations::tr("This instance is deployed. Without `live_updates`, it must be "
+               : ResourceOperations::tr("This instance is deployed. Without live updates, it must be "
                                         "replaced to get the new mount.");
 }
 
@@ -100,8 +103,10 @@ void ResourceOperations::start(Operation operation, const model::ItemRef &item)
         break;
     case Operation::Replace:
     case Operation::CancelReplacement:
-    case Operation::Move:
         guideReplacement(operation, item.name);
+        break;
+    case Operation::Move:
+        guideMove(item.name);
         break;
     case Operation::Verify:
         Q_EMIT m_workspace->commandAsked(
@@ -115,10 +120,44 @@ void ResourceOperations::start(Operation operation, const model::ItemRef &item)
     }
 }
 
-void ResourceOperations::attach(const QString &storage, const QString &instance)
+void ResourceOperations::perform(const Remedy &remedy)
 {
-    if (!m_workspace->requireValidated([=, this] { attach(storage, instance); }))
-        return;
+    static const QMap<QString, Operation> operations{{task::replace, Operation::Replace},
+                                                     {task::move, Operation::Move},
+                                                     {task::upgradeImage, Operation::Upgrade}};
+    static const QMap<QString, QString> actions{{task::signIn, u"command.sign-in"_s},
+                                                {task::sync, u"state.sync"_s},
+                                                {task::upgradeModules, u"command.upgrade-modules"_s},
+                                                {task::startSandbox, u"sandbox.start"_s},
+                                                {task::resetSandbox, u"sandbox.reset"_s},
+                                                {task::moveSandboxRecords, u"sandbox.move-records"_s}};
+    if (operations.contains(remedy.task))
+        start(operations[remedy.task], {remedy.itemKind, remedy.itemName});
+    else if (actions.contains(remedy.task))
+        m_workspace->action(actions[remedy.task])->trigger();
+    else if (remedy.task == task::show)
+        Q_EMIT m_workspace->commandAsked({remedy.title, {}, remedy.arguments});
+    else if (remedy.task == task::start)
+        Q_EMIT m_workspace->commandAsked({.title = remedy.title,
+                                          .explanation = tr("This starts the instance now."),
+                                          .arguments = remedy.arguments,
+                                          .confirmation = tr("Start"),
+                                          .applyPrompt = tr("%1 is running.").arg(remedy.itemName)});
+    else
+        Q_EMIT m_workspace->commandAsked(
+            {.title = remedy.title,
+             .explanation = tr("This edits the project's files. Nothing changes in AWS until you apply."),
+             .arguments = remedy.arguments,
+             .confirmation = tr("Edit the project"),
+             .applyPrompt = tr("The project is ready for a new plan."),
+             .savesFirst = true});
+}
+
+EditSheet *ResourceOperations::attach(const QString &storage, const QString &instance,
+                                      const QString &proposedInstance)
+{
+    if (!m_workspace->requireValidated([=, this] { attach(storage, instance, proposedInstance); }))
+        return nullptr;
     const auto project = m_workspace->configuration();
     QStringList storages = instance.isEmpty() ? QStringList{storage} : project->names(u"storages"_s);
     QStringList instances = instance.isEmpty() ? project->names(u"instances"_s) : QStringList{instance};
@@ -140,14 +179,15 @@ void ResourceOperations::attach(const QString &storage, const QString &instance)
                 ? tr("There is no other storage to attach to %1.").arg(instance)
                 : tr("Cannot attach %1 to %2: it is already attached, or one of them is no longer declared.")
                       .arg(storage, instance));
-        return;
+        return nullptr;
     }
     EditSheet *sheet = makeEditSheet(m_workspace,
                                      instance.isEmpty() ? tr("Attach %1 to an instance").arg(storage)
                                                         : tr("Attach a storage to %1").arg(instance),
                                      {});
     const QComboBox *choice = sheet->addChoice(tr("Storage"), storages, storage);
-    const QComboBox *host = sheet->addChoice(tr("Mount on"), instances, instance);
+    const QComboBox *host = sheet->addChoice(
+        tr("Mount on"), instances, instances.contains(proposedInstance) ? proposedInstance : instance);
     QLineEdit *mountPoint = sheet->addLine(tr("Mount point"), u"/mnt/"_s + choice->currentText());
     connect(choice, &QComboBox::currentTextChanged, mountPoint, [mountPoint](const QString &name) {
         if (!mountPoint->isModified())
@@ -178,38 +218,61 @@ void ResourceOperations::attach(const QString &storage, const QString &instance)
         };
     });
     sheet->open();
+    return sheet;
+}
+
+void ResourceOperations::guideMove(const QString &name)
+{
+    const meta::MetaState &meta = m_workspace->verdict()->meta;
+    const QString zone =
+        meta::Resources(meta).find(u"instances"_s, name).settings.value(u"availability_zone"_s);
+    const bool isDeployed = !model::regionOfZone(zone).isEmpty();
+    Q_EMIT m_workspace->commandAsked(
+        {.title = tr("Move instance %1").arg(name),
+         .explanation = tr("Stops the instance now, and takes snapshots of its volumes. The next apply "
+                           "re-creates both in the new zone. Its root volume does not move, and that "
+                           "zone may have no capacity either."),
+         .arguments = {u"move"_s, name, u"--yes"_s},
+         .confirmation = tr("Stop and prepare the move"),
+         .fields = {{.label = tr("Availability zone"),
+                     .option = u"--zone"_s,
+                     .pattern = u"[a-z0-9-]+"_s,
+                     .listedBy = {u"move"_s, name, u"--list-zones"_s},
+                     // Choosing the current zone takes a pending move back.
+                     .current = meta.pins.pendingReplacements.contains(name) ? QString() : zone}},
+         .applyPrompt =
+             tr("After the next apply, %1 is in the zone that you chose. Do not start it before that.")
+                 .arg(name),
+         .savesFirst = true,
+         .undoArguments =
+             isDeployed ? QStringList{u"move"_s, name, u"--yes"_s, u"--zone"_s, zone} : QStringList(),
+         .undonePrompt =
+             tr("%1 stays in %2. It is still stopped, and the snapshots are kept.").arg(name, zone)});
 }
 
 void ResourceOperations::guideReplacement(Operation operation, const QString &name)
 {
-    if (operation == Operation::Move) {
-        Q_EMIT m_workspace->commandAsked(
-            {.title = tr("Move instance %1").arg(name),
-             .explanation = tr("Stops the instance now, and takes snapshots of its volumes. The next apply "
-                               "re-creates both in the new zone. Its root volume does not move, and that "
-                               "zone may have no capacity either."),
-             .arguments = {u"move"_s, name, u"--yes"_s},
-             .confirmation = tr("Stop and prepare the move"),
-             .fields = {{.label = tr("Availability zone"),
-                         .option = u"--zone"_s,
-                         .pattern = u"[a-z0-9-]+"_s}},
-             .savesFirst = true});
-        return;
-    }
+    const QStringList cancel{u"replace"_s, name, u"--cancel"_s};
+    const QString kept = tr("%1 is no longer marked for replacement.").arg(name);
     if (operation == Operation::CancelReplacement) {
         Q_EMIT m_workspace->commandAsked(
-            {tr("Keep instance %1").arg(name),
-             tr("Removes the mark that makes the next apply replace this instance."),
-             {u"replace"_s, name, u"--cancel"_s},
-             tr("Keep the instance")});
+            {.title = tr("Keep instance %1").arg(name),
+             .explanation = tr("Removes the mark that makes the next apply replace this instance."),
+             .arguments = cancel,
+             .confirmation = tr("Keep the instance"),
+             .applyPrompt = kept});
         return;
     }
     Q_EMIT m_workspace->commandAsked(
-        {tr("Replace instance %1").arg(name),
-         tr("The next apply terminates the instance and launches a new one from the same image. Its root "
-            "volume is lost; its storages are kept. You review the plan first."),
-         {u"replace"_s, name},
-         tr("Mark for replacement")});
+        {.title = tr("Replace instance %1").arg(name),
+         .explanation =
+             tr("The next apply terminates the instance and launches a new one from the same image. Its root "
+                "volume is lost; its storages are kept. You review the plan first."),
+         .arguments = {u"replace"_s, name},
+         .confirmation = tr("Mark for replacement"),
+         .applyPrompt = tr("The next apply replaces %1.").arg(name),
+         .undoArguments = cancel,
+         .undonePrompt = kept});
 }
 
 void ResourceOperations::confirmUnmount(const QString &instance, const QString &storage)
@@ -344,10 +407,11 @@ void ResourceOperations::guideRecords(Operation operation, const QString &name)
 void ResourceOperations::openWithNews(EditSheet *sheet, const QString &text)
 {
     sheet->setCarryOut([this, text](const EditSheet::Outcome &made) {
+        const ReviewOffer::Texts before = ReviewOffer::textsOf(m_workspace);
         if (!m_workspace->applyEdits(*made.edits, made.undoText, made.text))
             return tr("Nothing was edited: the file has changed or is read-only. Check the updated preview "
                       "and try again.");
-        m_workspace->showStatus(text);
+        ReviewOffer::showForEdit(m_workspace, text, before);
         return QString();
     });
     sheet->open();

@@ -19,8 +19,10 @@ class ResourceOperations : public QObject
 public:
     explicit ResourceOperations(Workspace *workspace);
     void start(csis::shell::Operation operation, const csis::model::ItemRef &item);
-    /// Either name may be empty, and the user then chooses it.
-    void attach(const QString &storage, const QString &instance);
+    /// Either name may be empty, and the user then chooses it. Returns the dialog, if one has opened.
+    EditSheet *attach(const QString &storage, const QString &instance, const QString &proposedInstance = {});
+    /// Carries out a remedy that is a command, with Studio's own dialog for its task if there is one.
+    void perform(const Remedy &remedy);
     void confirmUnmount(const QString &instance, const QString &storage);
     /// The operations on `item`, for menus and the palette.
     QList<PaletteEntry> entries(const model::ItemRef &item);
@@ -30,6 +32,7 @@ Q_SIGNALS:
     void recordsAsked(csis::shell::Operation operation, const QString &instance, const QString &build);
 
 private:
+    void guideMove(const QString &name);
     void guideDetach(const QString &instance);
     void guideStorage(Operation operation, const model::ItemRef &thing);
     void guideRecords(Operation operation, const QString &name);

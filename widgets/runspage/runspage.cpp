@@ -125,6 +125,13 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     connect(m_review->cards(), &run::ReviewCards::overviewAsked, this,
             [workspace] { workspace->action(u"view.state"_s)->trigger(); });
     connect(m_review->cards(), &run::ReviewCards::logAsked, m_runView, &run::RunView::showLog);
+    connect(workspace, &Workspace::remedyAsked, this, [this](const Remedy &remedy) {
+        // It does not come from the last run, whose options must not come back.
+        if (remedy.kind == Remedy::Kind::RunAgain)
+            start({.mode = run::Mode::Apply, .target = m_workspace->target(), .arguments = remedy.arguments});
+        else
+            applyRemedy({remedy});
+    });
     connectCurrentRun();
     connectHistory();
 }
@@ -215,8 +222,10 @@ void RunsPage::connectCurrentRun()
     connect(m_review->approval(), &run::ApprovalBar::planAgainAsked, this, &RunsPage::planAgain);
     connect(m_follower, &run::RunFollower::changed, this, [this] {
         refreshActions();
-        if (m_follower->state().isActive() && m_follower->state().id != m_listedRun)
-            showHistory();
+        if (!m_follower->state().isActive() || m_follower->state().id == m_listedRun)
+            return;
+        m_workspace->message(Topic::Prepared)->dismiss();
+        showHistory();
     });
     connect(m_follower, &run::RunFollower::asked, this, [this] {
         m_evaluated.clear();
@@ -335,7 +344,12 @@ void RunsPage::startIfValid(run::Mode mode)
     choice.mode = mode;
     if (m_workspace->verdict()->count(Severity::Error) > 0) {
         m_workspace->action(u"view.problems"_s)->trigger();
-        m_workspace->showMessage(look::MessageBar::Kind::Warning, tr("Fix the errors in the project first."));
+        const Diagnostic &first =
+            *std::ranges::find(m_workspace->verdict()->diagnostics, Severity::Error, &Diagnostic::severity);
+        m_workspace->showMessage(look::MessageBar::Kind::Warning,
+                                 first.advice.remedies.isEmpty() ? tr("Fix the errors in the project first.")
+                                                                 : first.message,
+                                 m_workspace->remedyActions(first.advice.remedies));
     } else if (choice.lifecycles.isEmpty()) {
         m_workspace->action(u"run.set-up"_s)->trigger();
         m_workspace->showMessage(look::MessageBar::Kind::Warning, tr("Include at least one lifecycle."));
@@ -348,7 +362,7 @@ void RunsPage::start(run::RunChoice choice)
 {
     if (!m_workspace->commitEdits() || m_follower->state().isActive() || m_workspace->root().isEmpty())
         return;
-    for (const Topic topic : {Topic::Reply, Topic::Run, Topic::Guide})
+    for (const Topic topic : {Topic::Reply, Topic::Run, Topic::Guide, Topic::Prepared})
         m_workspace->message(topic)->dismiss();
     m_runView->setChoice(choice);
     m_requested = choice;
@@ -475,18 +489,9 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
     case Bootstrap:
         m_workspace->action(u"tools.bootstrap"_s)->trigger();
         break;
-    case Command: {
-        const bool starts = remedy.arguments.value(0) == "start"_L1;
-        Q_EMIT m_workspace->commandAsked(
-            {.title = remedy.title,
-             .explanation =
-                 starts ? tr("This starts the instance now.")
-                        : tr("This edits the project's files. Nothing changes in AWS until you apply."),
-             .arguments = remedy.arguments,
-             .confirmation = starts ? tr("Start") : tr("Edit the project"),
-             .applyPrompt = tr("The project is ready for a new plan.")});
+    case Command:
+        m_resources->perform(remedy);
         break;
-    }
     case ReplaceInstance:
         m_resources->start(Operation::Replace, remedy.item);
         break;

@@ -78,11 +78,8 @@ DeployedView::DeployedView(Workspace *workspace) : m_workspace(workspace)
     connect(&m_expiry, &QTimer::timeout, this, &DeployedView::invalidate);
     connect(m_refresh, &QPushButton::clicked, this, [this] { isReading() ? cancel() : read(); });
     m_startSandbox->setText(tr("Start the sandbox"));
-    connect(m_startSandbox, &QAction::triggered, this, [workspace] {
-        Q_EMIT workspace->commandAsked({tr("Start the sandbox"),
-                                        tr("Starts the AWS emulator with the resources that it had."),
-                                        {u"sandbox"_s, u"start"_s}});
-    });
+    connect(m_startSandbox, &QAction::triggered, this,
+            [workspace] { workspace->action(u"sandbox.start"_s)->trigger(); });
     connect(workspace->live(), &LiveStatus::changed, this, &DeployedView::refreshRows);
     connect(workspace, &Workspace::verdictChanged, this, [this] {
         if (m_isWatched)

@@ -5,6 +5,7 @@
 #include "core/config/itemedits.h"
 #include "widgets/look/icons.h"
 #include "widgets/operations/commandcatalog.h"
+#include "widgets/operations/guided.h"
 #include "widgets/statepage/deployedmodel.h"
 
 using namespace Qt::StringLiterals;
@@ -214,7 +215,8 @@ Result<CommandRequest> RowCommands::restore() const
                             .option = u"--as"_s,
                             .value =
                                 config::freeName(*project, u"storages"_s, row.item.name + u"-restored"_s),
-                            .pattern = uR"(.*\S.*)"_s};
+                            .pattern = uR"(.*\S.*)"_s,
+                            .taken = project->names(u"storages"_s)};
     return CommandRequest{.title = tr("Restore a snapshot of %1").arg(row.item.name),
                           .explanation = tr("Declares a new storage, which the next apply creates from the "
                                             "snapshot. The original volume is not changed."),
@@ -222,7 +224,11 @@ Result<CommandRequest> RowCommands::restore() const
                           .confirmation = tr("Declare storage"),
                           .fields = {snapshot, name},
                           .applyPrompt = tr("The next apply restores the snapshot."),
-                          .savesFirst = true};
+                          .savesFirst = true,
+                          .isUndoneByText = true,
+                          .snapshotOption = snapshot.option,
+                          .newStorageOption = name.option,
+                          .proposedInstance = mountedBy(*project, row.item.name).value(0)};
 }
 
 Result<CommandRequest> RowCommands::rollBack() const
@@ -235,6 +241,8 @@ Result<CommandRequest> RowCommands::rollBack() const
         request.arguments.append(u"--in-place"_s);
         request.confirmation = tr("Request rollback");
         request.fields.removeLast();
+        request.newStorageOption.clear();
+        request.applyPrompt = tr("The next apply rolls back %1.").arg(m_rows.first().item.name);
         return request;
     });
 }

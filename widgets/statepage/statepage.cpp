@@ -23,6 +23,14 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
             id, icon, request.confirmation.isEmpty() ? request.title : request.title + u'…', {},
             [workspace, request] { Q_EMIT workspace->commandAsked(request); });
     };
+    const auto inSandbox = [](CommandRequest request) {
+        request.isAboutSandbox = true;
+        return request;
+    };
+    command(u"sandbox.start"_s, u"sandbox"_s,
+            inSandbox({tr("Start the sandbox"),
+                       tr("Starts the AWS emulator with the resources that it had."),
+                       {u"sandbox"_s, u"start"_s}}));
     QAction *drift =
         command(u"state.drift"_s, u"compare"_s,
                 {tr("Check for drift"),
@@ -40,19 +48,22 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
                                  "missing from the meta-state. No resource is changed."),
                               {u"state"_s, u"import"_s},
                               tr("Import")});
-    QAction *reset = command(u"sandbox.reset"_s, u"reset"_s,
-                             {tr("Reset sandbox"),
-                              tr("Deletes the sandbox's emulated resources, states and meta-state. Your "
-                                 "configuration and your AWS account are not affected."),
-                              {u"sandbox"_s, u"reset"_s},
-                              tr("Reset")},
-                             true);
-    command(u"sandbox.move-records"_s, u"sandbox"_s,
+    QAction *reset =
+        command(u"sandbox.reset"_s, u"reset"_s,
+                inSandbox({tr("Reset sandbox"),
+                           tr("Deletes the sandbox's emulated resources, states and meta-state. Your "
+                              "configuration and your AWS account are not affected."),
+                           {u"sandbox"_s, u"reset"_s},
+                           tr("Reset")}),
+                true);
+    command(
+        u"sandbox.move-records"_s, u"sandbox"_s,
+        inSandbox(
             {tr("Move old sandbox records"),
              tr("Earlier versions wrote the results of sandbox runs to the real meta-state. This moves them "
                 "to the sandbox. Nothing is deleted."),
              {u"sandbox"_s, u"move-records"_s},
-             tr("Move")});
+             tr("Move")}));
     auto *header = new PageHeader(tr("State"), {sync, drift, adopt, reset});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -15,6 +15,7 @@ struct CommandField
     {
         QString value;
         QString text;
+        QString kind = {}; ///< an argument that goes before the value
     };
     using Type = desk::CommandDeclaration::Option::Type;
     enum class Browse { None, OpenFile, SaveFile, Directory };
@@ -27,7 +28,10 @@ struct CommandField
     QString hint = {};
     Type type = Type::Text;
     Browse browse = Browse::None;
-    bool isAdvanced = false; ///< shown only on request
+    bool isAdvanced = false;   ///< shown only on request
+    QStringList listedBy = {}; ///< a command that gives the choices
+    QString current = {};      ///< the choice that is in effect
+    QStringList taken = {};    ///< names that are rejected
 
     bool isPositional() const { return !option.startsWith(u'-'); }
 };
@@ -41,7 +45,8 @@ struct CommandRequest
     QString confirmation = {}; ///< label of the button that starts it; if empty, it starts at once
     QList<CommandField> fields = {};
     bool interactive = false; ///< it needs a terminal
-    QString applyPrompt = {}; ///< if set, success shows this in the status line
+    /// If set, the command prepares an apply. Its dialog shows no output, and closes with this message.
+    QString applyPrompt = {};
     /// The command, as in "snapshot delete", whose declaration gives the fields their types and adds a field
     /// for each other option. If this is empty, `fields` is complete.
     QString declaration = {};
@@ -55,6 +60,15 @@ struct CommandRequest
     std::optional<run::RunChoice> run = {}; ///< the fields become the arguments of this run
     QStringList namesToConfirm = {};        ///< of what is lost, for the user to type
     bool editsOnlyFiles = false;            ///< so that the target does not limit it
+    bool isAboutSandbox = false;            ///< whatever the target is
+    QStringList undoArguments = {};         ///< a command that takes this one back
+    bool isUndoneByText = false;            ///< restoring the text of the files takes it back
+    QString undonePrompt = {};              ///< what remains after that
+    /// The fields that name the snapshot and the new storage of a restore, and where to propose mounting
+    /// that.
+    QString snapshotOption = {};
+    QString newStorageOption = {};
+    QString proposedInstance = {};
 };
 
 } // namespace csis::shell

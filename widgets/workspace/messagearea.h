@@ -18,6 +18,7 @@ enum class Topic {
     DeletedFile,
     Sharing,
     Command,
+    Prepared, ///< a change waits for its review; the message ends with the next run or change of target
     SandboxSnapshot,
     Guide,
 };

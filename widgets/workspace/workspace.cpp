@@ -121,6 +121,19 @@ void Workspace::showMessage(look::MessageBar::Kind kind, const QString &text, co
     m_log->note(u"%1 %2"_s.arg(QTime::currentTime().toString(u"HH:mm:ss"_s), text));
 }
 
+QList<QAction *> Workspace::remedyActions(const QList<Remedy> &remedies)
+{
+    constexpr qsizetype most = 3;
+    QList<QAction *> actions;
+    for (const Remedy &remedy : remedies.mid(0, most)) {
+        actions.append(new QAction(QString(remedy.title).replace(u'&', u"&&"_s), project()));
+        connect(
+            actions.last(), &QAction::triggered, this, [this, remedy] { Q_EMIT remedyAsked(remedy); },
+            Qt::QueuedConnection);
+    }
+    return actions;
+}
+
 void Workspace::showStatus(const QString &text)
 {
     Q_EMIT statusShown(text);

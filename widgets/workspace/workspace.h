@@ -97,6 +97,8 @@ public:
 
     /// Replies to what the user has just tried.
     void showMessage(look::MessageBar::Kind kind, const QString &text, const QList<QAction *> &actions = {});
+    /// Actions for a message, which ask for these remedies.
+    QList<QAction *> remedyActions(const QList<Remedy> &remedies);
     /// News that needs no decision goes to the status line, so that the page does not move.
     void showStatus(const QString &text);
     /// Opens a location on the Edit page.
@@ -130,6 +132,7 @@ Q_SIGNALS:
     void rescanAsked();
     void saveBytesAsked(const QString &name, const QByteArray &bytes);
     void commandAsked(const csis::shell::CommandRequest &request);
+    void remedyAsked(const csis::Remedy &remedy);
     void runAsked(const csis::run::RunChoice &choice);
     void migrationAsked(const QString &rootModule);
 

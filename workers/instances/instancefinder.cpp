@@ -4,6 +4,7 @@
 
 #include "core/base/commandhint.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/base/suggest.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
@@ -47,9 +48,14 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
             .transform_error([&](Error error) {
                 error.message += u". "_s + tr("If another checkout replaced it, pull or run `%1`.")
                                                .arg(commandHint({u"state"_s, u"sync"_s}));
-                if (error.id == "machine.absent"_L1)
+                if (error.id == "machine.absent"_L1) {
+                    error.advice = {tr("AWS does not have instance %1. A colleague may have replaced it, or "
+                                       "it was terminated.")
+                                        .arg(instance->name),
+                                    {Remedies::sync(), Remedies::replace(instance->name)}};
                     error.message += u' ' + tr("If it was terminated, run `%1` and apply.")
                                                 .arg(commandHint({u"replace"_s, instance->name}));
+                }
                 return named(error);
             });
     });

@@ -3,6 +3,7 @@
 #include "workers/instances/power.h"
 
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/live/refusals.h"
 #include "core/review/pendingchanges.h"
 #include "workers/files/system.h"
@@ -45,8 +46,11 @@ Result<void> start(const FoundInstance &found, const cloud::Progress &progress)
     return cloud::startInstance(found.access.client, found.machine.id, progress)
         .transform_error([&found](Error error) {
             if (const QString advice = live::adviceAfter(error.message, found.access.instance->name);
-                !advice.isEmpty())
+                !advice.isEmpty()) {
+                error.advice = live::remediesAfter(error.message, found.access.instance->name);
+                error.advice.sentence.prepend(error.message + u'\n');
                 error.message += u'\n' + advice;
+            }
             return error;
         });
 }
@@ -179,21 +183,30 @@ CommandAnswer changePower(const PowerRequest &request)
         return *failed;
     InstanceFinder finder(command, *tree, SessionUse::None);
     CommandAnswer answer;
+    const auto refuse = [&answer](const QString &line, const Advice &advice) {
+        if (answer.err.contains(line))
+            return;
+        answer.err.append(line);
+        answer.advice.sentence = QString(answer.advice.sentence + u'\n' + advice.sentenceOr(line)).trimmed();
+        answer.advice.remedies += advice.remedies;
+    };
     QList<FoundInstance> changing;
     QSet<QString> seen; // a name and an alias can mean the same instance
     for (const QString &name : request.instances) {
         const Result<FoundInstance> found = finder.find(name);
         if (!found) {
-            answer.err.append(found.error().message);
+            refuse(found.error().message, adviceOf(found.error()));
             continue;
         }
         if (seen.contains(found->machine.id))
             continue;
         seen.insert(found->machine.id);
         if (request.action == PowerRequest::Action::Reboot && found->machine.state != "running"_L1)
-            answer.err.append(tr("Instance %1 is %2, so it cannot reboot. Use `%3`.")
-                                  .arg(labelOf(*found), found->machine.state,
-                                       commandHint({u"start"_s, found->access.instance->name})));
+            refuse(tr("Instance %1 is %2, so it cannot reboot. Use `%3`.")
+                       .arg(labelOf(*found), found->machine.state,
+                            commandHint({u"start"_s, found->access.instance->name})),
+                   {tr("%1 is not running, so it cannot restart.").arg(name),
+                    {Remedies::start(found->access.instance->name)}});
         else if (found->machine.state == goal)
             answer.out.append(done.arg(labelOf(*found)));
         else if (request.dryRun)
@@ -201,7 +214,6 @@ CommandAnswer changePower(const PowerRequest &request)
         else
             changing.append(*found);
     }
-    answer.err.removeDuplicates();
     if (request.action != PowerRequest::Action::Start && !changing.isEmpty() &&
         !request.approves(question(request.action, changing))) {
         answer.err.append(tr("Not approved; nothing was changed. Use --yes to skip the prompt."));
@@ -222,7 +234,7 @@ CommandAnswer changePower(const PowerRequest &request)
         if (changed)
             answer.out.append(done.arg(labelOf(found)));
         else
-            answer.err.append(prefix + u": "_s + changed.error().message);
+            refuse(prefix + u": "_s + changed.error().message, adviceOf(changed.error()));
     }
     answer.exit = answer.err.isEmpty() ? 0 : 1;
     return answer;

@@ -7,6 +7,7 @@
 #include "core/aws/storageviews.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
@@ -64,6 +65,14 @@ QMap<QString, const model::Builder *> buildersByRuntime(const LoadedTree &tree, 
     return builders;
 }
 
+Advice adviceOnLostVolume(const StorageSnapshot &source)
+{
+    Remedy undelete = Remedies::undelete(aws::storagesKind, source.storage);
+    undelete.arguments << u"--snapshot"_s << source.snapshot.id;
+    return {tr("Storage %1 has no volume now. Bring it back from this snapshot instead.").arg(source.storage),
+            {undelete}};
+}
+
 // Why a snapshot must not be deleted; empty if it may.
 QString reasonToKeepSnapshot(const LoadedTree &tree, const StorageSnapshot &one)
 {
@@ -111,10 +120,14 @@ Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &name
             const auto found =
                 std::ranges::find_if(all, [&](const StorageSnapshot &one) { return one.snapshot.id == id; });
             if (found == all.end())
-                return failure(u"snapshot.absent"_s,
-                               tr("%1 is not among the snapshots that `%2` shows. For any other snapshot, "
-                                  "set `snapshot_id` on a new storage.")
-                                   .arg(id, (u"snapshot list "_s + name).trimmed()));
+                return failureWith(
+                    u"snapshot.absent"_s,
+                    tr("%1 is not among the snapshots that `%2` shows. For any other snapshot, "
+                       "set `snapshot_id` on a new storage.")
+                        .arg(id, (u"snapshot list "_s + name).trimmed()),
+                    {tr("%1 is not among this project's snapshots. For any other snapshot, set `snapshot_id` "
+                        "on a new storage.")
+                         .arg(id)});
             if (found->snapshot.state != "completed"_L1)
                 return failure(u"snapshot.incomplete"_s,
                                tr("Snapshot %1 is %2. Only a completed one can be restored.")
@@ -237,7 +250,8 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
         return refusal(tr("Storage '%1' is %2, so it has no volume.").arg(storage, state));
     if (volume.isEmpty())
         return refusal(tr("Meta-state has no volume ID for storage '%1'. Run `%2` to record it.")
-                           .arg(storage, commandHint({u"apply"_s})));
+                           .arg(storage, commandHint({u"apply"_s})),
+                       {tr("The volume of %1 is not recorded yet. Apply first.").arg(storage)});
 
     const Result<cloud::AwsClient> client = clientOfBuilder(*tree, *builder);
     const QString name = u"csis-%1-manual-%2"_s.arg(hclLabel(storage), runId(now));
@@ -248,10 +262,10 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
                                                  {aws::storagesKind, storage}, name));
     });
     if (!id)
-        return refusal(id.error().message);
+        return refusal(id.error());
     progress(tr("Started snapshot %1. It continues in AWS if you stop waiting.").arg(*id));
     if (const Result<void> completed = cloud::awaitSnapshot(*client, *id, progress); !completed)
-        return refusal(completed.error().message);
+        return refusal(completed.error());
     return {0,
             {tr("Snapshot %1 of storage '%2' (%3) is complete. It is kept until you delete it.")
                  .arg(*id, storage, volume)},
@@ -269,12 +283,14 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
     if (original && original->snapshotId != snapshot && isVolumeLost(*tree, source->storage).value_or(false))
         return refusal(tr("The volume of storage '%1' no longer exists. To restore it, run `%2`.")
                            .arg(source->storage, commandHint({u"undelete"_s, u"storage"_s, source->storage,
-                                                              u"--snapshot"_s, snapshot})));
+                                                              u"--snapshot"_s, snapshot})),
+                       adviceOnLostVolume(*source));
     if (const QString state = tree->meta.storageState.value(safeName(name)).state;
         tree->configuration->storage(safeName(name)) || (!state.isEmpty() && state != "destroyed"_L1))
-        return refusal(tr("Storage '%1' exists already. Choose another name, or use --in-place.").arg(name));
+        return refusal(tr("Storage '%1' exists already. Choose another name, or use --in-place.").arg(name),
+                       {tr("A storage has this name already. Choose another.")}, u"--as"_s);
     if (!source)
-        return refusal(source.error().message);
+        return refusal(source.error(), u"name"_s);
     operations::EntryKeys keys = restoreKeys(*source, {});
     if (!tree->meta.storageState.contains(source->storage) &&
         dynamic_cast<const model::EbsBuilder *>(source->builder))
@@ -290,7 +306,7 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
     for (const auto &[key, value] : std::as_const(keys))
         edit.setYaml(entry / key, value);
     if (const Result<void> declared = saveEdit(*tree, edit); !declared)
-        return refusal(declared.error().message);
+        return refusal(declared.error());
     const QString message =
         source->instance.isEmpty()
             ? tr("Storage '%1' is declared, with the backups and protection of its original. The next apply "
@@ -308,9 +324,10 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
         return *failed;
     const Result<StorageSnapshot> source = findSnapshot(*tree, {}, snapshot);
     if (!source)
-        return refusal(source.error().message);
+        return refusal(source.error(), u"name"_s);
     if (source->storage.isEmpty())
-        return refusal(tr("%1 is a snapshot of a root volume. Restore it with --as NAME.").arg(snapshot));
+        return refusal(tr("%1 is a snapshot of a root volume. Restore it with --as NAME.").arg(snapshot),
+                       {tr("This is a snapshot of a root volume. Restore it as a new storage.")}, u"name"_s);
     const model::Storage *storage = tree->configuration->storage(source->storage);
     model::Storage requested = storage ? *storage : model::Storage();
     requested.snapshotId = snapshot;
@@ -318,7 +335,8 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
     if (!storage || !aws::isRestoredInPlace(requested, tree->meta))
         return refusal(tr("Storage '%1' has no active volume to replace. Use `%2`, or --as NAME.")
                            .arg(source->storage, commandHint({u"undelete"_s, u"storage"_s, source->storage,
-                                                              u"--snapshot"_s, snapshot})));
+                                                              u"--snapshot"_s, snapshot})),
+                       adviceOnLostVolume(*source));
     if (const QString obstacle = lifecycle::obstacleToRestore(*tree->configuration, tree->meta, *storage);
         !obstacle.isEmpty())
         return refusal(obstacle);
@@ -327,7 +345,7 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
     const operations::EntryKeys keys = restoreKeys(*source, requested)
                                        << std::pair(u"replaces_volume"_s, requested.replacesVolume);
     if (const Result<void> saved = setStorageKeys(*tree, *storage, keys); !saved)
-        return refusal(saved.error().message);
+        return refusal(saved.error());
     return {0,
             {tr("The next apply takes a snapshot of storage '%1' (%2), and then replaces its data with %3, "
                 "taken at %4.")
@@ -347,7 +365,7 @@ CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids
         return refusal(changes.first().block.message);
     const Result<QList<StorageSnapshot>> all = listSnapshots(*tree, {});
     if (!all)
-        return refusal(all.error().message);
+        return refusal(all.error());
     QList<StorageSnapshot> chosen;
     QStringList labels;
     for (const QString &id : ids) {

@@ -87,7 +87,7 @@ CommandAnswer importStorage(const TreeOptions &options, const QString &name, con
     if (const Result<void> edited =
             keys.and_then([&](const auto &list) { return setStorageKeys(*tree, *storage, list); });
         !edited)
-        return refusal(edited.error().message);
+        return refusal(edited.error());
 
     QStringList lines{tr("The next apply imports %1 as storage '%2'.").arg(id, storage->name)};
     for (const auto &[key, value] : *keys)

@@ -6,6 +6,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/base/commandhint.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/itemdeletion.h"
 #include "core/lifecycle/moves.h"
@@ -114,10 +115,13 @@ Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString 
                     one.snapshot.settings.value(u"volume"_s) == record.id)
                     return one;
             }
-            return failure(u"undelete.refused"_s,
-                           tr("The last volume of storage '%1' has no final snapshot. If `%2` shows "
-                              "another, pass it with --snapshot.")
-                               .arg(name, commandHint({u"snapshot"_s, u"list"_s, name})));
+            return failureWith(
+                u"undelete.refused"_s,
+                tr("The last volume of storage '%1' has no final snapshot. If `%2` shows "
+                   "another, pass it with --snapshot.")
+                    .arg(name, commandHint({u"snapshot"_s, u"list"_s, name})),
+                {tr("The last volume of storage %1 has no final snapshot. Name another of its snapshots.")
+                     .arg(name)});
         });
 }
 
@@ -162,12 +166,16 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
                             "NAME instead of --in-place.")
                              .arg(name, commandHint({u"snapshot"_s, u"list"_s}),
                                   commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--in-place"_s}))
-                       : isLost.error().message);
+                       : isLost.error().message,
+                isLost ? Advice{tr("Storage %1 exists. To get earlier data back, roll it back or restore a "
+                                   "snapshot.")
+                                    .arg(name)}
+                       : adviceOf(isLost.error()));
     }
     Result<StorageSnapshot> source =
         snapshot.isEmpty() ? snapshotToRestore(tree, name) : findSnapshot(tree, name, snapshot);
     if (!source)
-        return refusal(source.error().message);
+        return refusal(source.error());
     source->storage = name;
     CommandAnswer answer;
     // With its entry but no scheduled restore, the next apply would create the volume empty.
@@ -181,7 +189,7 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
         return {};
     });
     if (!restored)
-        return refusal(restored.error().message);
+        return refusal(restored.error());
     answer.out = restorer.notes + answer.out;
     return answer;
 }
@@ -208,7 +216,7 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
         EntryRestorer restorer(*tree, item);
         const Result<QStringList> saved = restorer.restore();
         if (!saved)
-            return refusal(saved.error().message);
+            return refusal(saved.error());
         const QString files = saved->join(u", "_s);
         const QString done =
             meta::Resources(tree->meta).find(item.kind, item.name).retained
@@ -220,9 +228,12 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
     }
     if (item.kind == aws::storagesKind)
         return restoreVolume(options, *tree, item.name, snapshot);
-    return refusal(tr("No removal of instance '%1' is pending. If it was terminated, declare it again; "
-                      "`%2` shows the snapshots of its root volume.")
-                       .arg(item.name, commandHint({u"snapshot"_s, u"list"_s, item.name})));
+    return refusal(
+        tr("No removal of instance '%1' is pending. If it was terminated, declare it again; "
+           "`%2` shows the snapshots of its root volume.")
+            .arg(item.name, commandHint({u"snapshot"_s, u"list"_s, item.name})),
+        {tr("No removal of instance %1 is pending. If it was terminated, add it again.").arg(item.name)},
+        u"name"_s);
 }
 
 } // namespace csis::runs

@@ -7,6 +7,7 @@
 #include "core/aws/volumemoves.h"
 #include "core/base/commandhint.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
 #include "core/lifecycle/intent.h"
 #include "core/meta/resources.h"
@@ -68,6 +69,17 @@ public:
         });
     }
 
+    Result<cloud::AwsClient> signIn() const
+    {
+        return clientOfBuilder(
+            m_tree, *m_tree.configuration->builder(config::BuilderClass::Instance, m_instance.type));
+    }
+
+    Result<QStringList> offeredZones(const cloud::AwsClient &client) const
+    {
+        return cloud::zonesOffering(client, aws::machineTypeOf(*m_tree.configuration, m_instance));
+    }
+
 private:
     static std::unexpected<Error> rejected(const QString &message)
     {
@@ -100,7 +112,8 @@ private:
             return rejected(tr("Only an instance in a default subnet can move. With separate files, its "
                                "runtime also needs `networking.instance_zones: true`."));
         if (model::regionOfZone(m_request.zone) != m_runtime.region)
-            return rejected(
+            return failure(
+                u"move.zone"_s,
                 tr("'%1' is not a zone of %2. Write one such as %2b.").arg(m_request.zone, m_runtime.region));
         const QString isProtected =
             tr("'%1' is protected, and a move replaces it. First apply it with `protect: false`.");
@@ -136,16 +149,14 @@ private:
 
     Result<void> takeSnapshots()
     {
-        const Result<cloud::AwsClient> client = clientOfBuilder(
-            m_tree, *m_tree.configuration->builder(config::BuilderClass::Instance, m_instance.type));
+        const Result<cloud::AwsClient> client = signIn();
         const QString type = aws::machineTypeOf(*m_tree.configuration, m_instance);
-        const Result<QStringList> zones =
-            client.and_then([&](const cloud::AwsClient &one) { return cloud::zonesOffering(one, type); });
+        const Result<QStringList> zones = client.and_then(std::bind_front(&ZoneMove::offeredZones, this));
         if (!zones)
             return std::unexpected(zones.error());
         if (!zones->contains(m_request.zone))
-            return rejected(tr("AWS does not offer %1 in %2. Choose from: %3.")
-                                .arg(type, m_request.zone, zones->join(u", "_s)));
+            return failure(u"move.zone"_s, tr("AWS does not offer %1 in %2. Choose from: %3.")
+                                               .arg(type, m_request.zone, zones->join(u", "_s)));
         if (!m_request.approves(
                 tr("Stop instance '%1' and take snapshots of its volumes? This ends its sessions and erases "
                    "instance store disks. Its root volume will not move, and %2 may have no capacity either.")
@@ -242,8 +253,13 @@ CommandAnswer requestMove(const MoveRequest &request)
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(*tree->configuration, *builder) : nullptr;
     if (!runtime)
         return refusal(tr("The project has no AWS instance named '%1'.").arg(request.instance));
-    const Result<QString> result = ZoneMove(request, *tree, *instance, *runtime).run();
-    return result ? CommandAnswer{0, {*result}, {}} : refusal(result.error().message);
+    ZoneMove move(request, *tree, *instance, *runtime);
+    const Result<QStringList> lines =
+        request.zone.isEmpty() ? move.signIn().and_then(std::bind_front(&ZoneMove::offeredZones, &move))
+                               : move.run().transform([](const QString &line) { return QStringList{line}; });
+    if (lines)
+        return {0, *lines, {}};
+    return refusal(lines.error(), lines.error().id == "move.zone"_L1 ? u"--zone"_s : QString());
 }
 
 Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const LoadedTree &tree,

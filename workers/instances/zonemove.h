@@ -11,7 +11,7 @@ struct MoveRequest
 {
     TreeOptions tree;
     QString instance;
-    QString zone;
+    QString zone; ///< if empty, the answer lists the zones that offer the instance's type
     std::function<bool(const QString &question)> approves;
     cloud::Progress progress;
 };

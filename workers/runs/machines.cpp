@@ -3,6 +3,7 @@
 #include "workers/runs/machines.h"
 
 #include "core/aws/place.h"
+#include "core/base/remedies.h"
 #include "workers/cloud/accounts.h"
 #include "workers/runs/events.h"
 #include "workers/runs/say.h"
@@ -13,9 +14,14 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-CommandAnswer refusal(const QString &line)
+CommandAnswer refusal(const QString &line, const Advice &advice, const QString &option)
 {
-    return {1, {}, {line}};
+    return {1, {}, {line}, advice, option};
+}
+
+CommandAnswer refusal(const Error &error, const QString &option)
+{
+    return refusal(error.message, adviceOf(error), option);
 }
 
 std::optional<CommandAnswer> loadFailure(const Result<LoadedTree> &tree)

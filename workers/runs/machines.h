@@ -12,10 +12,13 @@ struct CommandAnswer {
     int exit = 0;
     QStringList out;
     QStringList err;
+    Advice advice = {};  ///< for `err`
+    QString option = {}; ///< the argument whose value is at fault
 };
 
 /// Exit code 1 with a line on standard error.
-CommandAnswer refusal(const QString &line);
+CommandAnswer refusal(const QString &line, const Advice &advice = {}, const QString &option = {});
+CommandAnswer refusal(const Error &error, const QString &option = {});
 
 /// The answer to a tree that cannot be loaded; nothing when it loads.
 std::optional<CommandAnswer> loadFailure(const Result<LoadedTree> &tree);

@@ -3,6 +3,7 @@
 #include "workers/runs/target.h"
 
 #include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/sandboxed.h"
 #include "core/live/executables.h"
@@ -70,7 +71,7 @@ Result<QProcessEnvironment> environmentForTarget(const LoadedTree &tree, const Q
     const sandbox::Sandbox sandbox(tree.configuration->root);
     const std::optional<sandbox::Running> running = sandbox.status();
     if (!running)
-        return failure(u"sandbox.none"_s, tr("the sandbox is not running; start it with `%1`").arg(commandHint({u"sandbox"_s, u"start"_s})));
+        return failureWith(u"sandbox.none"_s, tr("the sandbox is not running; start it with `%1`").arg(commandHint({u"sandbox"_s, u"start"_s})), {tr("The sandbox is not running."), {Remedies::startSandbox()}});
     return sandbox.environment(environment, *tree.configuration, *running);
 }
 

@@ -3,6 +3,7 @@
 #include "app/cli/commands/answers.h"
 
 #include "app/cli/console.h"
+#include "core/events/codec.h"
 #include "core/secrets/identities.h"
 #include "workers/runs/events.h"
 
@@ -12,8 +13,13 @@ namespace csis::cli {
 
 int tell(const GlobalOptions &global, const runs::CommandAnswer &answer)
 {
+    QJsonObject document{{u"exit"_s, answer.exit}, {u"text"_s, (answer.out + answer.err).join(u'\n')}};
+    if (!answer.advice.isEmpty())
+        document.insert(u"advice"_s, events::toJson(answer.advice));
+    if (!answer.option.isEmpty())
+        document.insert(u"option"_s, answer.option);
     if (global.json)
-        printJson(QJsonObject{{u"exit"_s, answer.exit}, {u"text"_s, (answer.out + answer.err).join(u'\n')}});
+        printJson(document);
     else if (!answer.out.isEmpty())
         printLine(answer.out.join(u'\n'));
     for (const QString &line : answer.err)

@@ -27,22 +27,34 @@ public:
     {
         options.text("instance", m_instance, "The instance's name", OptionSet::Presence::Required)
             .namesInstance();
-        options.text("--zone", m_zone, "The new availability zone; the current one cancels a move",
-                     OptionSet::Presence::Required);
+        options.text("--zone", m_zone, "The new availability zone; the current one cancels a move");
+        options.flag("--list-zones", m_lists, "Only list the zones that offer its instance type")
+            .excludes("--zone");
         options.flag("--yes", m_yes, "Do not prompt");
+    }
+
+    QString validate(const GlobalOptions &) const override
+    {
+        return m_zone.isEmpty() && !m_lists ? tr("--zone is required. --list-zones shows the choices.")
+                                            : QString();
     }
 
     int execute(const GlobalOptions &global) override
     {
         const auto approves = [this](const QString &question) { return m_yes || confirm(question); };
-        return tell(global, runs::requestMove({treeOptions(global), m_instance, m_zone, approves,
-                                               [](const QString &line) { complain(line); }}));
+        const runs::CommandAnswer answer =
+            runs::requestMove({treeOptions(global), m_instance, m_zone, approves, complain});
+        if (!m_lists || !global.json || answer.exit != 0)
+            return tell(global, answer);
+        printJson(QJsonObject{{u"exit"_s, 0}, {u"choices"_s, QJsonArray::fromStringList(answer.out)}});
+        return 0;
     }
 
 private:
     QString m_instance;
     QString m_zone;
     bool m_yes = false;
+    bool m_lists = false;
 };
 
 const RegisterCommand<MoveCommand> registerMove;
