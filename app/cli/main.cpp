@@ -28,7 +28,10 @@ constexpr int lockHeld = 75; // EX_TEMPFAIL: try again later
 // Our texts are UTF-8 whatever the locale says; where it says otherwise, Qt would complain among our messages.
 void useUtf8()
 {
-    std::setlocale(LC_ALL, "");
+    if (!std::setlocale(LC_ALL, "")) { // one missing locale makes every category fall back to "C"
+        ::setenv("LC_ALL", "C.UTF-8", 1);
+        return;
+    }
     if (std::strcmp(::nl_langinfo(CODESET), "UTF-8") == 0)
         return;
     ::unsetenv("LC_ALL");

@@ -156,6 +156,8 @@ void SharingController::showDialog(const desk::SharingStatus &status)
                         refreshSoon();
                         if (shared) {
                             m_fetchProblem.clear();
+                            if (!isLocal)
+                                m_workspace->message(shell::Topic::Reply)->dismiss();
                             m_workspace->showStatus(
                                 isLocal ? tr("Your changes are committed. To share them, add a repository.")
                                         : tr("Your changes are shared."));

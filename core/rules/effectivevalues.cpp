@@ -121,7 +121,10 @@ EffectiveValue EffectiveValues::inherited(const QString &text, const model::Item
     if (text.isEmpty())
         return {};
     const schema::Kind *kind = model::listKind(from.kind, from.node.find(u"type").text());
-    EffectiveValue value{text, tr("From %1 %2").arg(kind ? kind->singular : from.kind, from.name),
+    EffectiveValue value{text,
+                         from.file == model::impliedFile && from.kind != "images"_L1
+                             ? tr("The project's default")
+                             : tr("From %1 %2").arg(kind ? kind->singular : from.kind, from.name),
                          m_configuration.locate(from.ref(), key)};
     for (const config::EncryptedValue &encrypted : m_configuration.encryptedValues) {
         if (encrypted.item == from.ref() && encrypted.key == key)

@@ -124,7 +124,7 @@ private Q_SLOTS:
         for (QModelIndex row = tree->indexAt({5, 5}); row.isValid(); row = tree->indexBelow(row))
             rows.append(row.data().toString());
         QCOMPARE(rows.join(u' '), u"Instances web web-home analysis analysis-home Storages data scratch "
-                                  u"shared Users owner guest Settings Implied Files");
+                                  u"shared Users owner guest Settings Files");
     }
 
     void aKeyLeadsToItsLineAndBack()

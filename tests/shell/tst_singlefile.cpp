@@ -55,7 +55,7 @@ private Q_SLOTS:
     {
         Studio studio(u"minimal"_s);
         QVERIFY(studio.open());
-        choose(studio, {u"storage_builders"_s, u"disks"_s});
+        studio.window().workspace()->showItem({u"storage_builders"_s, u"disks"_s});
         QCOMPARE(studio.window().tabs()->currentFile(), implied);
         const QString before = textOf(studio, implied);
         QTest::keyClicks(studio.window().tabs()->currentView()->editor(), u"x"_s);

@@ -3,6 +3,7 @@
 #include "widgets/editpage/editpage.h"
 
 #include "core/base/result.h"
+#include "core/config/singlefileloader.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editpage/changemarks.h"
 #include "widgets/editpage/contexthelp.h"
@@ -345,6 +346,8 @@ void EditPage::connectRefresh(ResourceOperations *resources)
     add(u"outline"_s, u"outline"_s, [this] {
         if (m_workspace->views())
             m_outline->model()->setRows({m_workspace->views(), m_workspace->views()->outline.get()});
+        if (const auto project = m_workspace->configuration())
+            m_outline->setSingleFile(config::isSingleFile(*project));
     });
     add(u"unsaved"_s, u"outline"_s, [this] {
         m_outline->model()->setUnsaved(

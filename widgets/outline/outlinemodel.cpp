@@ -16,7 +16,7 @@ namespace csis::outline {
 namespace {
 
 constexpr std::array<const char *, outlineGroupCount> groupKinds{"instances", "storages", "users", "images", "groups",
-                                                                 "builders", "config", "", "files",  "records"};
+                                                                 "builders", "config", "files",  "records"};
 
 const QString itemFormat = u"application/x-csis-item"_s;
 
@@ -174,7 +174,7 @@ QVariant OutlineModel::data(const QModelIndex &index, int role) const
         static const std::array<const char *, outlineGroupCount> titles{
             QT_TR_NOOP("Instances"), QT_TR_NOOP("Storages"), QT_TR_NOOP("Users"),
             QT_TR_NOOP("Images"), QT_TR_NOOP("Groups"), QT_TR_NOOP("Builders"),
-            QT_TR_NOOP("Settings"), QT_TR_NOOP("Implied"), QT_TR_NOOP("Files"), QT_TR_NOOP("Meta-state")};
+            QT_TR_NOOP("Settings"), QT_TR_NOOP("Files"), QT_TR_NOOP("Meta-state")};
         switch (role) {
         case Qt::DisplayRole: return tr(titles[size_t(index.row())]);
         case Qt::AccessibleTextRole:

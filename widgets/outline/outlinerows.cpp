@@ -58,11 +58,9 @@ public:
             m_rows.reserve(before->size() + 1);
     }
 
-    bool takesImplied = false; ///< and then nothing else
-
     void item(const model::Item &item, const QString &detail, Badges badges = {})
     {
-        if (!badges.testFlag(Home) && (item.file == model::impliedFile) != takesImplied)
+        if (!badges.testFlag(Home) && item.file == model::impliedFile)
             return;
         const SourceRange &range = item.node.range();
         badges.setFlag(Transient, item.transient);
@@ -186,6 +184,8 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
         const bool files = group == OutlineGroup::Files;
         for (const QString &path : files ? content.files : content.metaFiles)
             rows.file(path, files ? u"files"_s : u"records"_s);
+        if (files && content.configuration && content.configuration->defaultsVersion > 0)
+            rows.file(model::impliedFile, u"files"_s);
         return;
     }
     const config::Configuration *tree = content.configuration.get();
@@ -204,11 +204,6 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
             if (const model::Storage *home = tree->storage(instance.home); home && owners.value(home->name) == instance.name)
                 rows.item(*home, storageDetail(*tree, *home), Home);
         }
-        break;
-    case OutlineGroup::Implied:
-        rows.takesImplied = true;
-        for (int other = int(OutlineGroup::Storages); other < int(group) && tree->defaultsVersion > 0; ++other)
-            collect(rows, content, OutlineGroup(other));
         break;
     case OutlineGroup::Images:
         for (const model::Image &image : tree->images)
@@ -231,7 +226,7 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
         }
         break;
     case OutlineGroup::Settings:
-        if (!tree->settings.file.isEmpty() && !rows.takesImplied)
+        if (!tree->settings.file.isEmpty())
             rows.settings(tree->settings);
         for (const model::Executable &executable : tree->executables)
             rows.item(executable, executable.version);

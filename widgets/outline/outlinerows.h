@@ -35,7 +35,7 @@ enum Badge { Error = 1, Warning = 2, Unsaved = 4, Transient = 8, Pending = 16, E
 Q_DECLARE_FLAGS(Badges, Badge)
 
 /// The groups in the order shown; Builders, Files and Records gather what is no item of its own.
-enum class OutlineGroup { Instances, Storages, Users, Images, Groups, Builders, Settings, Implied, Files, Records };
+enum class OutlineGroup { Instances, Storages, Users, Images, Groups, Builders, Settings, Files, Records };
 inline constexpr int outlineGroupCount = int(OutlineGroup::Records) + 1;
 
 struct OutlineRow {

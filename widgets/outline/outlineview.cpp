@@ -220,6 +220,13 @@ void OutlineView::hideEmptyGroups()
     }
 }
 
+void OutlineView::setSingleFile(bool isSingleFile)
+{
+    constexpr qsizetype usableKinds = 3; // instances, storages and users
+    for (QAction *entry : m_add->menu()->actions().sliced(usableKinds))
+        entry->setVisible(!isSingleFile);
+}
+
 void OutlineView::setContent(const OutlineContent &content)
 {
     m_model->setContent(content);

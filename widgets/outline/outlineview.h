@@ -26,6 +26,8 @@ public:
     QTreeView *tree() const { return m_tree; }
     QToolButton *addButton() const { return m_add; }
     void setContent(const OutlineContent &content);
+    /// Hides the kinds that such a project cannot add.
+    void setSingleFile(bool isSingleFile);
     /// Selects the row of an item without asking to jump.
     void follow(const model::ItemRef &item);
     /// The item of the chosen row (empty when there is none), and the kind of the group it is in.
