@@ -12,7 +12,17 @@ function(csis_program name folder)
   endif()
 endfunction()
 
-csis_program(cs-image-system cli csis_workers_stateless csis_workers_pipeline csis_workers_live csis_workers_desk csis_workers_cloud CLI11::CLI11)
+# The CLI is a library, so that tests run it in their own process. Its commands register themselves, so the program takes all of it.
+file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h cli/commands/*.cpp cli/commands/*.h)
+list(FILTER cli_sources EXCLUDE REGEX "/main\\.cpp$")
+add_library(csis_app_cli STATIC ${cli_sources})
+target_link_libraries(csis_app_cli PUBLIC csis_flags csis_workers_stateless csis_workers_pipeline csis_workers_live csis_workers_desk csis_workers_cloud
+  PRIVATE CLI11::CLI11)
+add_executable(cs-image-system cli/main.cpp)
+target_link_libraries(cs-image-system PRIVATE $<LINK_LIBRARY:WHOLE_ARCHIVE,csis_app_cli>)
+csis_use_headers(csis_app_cli core)
+csis_use_headers(cs-image-system core)
+install(TARGETS cs-image-system RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT cs-image-system)
 if(CSIS_QM_FILES)
   qt_add_resources(cs-image-system cli_languages PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/translations FILES ${CSIS_QM_FILES})
   add_dependencies(cs-image-system csis_lrelease)

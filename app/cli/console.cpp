@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/console.h"
 #include "app/cli/jsonoutput.h"
+#include "app/cli/streams.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -13,6 +14,8 @@ namespace {
 
 void write(std::FILE *file, const QByteArray &bytes)
 {
+    if (Streams::current().capture)
+        return Streams::current().capture(bytes);
     if (file == stdout && !JsonOutput::instance().admits(bytes))
         file = stderr;
     std::fwrite(bytes.constData(), 1, static_cast<size_t>(bytes.size()), file);

@@ -3,6 +3,7 @@
 #include "app/cli/problemtext.h"
 
 #include "app/cli/console.h"
+#include "app/cli/streams.h"
 #include "core/base/plainmessage.h"
 #include "core/base/printable.h"
 #include "core/secrets/publicsafe.h"
@@ -12,7 +13,6 @@
 #include <QDir>
 
 #include <QRegularExpression>
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -41,8 +41,7 @@ QString problemText(const Diagnostic &problem, const QString &project)
 
 void printProblem(const Diagnostic &problem, const QString &project)
 {
-    complain(::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO) ? problemText(problem, project)
-                                                                : runs::diagnosticLine(problem));
+    complain(Streams::current().isTerminal ? problemText(problem, project) : runs::diagnosticLine(problem));
 }
 
 } // namespace csis::cli

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/cli/globaloptions.h"
+#include "app/cli/streams.h"
 #include "workers/process/signals.h"
 #include "workers/runs/runsession.h"
 
@@ -33,7 +34,7 @@ public:
     void onStop(const std::function<void()> &stop);
 
     runs::Events events;
-    runs::AnswerReader answers{0};
+    runs::AnswerReader answers{Streams::current().input};
 
 private:
     bool m_printsEvents = false;

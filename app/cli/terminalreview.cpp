@@ -10,8 +10,6 @@
 #include "workers/desk/reviewfiles.h"
 #include "workers/runs/answers.h"
 
-#include <unistd.h>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
@@ -43,7 +41,7 @@ TerminalReview::TerminalReview(RunConsole &console, const GlobalOptions &global,
 
 bool TerminalReview::isForPerson(const GlobalOptions &global)
 {
-    return !global.json && !global.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
+    return !global.json && !global.verbose && Streams::current().isTerminal;
 }
 
 runs::Channels TerminalReview::channels()
@@ -137,7 +135,7 @@ void TerminalReview::askToApply(const events::Ask &question)
         m_view.message((QStringList{tr("New since your approval:")} + news).join(u"\n  "_s), Color::Yellow);
     m_summary.show(now);
     m_approval.reset();
-    if (!::isatty(STDIN_FILENO)) {
+    if (!Streams::current().isTyped) {
         m_view.prompt(tr("Apply the changes to %1? Type yes to continue:").arg(question.root));
         return;
     }

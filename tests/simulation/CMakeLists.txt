@@ -5,7 +5,7 @@ target_link_libraries(simulated_tofu PRIVATE csis_core_gate csis_core_hcl)
 csis_test_flavor(simulated_tofu core_optimized)
 set_target_properties(simulated_tofu PROPERTIES OUTPUT_NAME tofu RUNTIME_OUTPUT_DIRECTORY bin UNITY_BUILD ON)
 
-csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp ../cloud/standin.cpp USES csis_workers_pipeline csis_core_desk)
+csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp ../cloud/standin.cpp USES csis_app_cli)
 set_target_properties(csis_test_simulation PROPERTIES UNITY_BUILD ON)
 
 csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp)

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/project.h"
 
-#include "core/desk/approval.h"
-#include "core/desk/reviewbuilder.h"
+#include "app/cli/rundriver.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/runs/answers.h"
 
 #include <fcntl.h>
+#include <QScopedValueRollback>
 #include <unistd.h>
 
 using namespace Qt::StringLiterals;
@@ -45,6 +45,7 @@ SimulatedProject::SimulatedProject(const QByteArray &yaml)
     const QMap<QString, QString> variables{
         {u"PATH"_s, QFileInfo(environment("CSIS_SIMULATED_TOFU")).path() + u':' + environment("PATH")},
         {QLatin1StringView(SimulatedAccount::variable), m_folder.filePath(u"account.json"_s)},
+        {u"TERM"_s, u"dumb"_s},
         {u"HOME"_s, m_folder.path()},
         {u"XDG_CACHE_HOME"_s, m_folder.path()},
         {u"AWS_ENDPOINT_URL"_s, m_aws.url()},
@@ -99,32 +100,29 @@ SimulatedRun SimulatedProject::run(events::RunMode mode) const
     asked.mode = mode;
     asked.approval = asked.applies() ? events::Approval::Ask : events::Approval::Unattended;
     SimulatedRun result;
-    runs::Events events;
-    runs::AnswerReader answers(keyboard[0]);
-    const runs::Console console{[&](const QString &line) { result.err += line + u'\n'; },
-                                [&](const QString &text) { result.err += text; }};
-    runs::ProjectRun run(asked, *tree, started, {events, console, &answers});
-    desk::ReviewBuilder builder;
-    builder.addNames(*tree->configuration, tree->meta);
-    std::optional<desk::Approval> approval;
-    events.add([&](const events::Event &event) {
+    QMutex printing; // workers report from their own threads
+    const auto print = [&](const QByteArray &bytes) {
+        const QMutexLocker lock(&printing);
+        result.err += QString::fromUtf8(bytes);
+    };
+    const QScopedValueRollback terminal(
+        cli::Streams::current(),
+        cli::Streams{.capture = print, .input = keyboard[0], .isTyped = true, .isTerminal = true});
+    cli::RunConsole console;
+    cli::RunDriver driver(console, {}, {.applyArguments = {u"apply"_s}});
+    console.events.add([&](const events::Event &event) {
         result.events.append(event);
-        builder.addEvent(event);
-        if (const auto *plan = event.as<events::Plan>())
-            builder.setPlanDetails(plan->root, desk::parsePlanDetails(fileBytes(plan->path), {}));
-        if (const auto *ask = event.as<events::Ask>()) {
-            if (const desk::Review now = builder.build();
-                !approves || !approval || !approval->cover(*ask, now))
-                approval.emplace(result.questions.emplaceBack(now));
+        if (event.as<events::Ask>() && !console.answers.approvesNext()) {
+            result.questions.append(driver.review());
             QCOMPARE(write(keyboard[1], approves ? "yes\n" : "no \n", 4), 4);
         }
         if (onEvent)
-            onEvent(event, run);
+            onEvent(event, driver.engine());
     });
-    result.exit = run.run();
-    result.error = run.summary().error;
+    result.exit = driver.run(asked, *tree, started);
+    result.error = driver.engine().summary().error;
     result.err += result.error;
-    result.review = builder.build();
+    result.review = driver.review();
     return result;
 }
 

@@ -12,7 +12,7 @@
 
 namespace csis::test {
 
-/// How a run ended. `err` has what it printed.
+/// How a run ended. `err` has what it printed on its terminal.
 struct SimulatedRun : Printed
 {
     QString error;

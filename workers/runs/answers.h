@@ -20,6 +20,7 @@ public:
     void acceptShortAnswers() { m_acceptsShort = true; }
     /// The next approves() returns true without reading.
     void approveNext() { m_approvesNext = true; }
+    bool approvesNext() const { return m_approvesNext; }
     /// Whether an answer has been typed ahead.
     bool hasInput() const;
     /// Waits for the next line and returns whether it approves the question `id` about the plan `digest`.

@@ -4,22 +4,17 @@
 #include "app/cli/bootstraprun.h"
 #include "app/cli/console.h"
 #include "app/cli/problemtext.h"
-#include "app/cli/reviewjson.h"
 #include "app/cli/runconsole.h"
-#include "app/cli/terminalreview.h"
+#include "app/cli/rundriver.h"
 #include "app/cli/usagecheck.h"
-#include "core/base/plainmessage.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
-#include "workers/pipeline/projectrun.h"
-#include "workers/pipeline/speculativeproject.h"
 
 #include <QDateTime>
 #include <QFileInfo>
 
-#include <QJsonDocument>
 #include <unistd.h>
 
 using namespace Qt::StringLiterals;
@@ -28,7 +23,6 @@ namespace csis::cli {
 namespace {
 
 constexpr int usage = 2;
-constexpr int exitWithChanges = 2;
 
 enum class RunKind { Generate, Plan, Apply, Run, BuildAll };
 
@@ -312,63 +306,10 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
     RunConsole console;
     if (!console.open(arguments.events))
         return refused;
-    const bool toOutput = console.printsEvents();
-    const bool isPlanOrApply = arguments.kind == RunKind::Plan || arguments.kind == RunKind::Apply;
-    TerminalReview review(console, global, isPlanOrApply);
-    review.addNames(*tree->configuration, tree->meta);
-    const runs::Channels channels = review.channels();
-    if (!review.isLive() && arguments.events.isEmpty()) {
-        // A script that asked for no events still needs the question.
-        console.events.add([print = runs::lineSink(global.json ? STDERR_FILENO : STDOUT_FILENO)](const events::Event &event) {
-            if (event.as<events::Ask>())
-                print(event);
-        });
-    }
-    std::stop_source stop;
-    std::optional<runs::SpeculativeProject> copy;
-    std::optional<runs::ProjectRun> engine;
-    console.onStop([&] {
-        stop.request_stop();
-        if (engine)
-            engine->stop();
-    });
-    if (request.isSpeculative()) {
-        complain(tr("Speculative plan: it uses a temporary copy of the project, records nothing and cannot be applied."));
-        tree = copy.emplace().open(request, *tree, started, stop.get_token());
-        if (!tree || stop.stop_requested()) {
-            complain(stop.stop_requested() ? tr("stopped") : tree.error().message);
-            return 1;
-        }
-    }
-    const int code = engine.emplace(request, std::move(*tree), started, channels).run();
-    // Without credentials, an offer to run it now could only fail.
-    needsBootstrap = code != 0 && review.review().needsPreparation() && !review.review().accounts.isEmpty();
-
-    if (code == 0)
-        review.showNextStep(applyArguments(arguments, global));
-    const int exitCode = code == 0 && arguments.detailedExit && review.hasChanges() ? exitWithChanges : code;
-    if (review.isLive())
-        return exitCode;
-
-    const QByteArray summary = lifecycle::encodeSummary(engine->summary());
-    if (!toOutput && global.json && isPlanOrApply) {
-        QVariantMap document = QJsonDocument::fromJson(summary).object().toVariantMap();
-        document.insert(reviewJson(review.review()).toVariantMap());
-        document.insert(u"exit"_s, exitCode);
-        printJson(QJsonObject::fromVariantMap(document));
-    } else if (!toOutput) {
-        print(QString::fromUtf8(summary));
-    }
-    if (code == 0) {
-        QStringList parts;
-        for (const QString &name : engine->summary().requested)
-            parts.append(engine->summary().apply.value(name) == lifecycle::ApplyOutcome::Skipped ? tr("%1 (skipped)").arg(name) : name);
-        const QString line = u"Run %1 completed: %2"_s.arg(engine->summary().runId, parts.join(u", "_s));
-        toOutput ? complain(line) : printLine(line);
-    } else {
-        const QString &error = engine->summary().error;
-        complain(u"Run %1 FAILED: %2"_s.arg(engine->summary().runId, runs::wantsPlainMessages() ? withoutRunErrorPrefix(error) : error));
-    }
+    RunDriver driver(console, global, {.isPlanOrApply = arguments.kind == RunKind::Plan || arguments.kind == RunKind::Apply, .writesEvents = !arguments.events.isEmpty(),
+                                       .hasDetailedExit = arguments.detailedExit, .applyArguments = applyArguments(arguments, global)});
+    const int exitCode = driver.run(request, std::move(*tree), started);
+    needsBootstrap = exitCode != 0 && driver.canPrepareAccount();
     return exitCode;
 }
 

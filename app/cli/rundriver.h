@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/cli/terminalreview.h"
+#include "workers/pipeline/projectrun.h"
+#include "workers/pipeline/speculativeproject.h"
+
+namespace csis::cli {
+
+/// Connects a project's run to its console, carries it out, and prints its result.
+class RunDriver
+{
+public:
+    struct Options
+    {
+        bool isPlanOrApply = true; ///< the other commands show no review in a pipe
+        bool writesEvents = false;
+        bool hasDetailedExit = false;
+        QStringList applyArguments = {}; ///< the command that applies what this run plans
+    };
+
+    /// `console` must be open.
+    RunDriver(RunConsole &console, const GlobalOptions &global, const Options &options);
+
+    /// Returns the exit code.
+    int run(runs::RunRequest request, runs::LoadedTree tree, Clock::Instant started);
+    /// From the run's first event on.
+    runs::ProjectRun &engine() { return *m_engine; }
+    desk::Review review() const { return m_review.review(); }
+    /// Whether the run was blocked by something that `bootstrap` could add now.
+    bool canPrepareAccount() const;
+
+private:
+    void printForScripts(bool hasSucceeded, int exitCode) const;
+
+    RunConsole &m_console;
+    Options m_options;
+    bool m_printsJson;
+    TerminalReview m_review;
+    std::stop_source m_stop;
+    std::optional<runs::SpeculativeProject> m_copy;
+    std::optional<runs::ProjectRun> m_engine;
+};
+
+} // namespace csis::cli
