@@ -41,7 +41,14 @@ QString problemText(const Diagnostic &problem, const QString &project)
 
 void printProblem(const Diagnostic &problem, const QString &project)
 {
-    complain(Streams::current().isTerminal ? problemText(problem, project) : runs::diagnosticLine(problem));
+    if (Streams::current().isTerminal) {
+        complain(problemText(problem, project));
+        return;
+    }
+    complain(runs::diagnosticLine(problem));
+    const bool addsSentence = hasPlainMessage(problem) && !runs::wantsPlainMessages();
+    complain(u"    [%1]"_s.arg(problem.id) +
+             (addsSentence ? QString(u' ' + printable(withPlainMessage(problem).message)) : QString()));
 }
 
 } // namespace csis::cli

@@ -9,7 +9,8 @@ namespace csis::cli {
 /// A problem for a person: its position, message and rule ID, and then its line of the file in `project`.
 QString problemText(const Diagnostic &problem, const QString &project);
 
-/// Prints that on a terminal. A pipe gets the one line that scripts know.
+/// Prints that on a terminal. A pipe gets the one line that scripts know, and below it the rule ID with any
+/// plainer sentence.
 void printProblem(const Diagnostic &problem, const QString &project);
 
 } // namespace csis::cli

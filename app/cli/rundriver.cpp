@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/rundriver.h"
 
+#include "app/cli/closinglines.h"
 #include "app/cli/console.h"
 #include "app/cli/reviewjson.h"
 #include "core/base/plainmessage.h"
@@ -79,6 +80,8 @@ void RunDriver::printForScripts(bool hasSucceeded, int exitCode) const
         complain(u"Run %1 FAILED: %2"_s.arg(summary.runId, runs::wantsPlainMessages()
                                                                ? withoutRunErrorPrefix(summary.error)
                                                                : summary.error));
+        if (hasOutput && (m_options.isPlanOrApply || !summary.dryRun))
+            std::ranges::for_each(closingLines(review(), QCoreApplication::arguments().mid(1)), complain);
         return;
     }
     QStringList parts;

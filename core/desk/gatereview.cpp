@@ -162,7 +162,7 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
                        ? tr("The gate blocked the plan of %1").arg(gate.root)
                        : tr("The gate could not evaluate the plan of %1").arg(gate.root),
                    gate::messagesOf(gate.blocks)};
-    shown.rule = gate.rule;
+
     const bool isProject = m_kind == events::RunKind::Project;
     if (isProject)
         shown.heading = gate.verdict == gate::Outcome::Refused ? tr("Why it is blocked")
@@ -172,6 +172,7 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
     QSet<QString> offered;
     QSet<QString> destroyed;
     for (const gate::Block &block : gate.blocks) {
+        shown.rules.append(block.rule);
         // A project has no option that allows a destroy, so allowing its consequences would not help.
         if (isProject && block.rule == "destroy"_L1)
             destroyed.insert(block.address);

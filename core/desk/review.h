@@ -75,7 +75,7 @@ struct RunBlock
     QStringList advice = {};
     QList<Remedy> remedies = {};
     model::ItemRef item = {}; ///< the one that a step failed on, if that is known
-    QString rule = {};
+    QStringList rules = {};   ///< the ID of each reason, if they have any
     // The same for Studio, where it is known in other words than a terminal's.
     QString heading = {};
     QStringList sentences = {};

@@ -95,7 +95,7 @@ void ReviewBuilder::take(const events::TargetChecked &target)
 void ReviewBuilder::take(const events::Blocked &blocked)
 {
     RunBlock &block = m_blocks.emplace_back(tr("This run needs a decision"), QStringList{blocked.message});
-    block.rule = blocked.reason;
+    block.rules = {blocked.reason};
     block.sentences = {blocked.sentence.isEmpty() ? blocked.message : blocked.sentence};
     for (const gate::Remedy &remedy : blocked.remedies)
         block.remedies.append({remedy});
@@ -454,6 +454,7 @@ void ReviewBuilder::addErrors(Review &review) const
         RunBlock &block = review.blocks.emplace_back(tr("The configuration has errors"));
         for (const Diagnostic &error : m_validationErrors) {
             block.reasons.append(error.message);
+            block.rules.append(error.id);
             addAdvice(block, withPlainMessage(error).message, error.advice);
         }
     }

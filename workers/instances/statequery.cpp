@@ -315,7 +315,9 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
     if (json)
         *json = QJsonDocument::fromJson(report->encode()).object();
-    answer.exit = report->isHard() || (request.strict && (report->isStrictlyWrong() || !lasting)) ? 1 : 0;
+    if (report->hasNoAnswer)
+        answer.err.append(tr("Nothing could be checked. Sign in or fix the cause above, and check again."));
+    answer.exit = report->isHard() || report->hasNoAnswer || (request.strict && (report->isStrictlyWrong() || !lasting)) ? 1 : 0;
     return answer;
 }
 
