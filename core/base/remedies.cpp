@@ -120,6 +120,16 @@ Advice adviceOf(const Error &error)
                                                              : error.advice;
 }
 
+Advice concealedAdvice(Advice advice, const std::function<QString(const QString &)> &conceal)
+{
+    advice.sentence = conceal(advice.sentence);
+    advice.remedies.removeIf([&](const Remedy &remedy) {
+        const QString words = remedy.title + u' ' + remedy.arguments.join(u' ');
+        return conceal(words) != words;
+    });
+    return advice;
+}
+
 QString withoutCodeMarks(QString sentence)
 {
     static const QRegularExpression code(u"`([^`]+)`"_s);

@@ -4,6 +4,7 @@
 
 #include "core/base/result.h"
 
+#include <functional>
 #include <QCoreApplication>
 
 namespace csis {
@@ -51,6 +52,8 @@ public:
 bool lacksCredentials(const Error &error);
 /// The error's own advice, or else what helps against errors of its kind.
 Advice adviceOf(const Error &error);
+/// Hides decrypted values with `conceal`. A remedy that has one is dropped, because it could not work.
+Advice concealedAdvice(Advice advice, const std::function<QString(const QString &)> &conceal);
 /// Replaces the backticks around code by quotation marks, for a view that has only plain text.
 QString withoutCodeMarks(QString sentence);
 

@@ -339,11 +339,11 @@ private:
     {
         const auto hide = [this](QString &text) { text = m_configuration.opened->conceal(text); };
         hide(item.obstacle);
-        hide(item.advice.sentence);
-        item.advice.remedies.removeIf([this](const Remedy &remedy) {
-            const QString words = remedy.arguments.join(u' ');
-            return m_configuration.opened->conceal(words) != words;
-        });
+        const auto hideAdvice = [this](Advice &advice) {
+            advice = concealedAdvice(
+                advice, [this](const QString &text) { return m_configuration.opened->conceal(text); });
+        };
+        hideAdvice(item.advice);
         std::ranges::for_each(item.updates, hide);
         std::ranges::for_each(item.restated, hide);
         std::ranges::for_each(item.inside.changes, hide);
@@ -354,7 +354,7 @@ private:
         for (SettingChange &change : item.settings) {
             hide(change.owner);
             hide(change.obstacle);
-            hide(change.advice.sentence);
+            hideAdvice(change.advice);
         }
     }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/secrets/opener.h"
 
+#include "core/base/remedies.h"
 #include "core/secrets/markers.h"
 #include "core/secrets/say.h"
 #include "core/secrets/tokens.h"
@@ -91,11 +92,13 @@ void Opened::tidy(QList<Diagnostic> &findings) const
     for (Diagnostic &finding : findings) {
         for (QString &value : finding.arguments)
             value = hidden.contains(value) ? u"***"_s : conceal(value);
+        finding.advice = concealedAdvice(finding.advice, [this](const QString &text) { return conceal(text); });
         const QString shown = conceal(finding.message);
         if (shown == finding.message)
             continue;
         finding.message = shown;
         finding.fixes.clear();
+        finding.advice = {}; // a short value is recognized only in the quotes that the message has
         for (Related &related : finding.related)
             related.message = conceal(related.message);
     }

@@ -106,13 +106,7 @@ bool RunSession::askForName(const QString &question, const QString &prompt, cons
 
 Advice RunSession::concealAdvice(Advice clear) const
 {
-    clear.sentence = conceal(clear.sentence);
-    // A command does not work with a hidden argument.
-    clear.remedies.removeIf([this](const Remedy &remedy) {
-        const QString words = remedy.title + u' ' + remedy.arguments.join(u' ');
-        return conceal(words) != words;
-    });
-    return clear;
+    return concealedAdvice(std::move(clear), std::bind_front(&RunSession::conceal, this));
 }
 
 void RunSession::noteDetail(Notice kind, const QString &text, const events::NoticeFacts &facts) const
