@@ -46,6 +46,7 @@ constexpr auto noticeRows = [] {
         {.kind = AccountUnchecked, .id = "account.unchecked", .meaning = NotChecked},
         {.kind = AccountDoubtful, .id = "account.doubtful", .meaning = NotChecked},
         {.kind = AccountOutdated, .id = "account.outdated", .meaning = NotDone},
+        {.kind = LimitsUnchecked, .id = "account.limits-unchecked", .meaning = Nothing},
         {.kind = RoleUnchecked, .id = "role.unchecked", .meaning = NotChecked},
         {.kind = RoleMissing,
          .id = "role.missing",

@@ -17,6 +17,7 @@ enum class Notice {
     AccountUnchecked,
     AccountDoubtful,
     AccountOutdated,
+    LimitsUnchecked,
     RoleUnchecked,
     RoleMissing,
     BackendUnread,

@@ -39,7 +39,8 @@ struct Shortfall
 struct Readiness
 {
     QList<Shortfall> shortfalls;
-    QStringList unchecked; ///< what could not be read, and why; it blocks nothing
+    QStringList unchecked;               ///< what could not be read, and why; it blocks nothing
+    bool areOnlyLimitsUnchecked = false; ///< quotas or offerings, which a launch checks by itself
 };
 
 } // namespace csis::live

@@ -67,6 +67,7 @@ public:
             !note(tr("the instances, their routes and quotas"), readInstances()))
             return m_result;
         note(tr("the routes"), checkRoutes());
+        m_result.areOnlyLimitsUnchecked = m_result.unchecked.isEmpty();
         note(tr("the zone's instance types"), checkOfferings());
         note(tr("the vCPU quotas"), checkQuotas());
         if (!m_changed.isEmpty())

@@ -186,9 +186,11 @@ StageResult surveyAccount(RunContext &context)
             else
                 warnOfShortfall(context, shortfall);
         }
-        if (!readiness.unchecked.isEmpty())
-            context.note(Notice::AccountUnchecked,
-                         tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s)));
+        const QString unchecked = tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s));
+        if (!readiness.unchecked.isEmpty() && readiness.areOnlyLimitsUnchecked)
+            context.note(Notice::LimitsUnchecked, unchecked);
+        else if (!readiness.unchecked.isEmpty())
+            context.note(Notice::AccountUnchecked, unchecked, {.advice = {readiness.unchecked.join(u'\n')}});
     }
     return std::ranges::any_of(blocking, &live::Shortfall::stopsEveryPlan) ? checkReadiness(context)
                                                                            : StageResult::Done;
