@@ -482,6 +482,69 @@
     </message>
 </context>
 <context>
+    <name>csis::Remedies</name>
+    <message>
+        <source>Start %1</source>
+        <translation>%1 starten</translation>
+    </message>
+    <message>
+        <source>Replace %1</source>
+        <translation>%1 ersetzen</translation>
+    </message>
+    <message>
+        <source>Move %1 to another zone</source>
+        <translation>%1 in eine andere Zone verschieben</translation>
+    </message>
+    <message>
+        <source>Upgrade the image of %1</source>
+        <translation>Image von %1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>Show the boot messages of %1</source>
+        <translation>Startmeldungen von %1 zeigen</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
+    </message>
+    <message>
+        <source>Bring %1 back</source>
+        <translation>%1 zurückholen</translation>
+    </message>
+    <message>
+        <source>Sign in to AWS</source>
+        <translation>Bei AWS anmelden</translation>
+    </message>
+    <message>
+        <source>Prepare the account</source>
+        <translation>Konto vorbereiten</translation>
+    </message>
+    <message>
+        <source>Show the policies of the roles</source>
+        <translation>Richtlinien der Rollen anzeigen</translation>
+    </message>
+    <message>
+        <source>Update meta-state</source>
+        <translation>Meta-Zustand aktualisieren</translation>
+    </message>
+    <message>
+        <source>Upgrade the OpenTofu modules</source>
+        <translation>OpenTofu-Module aktualisieren</translation>
+    </message>
+    <message>
+        <source>Start the sandbox</source>
+        <translation>Sandbox starten</translation>
+    </message>
+    <message>
+        <source>Reset the sandbox</source>
+        <translation>Sandbox zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Move old sandbox records</source>
+        <translation>Alte Sandbox-Einträge verschieben</translation>
+    </message>
+</context>
+<context>
     <name>csis::aws</name>
     <message>
         <source>An ephemeral instance is verified before it is destroyed.</source>
@@ -1680,26 +1743,6 @@
         <translation>die Sandbox läuft nicht; starten Sie sie mit `%1`</translation>
     </message>
     <message>
-        <source>Role %1</source>
-        <translation>Rolle %1</translation>
-    </message>
-    <message>
-        <source>State bucket %1</source>
-        <translation>State-Bucket %1</translation>
-    </message>
-    <message>
-        <source>VPC endpoint for %1</source>
-        <translation>VPC-Endpunkt für %1</translation>
-    </message>
-    <message>
-        <source>Security groups</source>
-        <translation>Sicherheitsgruppen</translation>
-    </message>
-    <message>
-        <source>Monthly budget</source>
-        <translation>Monatsbudget</translation>
-    </message>
-    <message>
         <source>The next plan adds:</source>
         <translation>Mit dem nächsten Plan kommt hinzu:</translation>
     </message>
@@ -1786,6 +1829,26 @@
     <message>
         <source>If you renamed the module, run: %1</source>
         <translation>Wenn Sie das Modul umbenannt haben, führen Sie aus: %1</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Grund: %1</translation>
+    </message>
+    <message>
+        <source>There are more reasons above.</source>
+        <translation>Weitere Gründe stehen oben.</translation>
+    </message>
+    <message>
+        <source>--zone is required. --list-zones shows the choices.</source>
+        <translation>--zone ist erforderlich. --list-zones zeigt die Auswahl.</translation>
+    </message>
+    <message>
+        <source>New since your approval:</source>
+        <translation>Neu seit Ihrer Freigabe:</translation>
+    </message>
+    <message>
+        <source>There is nothing to apply, but not everything is in effect. See the warnings.</source>
+        <translation>Es gibt nichts anzuwenden, aber nicht alles ist wirksam. Beachten Sie die Warnungen.</translation>
     </message>
 </context>
 <context>
@@ -2245,6 +2308,46 @@
     <message>
         <source>The instance role cannot be read, so `%1` may not be in effect.</source>
         <translation>Die Instanzrolle kann nicht gelesen werden, daher ist `%1` möglicherweise nicht wirksam.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 does not exist. If this project is not new, check its name and the account.</source>
+        <translation>Der Zustands-Bucket %1 existiert nicht. Wenn dieses Projekt nicht neu ist, prüfen Sie seinen Namen und das Konto.</translation>
+    </message>
+    <message>
+        <source>These roles do not exist yet: %1.</source>
+        <translation>Diese Rollen existieren noch nicht: %1.</translation>
+    </message>
+    <message>
+        <source>Nobody could log in to %1, because their subnet has no route to Systems Manager. Preparing the account creates endpoints for that. Or set `internet: true`.</source>
+        <translation>Niemand könnte sich bei %1 anmelden, weil das Subnetz keine Route zu Systems Manager hat. Das Vorbereiten des Kontos erstellt dafür Endpunkte. Oder setzen Sie `internet: true`.</translation>
+    </message>
+    <message>
+        <source>The instances need more vCPUs than the quota “%1” allows. Stop other instances, or request %2 in Service Quotas and wait for the approval.</source>
+        <translation>Die Instanzen brauchen mehr vCPUs, als das Kontingent „%1“ erlaubt. Stoppen Sie andere Instanzen, oder beantragen Sie %2 in Service Quotas und warten Sie auf die Genehmigung.</translation>
+    </message>
+    <message>
+        <source>AWS does not have this `monthly_budget` and `budget_email` yet.</source>
+        <translation>AWS hat diese Werte von `monthly_budget` und `budget_email` noch nicht.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s buckets are named after its account. Preparing the account adds its ID to csis.yaml.</source>
+        <translation>Die Buckets des Projekts sind nach seinem Konto benannt. Das Vorbereiten des Kontos trägt dessen ID in csis.yaml ein.</translation>
+    </message>
+    <message>
+        <source>`access` does not change the role %1, which this project did not create. Give its owner the policy.</source>
+        <translation>`access` ändert die Rolle %1 nicht, weil dieses Projekt sie nicht erstellt hat. Geben Sie ihrem Eigentümer die Richtlinie.</translation>
+    </message>
+    <message>
+        <source>The role %1 lacks %2.</source>
+        <translation>Der Rolle %1 fehlt %2.</translation>
+    </message>
+    <message>
+        <source>The role %1 does not match %2.</source>
+        <translation>Die Rolle %1 passt nicht zu %2.</translation>
+    </message>
+    <message>
+        <source>The role %1 still has access to s3://%2.</source>
+        <translation>Die Rolle %1 hat noch Zugriff auf s3://%2.</translation>
     </message>
 </context>
 <context>
@@ -2916,39 +3019,114 @@
     </message>
 </context>
 <context>
+    <name>csis::desk::ChangeRows</name>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>tags, as listed below</source>
+        <translation>Tags, wie unten aufgeführt</translation>
+    </message>
+    <message>
+        <source>AWS has the new `%1` already.</source>
+        <translation>AWS hat den neuen Wert von `%1` bereits.</translation>
+    </message>
+    <message>
+        <source>Someone changed that in AWS. To keep it, write `%1: %2`.</source>
+        <translation>Jemand hat das in AWS geändert. Um es zu behalten, schreiben Sie `%1: %2`.</translation>
+    </message>
+    <message>
+        <source>Keep %1: %2</source>
+        <translation>%1: %2 behalten</translation>
+    </message>
+    <message>
+        <source>closes port %1 where the project does not open it</source>
+        <translation>schließt Port %1, soweit das Projekt ihn nicht öffnet</translation>
+    </message>
+    <message>
+        <source>opens port %1</source>
+        <translation>öffnet Port %1</translation>
+    </message>
+    <message>
+        <source>deletes %1</source>
+        <translation>%1 wird gelöscht</translation>
+    </message>
+    <message>
+        <source>replaces %1</source>
+        <translation>%1 wird ersetzt</translation>
+    </message>
+    <message>
+        <source>stops managing %1</source>
+        <translation>%1 wird nicht mehr verwaltet</translation>
+    </message>
+    <message>
+        <source>updates %1</source>
+        <translation>%1 wird geändert</translation>
+    </message>
+    <message>
+        <source>creates %1</source>
+        <translation>%1 wird erstellt</translation>
+    </message>
+    <message>
+        <source>imports %1</source>
+        <translation>%1 wird importiert</translation>
+    </message>
+    <message>
+        <source>renames %1</source>
+        <translation>%1 wird umbenannt</translation>
+    </message>
+    <message>
+        <source>An earlier run ended while creating it, and it was never used.</source>
+        <translation>Ein früherer Lauf endete beim Erstellen, und die Ressource wurde nie benutzt.</translation>
+    </message>
+    <message>
+        <source>What already exists in AWS is adopted.</source>
+        <translation>Was in AWS bereits existiert, wird übernommen.</translation>
+    </message>
+    <message>
+        <source>This change destroys data.</source>
+        <translation>Diese Änderung löscht Daten.</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Wird geplant…</translation>
+    </message>
+    <message>
+        <source>Not planned yet</source>
+        <translation>Noch ungeplant</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Not applied</source>
+        <translation>Nicht angewendet</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>Nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Finishing…</source>
+        <translation>Fast fertig…</translation>
+    </message>
+</context>
+<context>
     <name>csis::desk::ChangeSummary</name>
-    <message>
-        <source>shared folder</source>
-        <translation>gemeinsamer Ordner</translation>
-    </message>
-    <message>
-        <source>bucket</source>
-        <translation>Bucket</translation>
-    </message>
-    <message>
-        <source>%1 GiB volume</source>
-        <translation>Volume mit %1 GiB</translation>
-    </message>
-    <message>
-        <source>restored from %1</source>
-        <translation>wiederhergestellt aus %1</translation>
-    </message>
-    <message>
-        <source>with backups</source>
-        <translation>mit Sicherungen</translation>
-    </message>
-    <message>
-        <source>image %1</source>
-        <translation>Image %1</translation>
-    </message>
-    <message>
-        <source>internet access</source>
-        <translation>Internetzugang</translation>
-    </message>
-    <message>
-        <source>mounts %1</source>
-        <translation>bindet %1 ein</translation>
-    </message>
     <message>
         <source>Its root volume is deleted after a snapshot.</source>
         <translation>Ihr Root-Volume wird nach einem Snapshot gelöscht.</translation>
@@ -3026,14 +3204,6 @@
         <translation>der Plan ändert außerdem %1</translation>
     </message>
     <message>
-        <source>empty</source>
-        <translation>leer</translation>
-    </message>
-    <message>
-        <source>Not while it is stopped: %1</source>
-        <translation>Nicht, solange sie gestoppt ist: %1</translation>
-    </message>
-    <message>
         <source>Not in effect</source>
         <translation>Nicht wirksam</translation>
     </message>
@@ -3060,6 +3230,17 @@
     <message>
         <source>%1 has no SSH key and cannot log in to %2.</source>
         <translation>%1 hat keinen SSH-Schlüssel und kann sich bei %2 nicht anmelden.</translation>
+    </message>
+    <message>
+        <source>When %1 starts: %2</source>
+        <translation>Beim Start von %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::CommandResult</name>
+    <message>
+        <source>That ended without a result.</source>
+        <translation>Der Vorgang endete ohne Ergebnis.</translation>
     </message>
 </context>
 <context>
@@ -3112,10 +3293,6 @@
         <translation>Das Gate konnte den Plan von %1 nicht auswerten</translation>
     </message>
     <message>
-        <source>AWS cannot change `%1` in place, so storage %2 would be re-created empty. Revert the edit, or declare a new storage and copy the data to it.</source>
-        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde Speicher %2 leer neu erstellt. Nehmen Sie die Änderung zurück oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten dorthin.</translation>
-    </message>
-    <message>
         <source>If you renamed it, run: `cs-image-system stateless mv %1 %2`</source>
         <translation>Wenn Sie sie umbenannt haben, führen Sie aus: `cs-image-system stateless mv %1 %2`</translation>
     </message>
@@ -3158,6 +3335,249 @@
     <message>
         <source>Requested, but not planned yet: %1</source>
         <translation>Angefordert, aber noch nicht geplant: %1</translation>
+    </message>
+    <message>
+        <source>The gate could not evaluate the plan</source>
+        <translation>Das Gate konnte den Plan nicht auswerten</translation>
+    </message>
+    <message>
+        <source>Allow this change (%1)</source>
+        <translation>Diese Änderung erlauben (%1)</translation>
+    </message>
+    <message>
+        <source>Why it is blocked</source>
+        <translation>Grund der Blockade</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::GateText</name>
+    <message>
+        <source>the attachment of %1</source>
+        <translation>die Anbindung von %1</translation>
+    </message>
+    <message>
+        <source>the program that new instances fetch</source>
+        <translation>das Programm, das neue Instanzen abrufen</translation>
+    </message>
+    <message>
+        <source>the instance</source>
+        <translation>die Instanz</translation>
+    </message>
+    <message>
+        <source>the volume</source>
+        <translation>das Volume</translation>
+    </message>
+    <message>
+        <source>the schedule</source>
+        <translation>der Zeitplan</translation>
+    </message>
+    <message>
+        <source>the published list of accounts</source>
+        <translation>die veröffentlichte Liste der Konten</translation>
+    </message>
+    <message>
+        <source>the backup policy</source>
+        <translation>die Sicherungsrichtlinie</translation>
+    </message>
+    <message>
+        <source>a mount target</source>
+        <translation>ein Mount-Ziel</translation>
+    </message>
+    <message>
+        <source>an access point</source>
+        <translation>ein Zugriffspunkt</translation>
+    </message>
+    <message>
+        <source>the file system policy</source>
+        <translation>die Richtlinie des Dateisystems</translation>
+    </message>
+    <message>
+        <source>the file system</source>
+        <translation>das Dateisystem</translation>
+    </message>
+    <message>
+        <source>a security group rule</source>
+        <translation>eine Regel der Sicherheitsgruppe</translation>
+    </message>
+    <message>
+        <source>the security group</source>
+        <translation>die Sicherheitsgruppe</translation>
+    </message>
+    <message>
+        <source>a policy of the role</source>
+        <translation>eine Richtlinie der Rolle</translation>
+    </message>
+    <message>
+        <source>a setting of the bucket</source>
+        <translation>eine Einstellung des Buckets</translation>
+    </message>
+    <message>
+        <source>the bucket</source>
+        <translation>der Bucket</translation>
+    </message>
+    <message>
+        <source>no instance or storage in use is deleted</source>
+        <translation>keine benutzte Instanz und kein benutzter Speicher wird gelöscht</translation>
+    </message>
+    <message>
+        <source>nothing is deleted</source>
+        <translation>nichts wird gelöscht</translation>
+    </message>
+    <message>
+        <source>deletes only %1 and replaces only %2, which you requested</source>
+        <translation>löscht nur %1 und ersetzt nur %2, wie von Ihnen verlangt</translation>
+    </message>
+    <message>
+        <source>deletes only %1, which you requested</source>
+        <translation>löscht nur %1, wie von Ihnen verlangt</translation>
+    </message>
+    <message>
+        <source>replaces only %1, which you requested</source>
+        <translation>ersetzt nur %1, wie von Ihnen verlangt</translation>
+    </message>
+    <message>
+        <source>Gate passed: %1.</source>
+        <translation>Gate bestanden: %1.</translation>
+    </message>
+    <message>
+        <source>Gate passed so far: %1.</source>
+        <translation>Gate bisher bestanden: %1.</translation>
+    </message>
+    <message>
+        <source>A loss of data in %1 is allowed.</source>
+        <translation>Ein Datenverlust in %1 ist erlaubt.</translation>
+    </message>
+    <message>
+        <source>Wider access to %1 is allowed.</source>
+        <translation>Erweiterter Zugriff auf %1 ist erlaubt.</translation>
+    </message>
+    <message>
+        <source>It has yet to check %1.</source>
+        <translation>Es muss %1 noch prüfen.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: the plan deletes %1, which you did not request.</source>
+        <translation>Vom Gate blockiert: Der Plan löscht %1, was Sie nicht verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: the plan replaces %1, which you did not request.</source>
+        <translation>Vom Gate blockiert: Der Plan ersetzt %1, was Sie nicht verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: a change of %1 needs your decision.</source>
+        <translation>Vom Gate blockiert: Eine Änderung von %1 braucht Ihre Entscheidung.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: the plan needs your decision.</source>
+        <translation>Vom Gate blockiert: Der Plan braucht Ihre Entscheidung.</translation>
+    </message>
+    <message>
+        <source>Gate not passed: the plan could not be evaluated.</source>
+        <translation>Gate nicht bestanden: Der Plan konnte nicht ausgewertet werden.</translation>
+    </message>
+    <message>
+        <source>Blocked, because nothing requests that.</source>
+        <translation>Blockiert, weil nichts das verlangt.</translation>
+    </message>
+    <message>
+        <source>Allowed, because an earlier run did not finish creating it.</source>
+        <translation>Erlaubt, weil ein früherer Lauf das Erstellen nicht abgeschlossen hat.</translation>
+    </message>
+    <message>
+        <source>Allowed, because it holds no data.</source>
+        <translation>Erlaubt, weil es keine Daten enthält.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you removed it from the project.</source>
+        <translation>Erlaubt, weil Sie den Eintrag aus dem Projekt entfernt haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because its replacement is requested.</source>
+        <translation>Erlaubt, weil das Ersetzen verlangt ist.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you requested the rollback.</source>
+        <translation>Erlaubt, weil Sie das Zurücksetzen verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you requested the move.</source>
+        <translation>Erlaubt, weil Sie das Verschieben verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you archived it.</source>
+        <translation>Erlaubt, weil Sie den Speicher archiviert haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because your changes no longer need it.</source>
+        <translation>Erlaubt, weil das nach Ihren Änderungen nicht mehr nötig ist.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is replaced. %3</source>
+        <translation>%1: %2 wird ersetzt. %3</translation>
+    </message>
+    <message>
+        <source>%1: %2 is deleted. %3</source>
+        <translation>%1: %2 wird gelöscht. %3</translation>
+    </message>
+    <message>
+        <source>%1: %2. The rule “%3” blocks that.</source>
+        <translation>%1: %2. Die Regel „%3“ blockiert das.</translation>
+    </message>
+    <message>
+        <source>%1: %2. Your change or your decision lifts the rule “%3”.</source>
+        <translation>%1: %2. Ihre Änderung oder Ihre Entscheidung hebt die Regel „%3“ auf.</translation>
+    </message>
+    <message>
+        <source>The guards are off, so only deletions and replacements were checked.</source>
+        <translation>Die Schutzregeln sind aus, daher wurden nur Löschungen und Ersetzungen geprüft.</translation>
+    </message>
+    <message>
+        <source>The plans delete nothing, replace nothing, and break no rule against wider access.</source>
+        <translation>Die Pläne löschen nichts, ersetzen nichts und verletzen keine Regel gegen erweiterten Zugriff.</translation>
+    </message>
+    <message>
+        <source>%1: %2 would be deleted, and nothing requests that. Revert the edit.</source>
+        <translation>%1: %2 würde gelöscht, obwohl nichts das verlangt. Machen Sie die Änderung rückgängig.</translation>
+    </message>
+    <message>
+        <source>AWS cannot change `%1` in place, so storage %2 would be re-created empty. Revert the edit, or declare a new storage and copy the data to it.</source>
+        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde Speicher %2 leer neu erstellt. Nehmen Sie die Änderung zurück oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten dorthin.</translation>
+    </message>
+    <message>
+        <source>AWS cannot change `%1` in place, so instance %2 would be replaced. Revert the edit, or request the replacement.</source>
+        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde die Instanz %2 ersetzt. Machen Sie die Änderung rückgängig, oder verlangen Sie das Ersetzen.</translation>
+    </message>
+    <message>
+        <source>%1: %2. Revert the edit, or allow it.</source>
+        <translation>%1: %2. Machen Sie die Änderung rückgängig, oder erlauben Sie sie.</translation>
+    </message>
+    <message>
+        <source>Someone has applied changes that this plan would undo. Get your colleagues&apos; changes first.</source>
+        <translation>Jemand hat Änderungen angewendet, die dieser Plan rückgängig machen würde. Holen Sie zuerst die Änderungen Ihres Teams.</translation>
+    </message>
+    <message>
+        <source>The state is missing, outdated or that of another project. Restore it, or check where the project keeps it.</source>
+        <translation>Der Zustand fehlt, ist veraltet oder gehört zu einem anderen Projekt. Stellen Sie ihn wieder her, oder prüfen Sie, wo das Projekt ihn ablegt.</translation>
+    </message>
+    <message>
+        <source>%1 was deployed, but would be created again, without its data.</source>
+        <translation>%1 war bereitgestellt, würde aber ohne Daten neu erstellt.</translation>
+    </message>
+    <message>
+        <source>Instance %1 has not confirmed that %2 is unmounted. Detaching a mounted volume can corrupt its data.</source>
+        <translation>Die Instanz %1 hat nicht bestätigt, dass %2 ausgehängt ist. Das Trennen eines eingehängten Volumes kann seine Daten beschädigen.</translation>
+    </message>
+    <message>
+        <source>%1: a check in its module does not hold.</source>
+        <translation>%1: Eine Prüfung im Modul ist nicht erfüllt.</translation>
+    </message>
+    <message>
+        <source>The plan has something that the gate cannot evaluate. The plan details name it. This block cannot be overridden.</source>
+        <translation>Der Plan enthält etwas, das das Gate nicht auswerten kann. Die Plandetails nennen es. Diese Blockade lässt sich nicht aufheben.</translation>
+    </message>
+    <message>
+        <source>The plan failed, or the generated files changed afterward. Plan again.</source>
+        <translation>Der Plan ist fehlgeschlagen, oder die erzeugten Dateien wurden danach geändert. Planen Sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -3303,6 +3723,26 @@
     <message>
         <source>This estate has no resources yet. If the folder was applied before, with a state or under another estate name, this creates duplicates.</source>
         <translation>Dieser Bestand hat noch keine Ressourcen. Wurde der Ordner schon mit einer Zustandsdatei oder unter einem anderen Bestandsnamen angewendet, entstehen Duplikate.</translation>
+    </message>
+    <message>
+        <source>%1 could not be unmounted from %2</source>
+        <translation>%1 konnte auf %2 nicht ausgehängt werden</translation>
+    </message>
+    <message>
+        <source>A step for %1 failed</source>
+        <translation>Ein Schritt für %1 ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The plan could not be made</source>
+        <translation>Der Plan konnte nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>The apply failed</source>
+        <translation>Das Anwenden ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>It stays attached, and the log has the cause. Try again, or unmount it yourself and confirm that.</source>
+        <translation>Der Speicher bleibt angebunden, und das Protokoll nennt die Ursache. Versuchen Sie es erneut, oder hängen Sie ihn selbst aus und bestätigen Sie das.</translation>
     </message>
 </context>
 <context>
@@ -3632,16 +4072,60 @@
         <translation>Es gibt nichts anzuwenden. Was offen ist, braucht einen anderen Schritt.</translation>
     </message>
     <message>
-        <source>What is left</source>
-        <translation>Was offen ist</translation>
-    </message>
-    <message>
         <source>Only the revocation can be applied</source>
         <translation>Nur der Entzug kann angewendet werden</translation>
     </message>
     <message>
         <source>Delete everything?</source>
         <translation>Alles löschen?</translation>
+    </message>
+    <message>
+        <source>%1: its plan differs in details from what you approved.</source>
+        <translation>%1: Der Plan weicht in Details von Ihrer Freigabe ab.</translation>
+    </message>
+    <message>
+        <source>Role %1</source>
+        <translation>Rolle %1</translation>
+    </message>
+    <message>
+        <source>State bucket %1</source>
+        <translation>State-Bucket %1</translation>
+    </message>
+    <message>
+        <source>VPC endpoint for %1</source>
+        <translation>VPC-Endpunkt für %1</translation>
+    </message>
+    <message>
+        <source>Security groups</source>
+        <translation>Sicherheitsgruppen</translation>
+    </message>
+    <message>
+        <source>Monthly budget</source>
+        <translation>Monatsbudget</translation>
+    </message>
+    <message>
+        <source>Gate</source>
+        <translation>Gate</translation>
+    </message>
+    <message>
+        <source>One more approval is needed</source>
+        <translation>Eine weitere Freigabe ist nötig</translation>
+    </message>
+    <message>
+        <source>Prepare the account first</source>
+        <translation>Bereiten Sie zuerst das Konto vor</translation>
+    </message>
+    <message>
+        <source>Applied, but not everything was checked</source>
+        <translation>Angewendet, aber nicht alles wurde geprüft</translation>
+    </message>
+    <message>
+        <source>Not everything was checked</source>
+        <translation>Nicht alles wurde geprüft</translation>
+    </message>
+    <message>
+        <source>Shared resources</source>
+        <translation>Gemeinsame Ressourcen</translation>
     </message>
 </context>
 <context>
@@ -3967,6 +4451,49 @@
     <message>
         <source>Show the decrypted value</source>
         <translation>Entschlüsselten Wert anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::events::Notice</name>
+    <message>
+        <source>The meta-state has records that sandbox runs of an older version wrote.</source>
+        <translation>Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version.</translation>
+    </message>
+    <message>
+        <source>The AWS account could not be confirmed: {cause}</source>
+        <translation>Das AWS-Konto konnte nicht bestätigt werden: {cause}</translation>
+    </message>
+    <message>
+        <source>Backups or schedules do not work, because the role {role} does not exist.</source>
+        <translation>Sicherungen oder Zeitpläne funktionieren nicht, weil die Rolle {role} nicht existiert.</translation>
+    </message>
+    <message>
+        <source>Nothing keeps other runs out while this one works, so the plan is checked again before each step. Cause: {cause}</source>
+        <translation>Nichts hält andere Läufe fern, während dieser arbeitet. Daher wird der Plan vor jedem Schritt erneut geprüft. Ursache: {cause}</translation>
+    </message>
+    <message>
+        <source>It was not checked whether an interrupted apply has left resources behind: {cause}</source>
+        <translation>Es wurde nicht geprüft, ob ein unterbrochenes Anwenden Ressourcen hinterlassen hat: {cause}</translation>
+    </message>
+    <message>
+        <source>Instance {item} is no longer managed, so it stays, with its storages and the account&apos;s roles. To include it, first bring it back and apply.</source>
+        <translation>Die Instanz {item} wird nicht mehr verwaltet und bleibt daher mit ihren Speichern und den Rollen des Kontos bestehen. Um sie einzubeziehen, holen Sie sie zuerst zurück und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>The backup policy of storage {item} is in error, so it takes and deletes no snapshots. State shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
+        <translation>Die Sicherungsrichtlinie des Speichers {item} ist fehlerhaft und erstellt und löscht daher keine Snapshots. „Zustand“ zeigt die Ursache. Inzwischen fällige Snapshots bleiben, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>The higher `keep_days` of storage {item} applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
+        <translation>Der höhere Wert von `keep_days` des Speichers {item} gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
+    </message>
+    <message>
+        <source>These instances have an unencrypted root volume: {instances}. Replacing an instance gives it an encrypted one, and the files on the old one are lost.</source>
+        <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: {instances}. Beim Ersetzen erhält eine Instanz ein verschlüsseltes, und die Dateien auf dem alten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>Warnung: %1</translation>
     </message>
 </context>
 <context>
@@ -4430,6 +4957,170 @@
         <source>the state is not a JSON state of format 4</source>
         <translation>der Zustand ist kein JSON-Zustand im Format 4</translation>
     </message>
+    <message>
+        <source>its root volume would be deleted with the instance</source>
+        <translation>das Root-Volume würde mit der Instanz gelöscht</translation>
+    </message>
+    <message>
+        <source>its root volume cannot shrink</source>
+        <translation>das Root-Volume kann nicht verkleinert werden</translation>
+    </message>
+    <message>
+        <source>a data volume would be deleted with the instance</source>
+        <translation>ein Daten-Volume würde mit der Instanz gelöscht</translation>
+    </message>
+    <message>
+        <source>termination protection would be disabled</source>
+        <translation>der Beendigungsschutz würde ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>stop protection would be disabled</source>
+        <translation>der Stoppschutz würde ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>an operating system shutdown would terminate it</source>
+        <translation>das Herunterfahren des Betriebssystems würde die Instanz beenden</translation>
+    </message>
+    <message>
+        <source>its metadata, including credentials, would be readable without a token</source>
+        <translation>die Metadaten samt Zugangsdaten wären ohne Token lesbar</translation>
+    </message>
+    <message>
+        <source>its metadata would be readable over more hops</source>
+        <translation>die Metadaten wären über mehr Hops lesbar</translation>
+    </message>
+    <message>
+        <source>another security group would open it to others</source>
+        <translation>eine weitere Sicherheitsgruppe würde anderen Zugang geben</translation>
+    </message>
+    <message>
+        <source>it would get a public address, so it could reach the internet, and every port that its security groups open to all could be reached</source>
+        <translation>die Instanz bekäme eine öffentliche Adresse, sodass sie das Internet erreichen könnte und jeder Port erreichbar wäre, den ihre Sicherheitsgruppen für alle öffnen</translation>
+    </message>
+    <message>
+        <source>its IAM permissions would change</source>
+        <translation>die IAM-Berechtigungen würden sich ändern</translation>
+    </message>
+    <message>
+        <source>it would accept traffic for other addresses</source>
+        <translation>Datenverkehr für andere Adressen würde angenommen</translation>
+    </message>
+    <message>
+        <source>the volume would be detached without being unmounted</source>
+        <translation>das Volume würde getrennt, ohne ausgehängt zu sein</translation>
+    </message>
+    <message>
+        <source>the instance would keep running while the volume is detached</source>
+        <translation>die Instanz liefe weiter, während das Volume getrennt wird</translation>
+    </message>
+    <message>
+        <source>no snapshot would be taken before it is deleted</source>
+        <translation>vor dem Löschen würde kein Snapshot erstellt</translation>
+    </message>
+    <message>
+        <source>it might be too small for its data; if it was enlarged elsewhere, raise `size` to match</source>
+        <translation>das Volume könnte für seine Daten zu klein sein; wenn es anderswo vergrößert wurde, erhöhen Sie `size` entsprechend</translation>
+    </message>
+    <message>
+        <source>its new snapshots would be deleted sooner</source>
+        <translation>neue Snapshots würden früher gelöscht</translation>
+    </message>
+    <message>
+        <source>a replication could overwrite it</source>
+        <translation>eine Replikation könnte die Daten überschreiben</translation>
+    </message>
+    <message>
+        <source>it would not be backed up any more</source>
+        <translation>die Daten würden nicht mehr gesichert</translation>
+    </message>
+    <message>
+        <source>everyone could reach it</source>
+        <translation>alle hätten Zugang</translation>
+    </message>
+    <message>
+        <source>others could reach it</source>
+        <translation>andere hätten Zugang</translation>
+    </message>
+    <message>
+        <source>others could access its objects</source>
+        <translation>andere könnten auf die Objekte zugreifen</translation>
+    </message>
+    <message>
+        <source>public ACLs would be allowed</source>
+        <translation>öffentliche ACLs wären erlaubt</translation>
+    </message>
+    <message>
+        <source>a public policy would be allowed</source>
+        <translation>eine öffentliche Richtlinie wäre erlaubt</translation>
+    </message>
+    <message>
+        <source>public ACLs would take effect</source>
+        <translation>öffentliche ACLs würden wirksam</translation>
+    </message>
+    <message>
+        <source>a public policy would apply to everyone</source>
+        <translation>eine öffentliche Richtlinie würde für alle gelten</translation>
+    </message>
+    <message>
+        <source>ACLs would be enabled again</source>
+        <translation>ACLs würden wieder eingeschaltet</translation>
+    </message>
+    <message>
+        <source>everyone could access its objects</source>
+        <translation>alle könnten auf die Objekte zugreifen</translation>
+    </message>
+    <message>
+        <source>new objects would use another encryption algorithm</source>
+        <translation>neue Objekte würden ein anderes Verschlüsselungsverfahren verwenden</translation>
+    </message>
+    <message>
+        <source>new objects would be encrypted with another key</source>
+        <translation>neue Objekte würden mit einem anderen Schlüssel verschlüsselt</translation>
+    </message>
+    <message>
+        <source>overwritten or deleted objects could not be recovered</source>
+        <translation>überschriebene oder gelöschte Objekte wären nicht wiederherstellbar</translation>
+    </message>
+    <message>
+        <source>versions could be deleted without a second factor</source>
+        <translation>Versionen könnten ohne zweiten Faktor gelöscht werden</translation>
+    </message>
+    <message>
+        <source>objects would be locked for a shorter time</source>
+        <translation>Objekte wären kürzer gesperrt</translation>
+    </message>
+    <message>
+        <source>locks could be lifted</source>
+        <translation>Sperren könnten aufgehoben werden</translation>
+    </message>
+    <message>
+        <source>objects that were kept would expire</source>
+        <translation>bisher aufbewahrte Objekte würden ablaufen</translation>
+    </message>
+    <message>
+        <source>objects would expire sooner</source>
+        <translation>Objekte würden früher ablaufen</translation>
+    </message>
+    <message>
+        <source>the object would be overwritten</source>
+        <translation>das Objekt würde überschrieben</translation>
+    </message>
+    <message>
+        <source>it would allow more inbound traffic</source>
+        <translation>mehr eingehender Datenverkehr wäre erlaubt</translation>
+    </message>
+    <message>
+        <source>it would allow more outbound traffic</source>
+        <translation>mehr ausgehender Datenverkehr wäre erlaubt</translation>
+    </message>
+    <message>
+        <source>it would allow other inbound traffic</source>
+        <translation>anderer eingehender Datenverkehr wäre erlaubt</translation>
+    </message>
+    <message>
+        <source>it would allow traffic for more addresses</source>
+        <translation>Datenverkehr wäre für mehr Adressen erlaubt</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle</name>
@@ -4723,6 +5414,18 @@
         <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `%4`, or apply with --restore-volumes for all such volumes. To create the volume without that data, apply with --allow-change %3=recreate.</source>
         <translation>Der Speicher „%1“ wurde gelöscht, und seine Daten liegen im Snapshot %2. Führen Sie `%4` aus, um ihn wiederherzustellen, oder wenden Sie für alle solchen Volumes mit --restore-volumes an. Um das Volume ohne diese Daten zu erstellen, wenden Sie mit --allow-change %3=recreate an.</translation>
     </message>
+    <message>
+        <source>Storage %1 was deleted, and its data is in snapshot %2.</source>
+        <translation>Der Speicher %1 wurde gelöscht, und seine Daten liegen im Snapshot %2.</translation>
+    </message>
+    <message>
+        <source>If this is a rename, the resource and its data can be kept.</source>
+        <translation>Wenn das eine Umbenennung ist, können die Ressource und ihre Daten erhalten bleiben.</translation>
+    </message>
+    <message>
+        <source>Restore what is missing, or confirm that it is to be deleted.</source>
+        <translation>Stellen Sie das Fehlende wieder her, oder bestätigen Sie, dass es gelöscht werden soll.</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::ProjectComparison</name>
@@ -4759,6 +5462,18 @@
     <message>
         <source>This project was shut down with `destroy`. To create its resources again, run `%1` if you had used it, and run again with --redeploy. Add --restore-volumes to get the data of its volumes back.</source>
         <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu anzulegen, führen Sie `%1` aus, falls Sie es verwendet hatten, und starten Sie erneut mit --redeploy. Mit --restore-volumes erhalten Sie die Daten der Volumes zurück.</translation>
+    </message>
+    <message>
+        <source>The deployed resources belong to project %1, but `id` is now %2. If that is a mistake, set it back.</source>
+        <translation>Die bereitgestellten Ressourcen gehören zum Projekt %1, aber `id` ist jetzt %2. Wenn das ein Versehen ist, setzen Sie den Wert zurück.</translation>
+    </message>
+    <message>
+        <source>This project was applied in %1, and its resources cannot change their region. Set `region` back to %1. To move, make a copy of the directory a new project, apply it in the new region, and copy your data.</source>
+        <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug machen Sie eine Kopie des Verzeichnisses zu einem neuen Projekt, wenden es in der neuen Region an und kopieren Ihre Daten.</translation>
+    </message>
+    <message>
+        <source>Everything in this project was deleted. If you had prepared the account, prepare it again before you deploy.</source>
+        <translation>Alles in diesem Projekt wurde gelöscht. Wenn Sie das Konto vorbereitet hatten, bereiten Sie es vor dem Bereitstellen erneut vor.</translation>
     </message>
 </context>
 <context>
@@ -4940,6 +5655,10 @@
         <source>somebody</source>
         <translation>jemand</translation>
     </message>
+    <message>
+        <source>Get your colleagues&apos; changes, or remove that access here too.</source>
+        <translation>Holen Sie die Änderungen Ihres Teams, oder entfernen Sie diesen Zugang auch hier.</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::UnseenReviewer</name>
@@ -4954,6 +5673,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Overwrite those changes</source>
         <translation>Diese Änderungen überschreiben</translation>
+    </message>
+    <message>
+        <source>This would undo changes that you have not seen:
+%1
+Get your colleagues&apos; changes first.</source>
+        <translation>Das würde Änderungen rückgängig machen, die Sie nicht gesehen haben:
+%1
+Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
@@ -5124,6 +5851,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` keeps trying), apply another `machine_type`, or run `%2`. A small type is enough to reach the files. Its storages are kept.</source>
         <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut (`%1` versucht es weiter), wenden Sie einen anderen `machine_type` an oder führen Sie `%2` aus. Ein kleiner Typ genügt, um an die Dateien zu kommen. Die Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes, choose another `machine_type`, or move it to another zone. Its storages are kept.</source>
+        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut, wählen Sie einen anderen `machine_type`, oder verschieben Sie die Instanz in eine andere Zone. Ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes, apply another `machine_type`, or run `%1`. Its storages are kept.</source>
+        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut, wenden Sie einen anderen `machine_type` an, oder führen Sie `%1` aus. Die Speicher bleiben erhalten.</translation>
     </message>
 </context>
 <context>
@@ -8298,6 +9033,18 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. `%2` shows when the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use `%3`.</source>
         <translation>Das höhere `keep_days` von Speicher „%1“ gilt nur für neue Snapshots. `%2` zeigt, wann die vorhandenen ablaufen. Um einen zu behalten, kopieren Sie ihn mit `aws ec2 copy-snapshot` oder verwenden Sie `%3`.</translation>
     </message>
+    <message>
+        <source>%1 already has the tags of %2, probably from an interrupted apply. Allow a second one only if it belongs to something else.</source>
+        <translation>%1 hat bereits die Tags von %2, wohl von einem unterbrochenen Anwenden. Erlauben Sie eine zweite Ressource nur, wenn diese zu etwas anderem gehört.</translation>
+    </message>
+    <message>
+        <source>The plan deletes %1, which is not what the meta-state records for %2. Get your colleagues&apos; changes first.</source>
+        <translation>Der Plan löscht %1, aber der Meta-Zustand verzeichnet für %2 etwas anderes. Holen Sie zuerst die Änderungen Ihres Teams.</translation>
+    </message>
+    <message>
+        <source>The homes of instance %1 are not on %2 yet, so the replacement would lose them. Keep the instance, and apply first.</source>
+        <translation>Die Home-Verzeichnisse der Instanz %1 liegen noch nicht auf %2 und gingen beim Ersetzen verloren. Behalten Sie die Instanz, und wenden Sie zuerst an.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::StopReason</name>
@@ -8400,10 +9147,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>externally managed</source>
         <translation>extern verwaltet</translation>
-    </message>
-    <message>
-        <source>Implied</source>
-        <translation>Implizit</translation>
     </message>
     <message>
         <source>Meta-state</source>
@@ -9325,10 +10068,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>%1 wird mit seinen Daten in eine andere Zone verschoben.</translation>
     </message>
     <message>
-        <source>%1 is stopped, and must run to unmount. To finish, run `%2` and apply.</source>
-        <translation>%1 ist gestoppt und muss zum Aushängen laufen. Führen Sie zum Abschluss `%2` aus und wenden Sie an.</translation>
-    </message>
-    <message>
         <source>To finish, run `%1` and apply.</source>
         <translation>Führen Sie zum Abschluss `%1` aus, und wenden Sie an.</translation>
     </message>
@@ -9347,6 +10086,62 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The run ended before it finished that. Apply again.</source>
         <translation>Der Lauf endete, bevor das erledigt war. Wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>shared folder</source>
+        <translation>gemeinsamer Ordner</translation>
+    </message>
+    <message>
+        <source>bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>%1 GiB volume</source>
+        <translation>Volume mit %1 GiB</translation>
+    </message>
+    <message>
+        <source>restored from %1</source>
+        <translation>wiederhergestellt aus %1</translation>
+    </message>
+    <message>
+        <source>with backups</source>
+        <translation>mit Sicherungen</translation>
+    </message>
+    <message>
+        <source>image %1</source>
+        <translation>Image %1</translation>
+    </message>
+    <message>
+        <source>internet access</source>
+        <translation>Internetzugang</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>mounts %1</source>
+        <translation>bindet %1 ein</translation>
+    </message>
+    <message>
+        <source>%1 is stopped, and must run to unmount.</source>
+        <translation>%1 ist gestoppt und muss zum Aushängen laufen.</translation>
+    </message>
+    <message>
+        <source>This run did not include that.</source>
+        <translation>Dieser Lauf hat das nicht umfasst.</translation>
+    </message>
+    <message>
+        <source>The instance has not confirmed that. Check it, and apply again.</source>
+        <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie sie, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>The applied state does not have that. Apply again; if it stays, upgrade the project&apos;s modules.</source>
+        <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; wenn es dabei bleibt, aktualisieren Sie die Module des Projekts.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance</source>
+        <translation>Die Instanz &apos;%1&apos; ist bereits gestartet, daher können sich diese Einstellungen nicht ändern: %2. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz</translation>
     </message>
 </context>
 <context>
@@ -9367,12 +10162,24 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>To leave it where it is, write `availability_zone: %1` in its entry. `move` takes an instance and its volumes to another zone.</source>
         <translation>Schreiben Sie `availability_zone: %1` in den Eintrag, um die Zone zu behalten. `move` verschiebt eine Instanz und ihre Volumes in eine andere Zone.</translation>
     </message>
+    <message>
+        <source>That takes a new instance. Undo the edit, or replace the instance.</source>
+        <translation>Dafür ist eine neue Instanz nötig. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>To leave it where it is, write `availability_zone: %1` in its entry. Moving an instance takes its volumes along.</source>
+        <translation>Um die Zone beizubehalten, schreiben Sie `availability_zone: %1` in den Eintrag. Beim Verschieben nimmt eine Instanz ihre Volumes mit.</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::LaunchComparison</name>
     <message>
         <source>An instance keeps its AMI. To launch it from the new one, run `%1` and apply.</source>
         <translation>Eine Instanz behält ihr AMI. Um sie vom neuen zu starten, führen Sie `%1` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>An instance keeps its AMI until you upgrade its image.</source>
+        <translation>Eine Instanz behält ihr AMI, bis Sie ihr Image aktualisieren.</translation>
     </message>
 </context>
 <context>
@@ -9396,6 +10203,146 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>To delete it, run `%1`. To get its entry back, run `%2`.</source>
         <translation>Zum Löschen führen Sie `%1` aus. Den Eintrag holen Sie mit `%2` zurück.</translation>
+    </message>
+    <message>
+        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or replace the instance.</source>
+        <translation>Das Anwenden tut dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder ersetzen Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>Confirm its deletion, or bring its entry back.</source>
+        <translation>Bestätigen Sie das Löschen, oder holen Sie den Eintrag zurück.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::review::RowText</name>
+    <message>
+        <source>Not in effect</source>
+        <translation>Nicht wirksam</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>Archive</source>
+        <translation>Archivieren</translation>
+    </message>
+    <message>
+        <source>Stop managing</source>
+        <translation>Nicht mehr verwalten</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Grow</source>
+        <translation>Vergrößern</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Ändern</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Erstellen</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>a verb and its objects</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1. The volume cannot shrink again.</source>
+        <translation>%1. Das Volume lässt sich nicht wieder verkleinern.</translation>
+    </message>
+    <message>
+        <source>%1, which gives every user root access, and lets containers use the instance&apos;s role</source>
+        <translation>%1, wodurch alle Benutzer Root-Zugriff erhalten und Container die Rolle der Instanz nutzen können</translation>
+    </message>
+    <message>
+        <source>%1, which ends the sessions of users without sudo</source>
+        <translation>%1, wodurch die Sitzungen der Benutzer ohne sudo enden</translation>
+    </message>
+    <message>
+        <source>stops at %1</source>
+        <translation>stoppt um %1</translation>
+    </message>
+    <message>
+        <source>starts at %1</source>
+        <translation>startet um %1</translation>
+    </message>
+    <message>
+        <source>It stays in AWS, and is still billed.</source>
+        <translation>Die Ressource bleibt in AWS und wird weiter berechnet.</translation>
+    </message>
+    <message>
+        <source>It is deployed, but no longer declared.</source>
+        <translation>Die Ressource ist bereitgestellt, aber nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>Its root volume is deleted after a snapshot.</source>
+        <translation>Ihr Root-Volume wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>The files on its root volume are lost.</source>
+        <translation>Die Dateien auf ihrem Root-Volume gehen verloren.</translation>
+    </message>
+    <message>
+        <source>It is terminated before the new one is launched, which will be running. Its storages are kept.</source>
+        <translation>Sie wird beendet, bevor die neue gestartet wird, die danach läuft. Ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Its data moves with it.</source>
+        <translation>Die Daten ziehen mit um.</translation>
+    </message>
+    <message>
+        <source>Its data goes back to %1.</source>
+        <translation>Die Daten werden auf %1 zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>A new snapshot keeps the current data.</source>
+        <translation>Ein neuer Snapshot bewahrt die aktuellen Daten.</translation>
+    </message>
+    <message>
+        <source>This ends any programs that use it.</source>
+        <translation>Das beendet alle Programme, die den Speicher nutzen.</translation>
+    </message>
+    <message>
+        <source>This ends the programs that use it on %1.</source>
+        <translation>Das beendet die Programme, die den Speicher auf %1 nutzen.</translation>
+    </message>
+    <message>
+        <source>Its volume is deleted after a snapshot.</source>
+        <translation>Das Volume wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>Its data is lost.</source>
+        <translation>Die Daten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>To finish, start it and apply.</source>
+        <translation>Starten Sie sie zum Abschließen, und wenden Sie an.</translation>
     </message>
 </context>
 <context>
@@ -9699,6 +10646,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>If you do not need its data, `%1` creates an empty one, and `%2` removes it.</source>
         <translation>Wenn Sie seine Daten nicht brauchen, erstellt `%1` einen leeren, und `%2` entfernt ihn.</translation>
     </message>
+    <message>
+        <source>Instance &apos;%1&apos; was not found in this account and region. If it was terminated, replace it, which keeps its storages, or delete it.</source>
+        <translation>Die Instanz &apos;%1&apos; wurde in diesem Konto und dieser Region nicht gefunden. Wenn sie beendet wurde, ersetzen Sie sie, wobei ihre Speicher erhalten bleiben, oder löschen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Create it without the data</source>
+        <translation>Ohne die Daten anlegen</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -9776,6 +10731,21 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>lifecycle %1 plans root %2 and asks the gate; it may not apply, see `config:`</source>
         <translation>Lebenszyklus %1 plant Root-Modul %2 und fragt das Gate; anwenden darf er nicht, siehe `config:`</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::ModuleCopyText</name>
+    <message>
+        <source>The project&apos;s modules do not support `%1`, which %2 uses. Upgrade them.</source>
+        <translation>Die Module des Projekts unterstützen `%1` nicht, das %2 verwendet. Aktualisieren Sie sie.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s modules are from an earlier version, and create unencrypted root volumes. Upgrading them replaces nothing.</source>
+        <translation>Die Module des Projekts stammen aus einer früheren Version und erstellen unverschlüsselte Root-Volumes. Ihre Aktualisierung ersetzt nichts.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s modules cannot publish the accounts of %1, so a removed user keeps access while it is stopped. Upgrade the modules.</source>
+        <translation>Die Module des Projekts können die Konten von %1 nicht veröffentlichen. Daher behält ein entfernter Benutzer den Zugang, solange die Instanz gestoppt ist. Aktualisieren Sie die Module.</translation>
     </message>
 </context>
 <context>
@@ -9874,6 +10844,18 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>This widens access.</source>
         <translation>Das erweitert den Zugriff.</translation>
+    </message>
+    <message>
+        <source>You can apply once the gate has passed.</source>
+        <translation>Sie können anwenden, sobald das Gate bestanden ist.</translation>
+    </message>
+    <message>
+        <source>Apply these changes to the sandbox?</source>
+        <translation>Diese Änderungen auf die Sandbox anwenden?</translation>
+    </message>
+    <message>
+        <source>Apply these changes to AWS (%1)?</source>
+        <translation>Diese Änderungen auf AWS anwenden (%1)?</translation>
     </message>
 </context>
 <context>
@@ -10107,22 +11089,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Attribute von %1 ein- oder ausblenden</translation>
     </message>
     <message>
-        <source>Item</source>
-        <translation>Eintrag</translation>
-    </message>
-    <message>
-        <source>ID</source>
-        <translation>ID</translation>
-    </message>
-    <message>
-        <source>Private address</source>
-        <translation>Private Adresse</translation>
-    </message>
-    <message>
-        <source>These resources are emulated. You can connect only to instances in the cloud.</source>
-        <translation>Diese Ressourcen sind emuliert. Verbindungen sind nur zu Instanzen in der Cloud möglich.</translation>
-    </message>
-    <message>
         <source>Drift: changed outside this project</source>
         <translation>Abweichungen: außerhalb dieses Projekts geändert</translation>
     </message>
@@ -10151,10 +11117,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Gate-Details</translation>
     </message>
     <message>
-        <source>Show or hide the gate details</source>
-        <translation>Details des Gates ein- oder ausblenden</translation>
-    </message>
-    <message>
         <source>Show in State</source>
         <translation>Unter Zustand zeigen</translation>
     </message>
@@ -10177,6 +11139,30 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The rest</source>
         <translation>Das Übrige</translation>
+    </message>
+    <message>
+        <source>New since your approval</source>
+        <translation>Neu seit Ihrer Freigabe</translation>
+    </message>
+    <message>
+        <source>Not in effect</source>
+        <translation>Nicht wirksam</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>This project needs something that the account lacks</source>
+        <translation>Dieses Projekt braucht etwas, das dem Konto fehlt</translation>
+    </message>
+    <message>
+        <source>The gate checks each plan before it is applied.</source>
+        <translation>Das Gate prüft jeden Plan, bevor er angewendet wird.</translation>
+    </message>
+    <message>
+        <source>Show the log</source>
+        <translation>Protokoll anzeigen</translation>
     </message>
 </context>
 <context>
@@ -10221,6 +11207,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Nothing was touched.</source>
         <translation>Es wurde nichts verändert.</translation>
     </message>
+    <message>
+        <source>Estimating the cost…</source>
+        <translation>Kosten werden geschätzt…</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::RunFollower</name>
@@ -10258,26 +11248,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
 </context>
 <context>
     <name>csis::run::RunName</name>
-    <message>
-        <source>Update %1</source>
-        <translation>%1 aktualisieren</translation>
-    </message>
-    <message>
-        <source>Create %1</source>
-        <translation>%1 erstellen</translation>
-    </message>
-    <message>
-        <source>Replace %1</source>
-        <translation>%1 ersetzen</translation>
-    </message>
-    <message>
-        <source>Delete %1</source>
-        <translation>%1 löschen</translation>
-    </message>
-    <message>
-        <source>Stop managing %1</source>
-        <translation>%1 nicht mehr verwalten</translation>
-    </message>
     <message>
         <source>Account preparation</source>
         <translation>Vorbereitung des Kontos</translation>
@@ -10365,10 +11335,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>fertig</translation>
     </message>
     <message>
-        <source>failed with exit code %1</source>
-        <translation>fehlgeschlagen mit Code %1</translation>
-    </message>
-    <message>
         <source>%1 · about %2 left</source>
         <translation>%1 · noch etwa %2</translation>
     </message>
@@ -10437,10 +11403,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>nicht unterstützte Protokollversion %1</translation>
     </message>
     <message>
-        <source>blocked by the gate</source>
-        <translation>vom Gate blockiert</translation>
-    </message>
-    <message>
         <source>cancelled</source>
         <translation>abgebrochen</translation>
     </message>
@@ -10456,13 +11418,17 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>All steps</source>
         <translation>Alle Schritte</translation>
     </message>
+    <message>
+        <source>needs a decision</source>
+        <translation>braucht eine Entscheidung</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::SummaryCard</name>
-    <message>
-        <source>(applied)</source>
-        <translation>(angewendet)</translation>
-    </message>
     <message>
         <source>Summary</source>
         <translation>Zusammenfassung</translation>
@@ -10470,10 +11436,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Access</source>
         <translation>Zugang</translation>
-    </message>
-    <message>
-        <source>Summary of the change</source>
-        <translation>Zusammenfassung der Änderung</translation>
     </message>
     <message>
         <source>If it were applied: %1</source>
@@ -10492,12 +11454,16 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>ein Preis ist unbekannt</translation>
     </message>
     <message>
-        <source>What was not applied</source>
-        <translation>Was nicht angewendet wurde</translation>
+        <source>Tags and access</source>
+        <translation>Tags und Zugang</translation>
     </message>
     <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
+        <source>Tags</source>
+        <translation>Tags</translation>
+    </message>
+    <message>
+        <source>Once everything is applied:</source>
+        <translation>Sobald alles angewendet ist:</translation>
     </message>
 </context>
 <context>
@@ -10892,16 +11858,8 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>„%1“ wurde im Meta-Zustand in „%2“ umbenannt; die Ressource bleibt erhalten.</translation>
     </message>
     <message>
-        <source>warning: %1</source>
-        <translation>Warnung: %1</translation>
-    </message>
-    <message>
         <source>The credentials of runtime &apos;%1&apos; switched to another AWS account after the plan. Plan again.</source>
         <translation>Die Zugangsdaten der Laufzeit „%1“ haben nach dem Planen zu einem anderen AWS-Konto gewechselt. Planen Sie erneut.</translation>
-    </message>
-    <message>
-        <source>warning: cannot confirm the AWS account of runtime &apos;%1&apos;: %2</source>
-        <translation>Warnung: das AWS-Konto der Laufzeit „%1“ lässt sich nicht bestätigen: %2</translation>
     </message>
     <message>
         <source>meta-state has no records from sandbox runs.</source>
@@ -12144,10 +13102,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Das Konto ist nicht bereit, daher wurde nichts geändert.</translation>
     </message>
     <message>
-        <source>Prepare the account</source>
-        <translation>Konto vorbereiten</translation>
-    </message>
-    <message>
         <source>If this check is wrong for your account, pass --no-readiness-check.</source>
         <translation>Falls diese Prüfung für Ihr Konto nicht zutrifft, übergeben Sie --no-readiness-check.</translation>
     </message>
@@ -12378,10 +13332,6 @@ Geben Sie seinen Namen ein, um ihn nach einem Snapshot zu ersetzen, oder drücke
     <message>
         <source>%1: released the lock %2.</source>
         <translation>%1: Die Sperre %2 wurde aufgehoben.</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>%1 starten</translation>
     </message>
     <message>
         <source>no volume is still attached</source>
@@ -12780,6 +13730,94 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>An instance or a storage had the name &apos;%1&apos;, so nothing was changed. To remove the user, run `%2`.</source>
         <translation>Eine Instanz oder ein Speicher hatte den Namen „%1“, daher wurde nichts geändert. Um den Benutzer zu entfernen, führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>AWS does not have instance %1. A colleague may have replaced it, or it was terminated.</source>
+        <translation>AWS kennt die Instanz %1 nicht. Vielleicht hat jemand aus dem Team sie ersetzt, oder sie wurde beendet.</translation>
+    </message>
+    <message>
+        <source>%1 is not running, so it cannot restart.</source>
+        <translation>%1 läuft nicht und kann daher nicht neu starten.</translation>
+    </message>
+    <message>
+        <source>Storage %1 has no volume now. Bring it back from this snapshot instead.</source>
+        <translation>Der Speicher %1 hat derzeit kein Volume. Holen Sie ihn stattdessen aus diesem Snapshot zurück.</translation>
+    </message>
+    <message>
+        <source>%1 is not among this project&apos;s snapshots. For any other snapshot, set `snapshot_id` on a new storage.</source>
+        <translation>%1 gehört nicht zu den Snapshots dieses Projekts. Für jeden anderen Snapshot setzen Sie `snapshot_id` bei einem neuen Speicher.</translation>
+    </message>
+    <message>
+        <source>The volume of %1 is not recorded yet. Apply first.</source>
+        <translation>Das Volume von %1 ist noch nicht verzeichnet. Wenden Sie zuerst an.</translation>
+    </message>
+    <message>
+        <source>A storage has this name already. Choose another.</source>
+        <translation>Ein Speicher hat diesen Namen bereits. Wählen Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>This is a snapshot of a root volume. Restore it as a new storage.</source>
+        <translation>Das ist ein Snapshot eines Root-Volumes. Stellen Sie ihn als neuen Speicher wieder her.</translation>
+    </message>
+    <message>
+        <source>Nothing could be checked. Sign in or fix the cause above, and check again.</source>
+        <translation>Nichts konnte geprüft werden. Melden Sie sich an oder beheben Sie die oben genannte Ursache, und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The last volume of storage %1 has no final snapshot. Name another of its snapshots.</source>
+        <translation>Das letzte Volume des Speichers %1 hat keinen abschließenden Snapshot. Nennen Sie einen anderen seiner Snapshots.</translation>
+    </message>
+    <message>
+        <source>Storage %1 exists. To get earlier data back, roll it back or restore a snapshot.</source>
+        <translation>Der Speicher %1 existiert. Um frühere Daten zurückzubekommen, setzen Sie ihn zurück oder stellen Sie einen Snapshot wieder her.</translation>
+    </message>
+    <message>
+        <source>No removal of instance %1 is pending. If it was terminated, add it again.</source>
+        <translation>Für die Instanz %1 steht kein Entfernen aus. Wenn sie beendet wurde, fügen Sie sie erneut hinzu.</translation>
+    </message>
+    <message>
+        <source>The IDs of the new resources could not be read, so the next run records them. Cause: %1</source>
+        <translation>Die IDs der neuen Ressourcen konnten nicht gelesen werden, daher verzeichnet sie der nächste Lauf. Ursache: %1</translation>
+    </message>
+    <message>
+        <source>this project</source>
+        <translation>diesem Projekt</translation>
+    </message>
+    <message>
+        <source>Wait for that run, unless it was killed.</source>
+        <translation>Warten Sie auf diesen Lauf, sofern er nicht abgebrochen wurde.</translation>
+    </message>
+    <message>
+        <source>Instance %1 is stopped, and must run for this change of its storages. Start it, and review again.</source>
+        <translation>Die Instanz %1 ist gestoppt und muss für diese Änderung ihrer Speicher laufen. Starten Sie sie, und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Get your colleagues&apos; changes. If that does not help, update the meta-state, which changes no resource.</source>
+        <translation>Holen Sie die Änderungen Ihres Teams. Wenn das nicht hilft, aktualisieren Sie den Meta-Zustand; das ändert keine Ressource.</translation>
+    </message>
+    <message>
+        <source>Backups or schedules need the role %1, which does not exist yet.</source>
+        <translation>Sicherungen oder Zeitpläne brauchen die Rolle %1, die noch nicht existiert.</translation>
+    </message>
+    <message>
+        <source>cannot confirm the AWS account of runtime &apos;%1&apos;: %2</source>
+        <translation>das AWS-Konto der Runtime &apos;%1&apos; kann nicht bestätigt werden: %2</translation>
+    </message>
+    <message>
+        <source>You are not signed in to AWS, so nothing was planned.</source>
+        <translation>Sie sind nicht bei AWS angemeldet, daher wurde nichts geplant.</translation>
+    </message>
+    <message>
+        <source>This project belongs to AWS account %1, but you are signed in to account %2.</source>
+        <translation>Dieses Projekt gehört zum AWS-Konto %1, aber Sie sind beim Konto %2 angemeldet.</translation>
+    </message>
+    <message>
+        <source>It could not be confirmed that you are signed in to AWS account %1: %2.</source>
+        <translation>Es konnte nicht bestätigt werden, dass Sie beim AWS-Konto %1 angemeldet sind: %2.</translation>
+    </message>
+    <message>
+        <source>The sandbox is not running.</source>
+        <translation>Die Sandbox läuft nicht.</translation>
     </message>
 </context>
 <context>
@@ -14052,18 +15090,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Entfernt die Rollen und Endpunkte, die für dieses Projekt angelegt wurden. Sie prüfen vorher den Plan.</translation>
     </message>
     <message>
-        <source>Kind</source>
-        <translation>Art</translation>
-    </message>
-    <message>
-        <source>Storage</source>
-        <translation>Speicher</translation>
-    </message>
-    <message>
-        <source>Instance</source>
-        <translation>Instanz</translation>
-    </message>
-    <message>
         <source>Bring back a deleted item</source>
         <translation>Gelöschten Eintrag zurückholen</translation>
     </message>
@@ -14355,10 +15381,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Fertig.</translation>
     </message>
     <message>
-        <source>The command exited with code %1. The output above gives the cause.</source>
-        <translation>Der Befehl endete mit Exit-Code %1. Die Ursache steht in der Ausgabe oben.</translation>
-    </message>
-    <message>
         <source>Force stop</source>
         <translation>Stopp erzwingen</translation>
     </message>
@@ -14373,6 +15395,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>This cannot be undone.</source>
         <translation>Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Show the log</source>
+        <translation>Protokoll anzeigen</translation>
+    </message>
+    <message>
+        <source>That did not succeed, for the reason above.</source>
+        <translation>Das ist aus dem oben genannten Grund nicht gelungen.</translation>
     </message>
 </context>
 <context>
@@ -14392,6 +15422,38 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>The command %1 has no option %2. Install the version of cs-image-system that came with Studio.</source>
         <translation>Der Befehl %1 hat keine Option %2. Installieren Sie die Version von cs-image-system, die zu Studio gehört.</translation>
+    </message>
+    <message>
+        <source>This cannot begin with a dash.</source>
+        <translation>Der Wert darf nicht mit einem Bindestrich beginnen.</translation>
+    </message>
+    <message>
+        <source>This name is in use. Choose another.</source>
+        <translation>Dieser Name ist vergeben. Wählen Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>It is there already.</source>
+        <translation>Die Instanz ist bereits dort.</translation>
+    </message>
+    <message>
+        <source>This is required.</source>
+        <translation>Diese Angabe ist erforderlich.</translation>
+    </message>
+    <message>
+        <source>This value is not valid. %1</source>
+        <translation>Dieser Wert ist ungültig. %1</translation>
+    </message>
+    <message>
+        <source>Asking AWS…</source>
+        <translation>AWS wird abgefragt…</translation>
+    </message>
+    <message>
+        <source>%1 (current)</source>
+        <translation>%1 (aktuell)</translation>
+    </message>
+    <message>
+        <source>There is nothing to choose from</source>
+        <translation>Es steht nichts zur Auswahl</translation>
     </message>
 </context>
 <context>
@@ -14621,10 +15683,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Start the sandbox</source>
         <translation>Sandbox starten</translation>
-    </message>
-    <message>
-        <source>Starts the AWS emulator with the resources that it had.</source>
-        <translation>Startet den AWS-Emulator mit seinen bisherigen Ressourcen.</translation>
     </message>
     <message>
         <source>Details of the selected row</source>
@@ -16785,10 +17843,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Das nächste Anwenden hängt den Speicher auf der laufenden Instanz ein.</translation>
     </message>
     <message>
-        <source>This instance is deployed. Without `live_updates`, it must be replaced to get the new mount.</source>
-        <translation>Diese Instanz ist bereitgestellt. Ohne `live_updates` muss sie ersetzt werden, um die neue Einhängung zu erhalten.</translation>
-    </message>
-    <message>
         <source>Let group %1 use this storage</source>
         <translation>Gruppe %1 diesen Speicher verwenden lassen</translation>
     </message>
@@ -16823,6 +17877,73 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Availability zone</source>
         <translation>Availability Zone</translation>
+    </message>
+    <message>
+        <source>This instance is deployed. Without live updates, it must be replaced to get the new mount.</source>
+        <translation>Diese Instanz ist bereitgestellt. Ohne Live-Updates muss sie ersetzt werden, um den Speicher einzuhängen.</translation>
+    </message>
+    <message>
+        <source>This starts the instance now.</source>
+        <translation>Dies startet die Instanz sofort.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>%1 is running.</source>
+        <translation>%1 läuft.</translation>
+    </message>
+    <message>
+        <source>This edits the project&apos;s files. Nothing changes in AWS until you apply.</source>
+        <translation>Dies ändert die Dateien des Projekts. In AWS ändert sich erst beim Anwenden etwas.</translation>
+    </message>
+    <message>
+        <source>Edit the project</source>
+        <translation>Projekt ändern</translation>
+    </message>
+    <message>
+        <source>The project is ready for a new plan.</source>
+        <translation>Das Projekt ist bereit für einen neuen Plan.</translation>
+    </message>
+    <message>
+        <source>After the next apply, %1 is in the zone that you chose. Do not start it before that.</source>
+        <translation>Nach dem nächsten Anwenden ist %1 in der gewählten Zone. Starten Sie die Instanz vorher nicht.</translation>
+    </message>
+    <message>
+        <source>%1 stays in %2. It is still stopped, and the snapshots are kept.</source>
+        <translation>%1 bleibt in %2. Die Instanz ist noch gestoppt, und die Snapshots bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 is no longer marked for replacement.</source>
+        <translation>%1 ist nicht mehr zum Ersetzen vorgemerkt.</translation>
+    </message>
+    <message>
+        <source>The next apply replaces %1.</source>
+        <translation>Das nächste Anwenden ersetzt %1.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ReviewOffer</name>
+    <message>
+        <source>Review</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Take back</source>
+        <translation>Zurücknehmen</translation>
+    </message>
+    <message>
+        <source>take back</source>
+        <translation>zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Nothing was taken back, because the file has been edited since. Revert the change in the editor.</source>
+        <translation>Nichts wurde zurückgenommen, weil die Datei inzwischen bearbeitet wurde. Machen Sie die Änderung im Editor rückgängig.</translation>
+    </message>
+    <message>
+        <source>The change is taken back.</source>
+        <translation>Die Änderung ist zurückgenommen.</translation>
     </message>
 </context>
 <context>
@@ -17067,6 +18188,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Stop</source>
         <translation>Stoppen</translation>
     </message>
+    <message>
+        <source>The next apply rolls back %1.</source>
+        <translation>Das nächste Anwenden setzt %1 zurück.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::RunOptionsButton</name>
@@ -17186,18 +18311,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>&amp;Stopp erzwingen…</translation>
     </message>
     <message>
-        <source>This edits the project&apos;s files. Nothing changes in AWS until you apply.</source>
-        <translation>Dies ändert die Dateien des Projekts. In AWS ändert sich erst beim Anwenden etwas.</translation>
-    </message>
-    <message>
-        <source>Edit the project</source>
-        <translation>Projekt ändern</translation>
-    </message>
-    <message>
-        <source>The project is ready for a new plan.</source>
-        <translation>Das Projekt ist bereit für einen neuen Plan.</translation>
-    </message>
-    <message>
         <source>Apply releases and retention…</source>
         <translation>Freigaben und Aufbewahrung anwenden…</translation>
     </message>
@@ -17253,12 +18366,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         </translation>
     </message>
     <message>
-        <source>This starts the instance now.</source>
-        <translation>Dies startet die Instanz sofort.</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Starten</translation>
+        <source>That changed only the account. The project&apos;s own changes are not applied yet.</source>
+        <translation>Das hat nur das Konto geändert. Die Änderungen des Projekts selbst sind noch nicht angewendet.</translation>
     </message>
 </context>
 <context>
@@ -17290,13 +18399,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Plan of the saved files</source>
         <translation>Plan der gespeicherten Dateien</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %2 (%n resource(s))</source>
-        <translation>
-            <numerusform>%1: %2 (%n Ressource)</numerusform>
-            <numerusform>%1: %2 (%n Ressourcen)</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -17544,6 +18646,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Overview</source>
         <translation>Überblick</translation>
+    </message>
+    <message>
+        <source>Start the sandbox</source>
+        <translation>Sandbox starten</translation>
+    </message>
+    <message>
+        <source>Starts the AWS emulator with the resources that it had.</source>
+        <translation>Startet den AWS-Emulator mit seinen bisherigen Ressourcen.</translation>
     </message>
 </context>
 <context>
@@ -19639,10 +20749,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>liest…</translation>
     </message>
     <message>
-        <source>The command exited with code %1.</source>
-        <translation>Der Befehl endete mit Code %1.</translation>
-    </message>
-    <message>
         <source>failed</source>
         <translation>fehlgeschlagen</translation>
     </message>
@@ -19653,6 +20759,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>%1 exists only in the sandbox. Take it out of the YAML before you share the project or apply it to AWS.</source>
         <translation>%1 gibt es nur in der Sandbox. Entfernen Sie den Snapshot aus dem YAML, bevor Sie das Projekt teilen oder in AWS anwenden.</translation>
+    </message>
+    <message>
+        <source>Take back</source>
+        <translation>Zurücknehmen</translation>
     </message>
 </context>
 <context>

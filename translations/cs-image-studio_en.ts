@@ -419,16 +419,6 @@
     </message>
 </context>
 <context>
-    <name>csis::shell::SavedPlanView</name>
-    <message numerus="yes">
-        <source>%1: %2 (%n resource(s))</source>
-        <translation>
-            <numerusform>%1: %2 (%n resource)</numerusform>
-            <numerusform>%1: %2 (%n resources)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>csis::shell::StateView</name>
     <message numerus="yes">
         <source> and %n more</source>
