@@ -71,7 +71,7 @@ int main(int argc, char **argv)
     QCoreApplication app(argc, argv);
     QTranslator translator;
     if (const QString language = qEnvironmentVariable(csis::languageVariable);
-        !language.isEmpty() && translator.load(QStringLiteral(":/i18n/cs-image-studio_") + language))
+        !language.isEmpty() && translator.load(language.startsWith(u'/') ? language : QStringLiteral(":/i18n/cs-image-studio_") + language))
         QCoreApplication::installTranslator(&translator);
     csis::logging::startFromEnvironment();
     csis::tools::addInstalledToolsToPath();

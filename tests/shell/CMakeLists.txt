@@ -25,6 +25,8 @@ csis_test(shell_images WIDGETS SOURCES tst_images.cpp userinput.h sheets.h USES 
 csis_test(shell_plan_on_save WIDGETS SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)
 csis_test(shell_hcl WIDGETS SIMULATED SOURCES tst_hcl.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
+csis_test(shell_screens STANDALONE WIDGETS SIMULATED SOURCES tst_screens.cpp screentext.h userinput.h sheets.h USES csis_tests_studio LABELS slow
+  TIMEOUT 900 COST 200)
 csis_test(shell_kept_work WIDGETS SOURCES tst_keptwork.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_random_input STANDALONE WIDGETS SOURCES tst_randominput.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_sharing WIDGETS SOURCES tst_sharing.cpp userinput.h USES csis_tests_studio)
@@ -35,6 +37,7 @@ csis_test(shell_tour WIDGETS SOURCES tst_tour.cpp userinput.h sheets.h USES csis
   TIMEOUT 1500 COST 200 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1200000)
 csis_test(shell_bench STANDALONE WIDGETS OPTIMIZED SOURCES bench_studio.cpp loopwatch.cpp
   USES csis_app_studio csis_tests_synthetic LABELS bench TIMEOUT 900)
+csis_test(shell_review_bench STANDALONE WIDGETS SIMULATED SOURCES bench_review.cpp loopwatch.cpp USES csis_tests_studio LABELS bench TIMEOUT 900)
 # Needs a display with real fonts and styles: starts an Xvfb of its own, is skipped where there is none.
 csis_test(shell_screenshots STANDALONE WIDGETS SOURCES tst_screenshots.cpp USES csis_tests_studio TIMEOUT 480 LABELS slow)
 # Refreshes only the pictures that the manual already has.

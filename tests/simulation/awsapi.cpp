@@ -53,6 +53,8 @@ public:
         };
         if (action == "GetRole"_L1)
             return QString();
+        if (action == "DescribeInstanceTypeOfferings"_L1)
+            return u"<instanceTypeOfferingSet><item><location>us-east-2a</location></item><item><location>us-east-2b</location></item></instanceTypeOfferingSet>"_s;
         if (action == "StopInstances"_L1 || action == "StartInstances"_L1)
             return change(u"instance_state"_s, action == "StopInstances"_L1 ? u"stopped"_s : u"running"_s);
         if (action == "ModifyInstanceAttribute"_L1 && m_query.hasQueryItem(u"InstanceType.Value"_s))

@@ -47,6 +47,9 @@ QJsonObject computedAttributes(const ConfiguredResource &resource)
         attributes.insert("public_ip"_L1, resource.arguments[u"associate_public_ip_address"].toBool()
                                               ? u"192.0.2.9"_s
                                               : u""_s);
+    if (const QString zone = resource.arguments[u"subnet_id"].toString().section(u"-default"_s, 1);
+        !zone.isEmpty())
+        attributes.insert("availability_zone"_L1, zone);
     return attributes;
 }
 

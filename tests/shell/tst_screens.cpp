@@ -1,0 +1,512 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// Takes Studio through everyday tasks, blocks and failures, and reads every screen. OpenTofu and AWS are
+// simulated. The functions share one project, and run in order.
+#include "tests/shell/screentext.h"
+#include "tests/shell/userinput.h"
+#include "tests/simulation/lab.h"
+#include "widgets/look/look.h"
+
+#include <QTranslator>
+
+using namespace Qt::StringLiterals;
+using namespace csis;
+using namespace csis::test;
+
+#define SCREEN_HAS(part)                                                                                     \
+    QTRY_VERIFY2_WITH_TIMEOUT(screen().contains(QString::fromUtf8(part)), qPrintable(screen()), patience)
+
+class ScreensTest : public QObject
+{
+    Q_OBJECT
+
+    using Status = desk::Review::Status;
+    static constexpr int patience = 60'000;
+
+    shell::MainWindow &window() { return m_studio->window(); }
+    QWidget *dialog() { return window().findChild<shell::CommandDialog *>(); }
+
+    /// What is visible, in English. Its faults fail the function at its end.
+    QString screen()
+    {
+        const QStringList texts = screenTexts(window());
+        for (const QString &text : texts) {
+            if (const QString fault = faultOfScreenText(text); !fault.isEmpty())
+                m_faults.insert(fault + u": "_s + text.left(200));
+        }
+        return withoutPseudo(texts.join(u' ')).simplified();
+    }
+
+    QAbstractButton *findButton(const char *text)
+    {
+        for (QAbstractButton *one : (dialog() ? dialog() : &window())->findChildren<QAbstractButton *>()) {
+            if (one->isVisible() && withoutPseudo(one->text()).remove(u'&') == QString::fromUtf8(text))
+                return one;
+        }
+        return nullptr;
+    }
+
+    void push(const char *text)
+    {
+        if (QTest::currentTestFailed())
+            return;
+        QTRY_VERIFY2_WITH_TIMEOUT(findButton(text) && findButton(text)->isEnabled(),
+                                  qPrintable(QString::fromUtf8(text) + u": "_s + screen()), patience);
+        screen();
+        QTest::mouseClick(findButton(text), Qt::LeftButton);
+    }
+
+    void reread()
+    {
+        Q_EMIT window().workspace()->rescanAsked();
+        QTRY_COMPARE(m_studio->session().bytes(u"csis.yaml"_s), fileBytes(m_project->path()));
+        QVERIFY(m_studio->settle());
+    }
+
+    void edit(const QByteArray &before, const QByteArray &after)
+    {
+        m_project->edit(before, after);
+        reread();
+        for (const char *view : {"view.effect", "view.problems"}) {
+            window().workspace()->action(QLatin1StringView(view))->trigger();
+            QVERIFY(m_studio->settle());
+            screen();
+        }
+    }
+
+    void await(Status status)
+    {
+        if (QTest::currentTestFailed())
+            return;
+        awaitReview(*m_studio, status);
+        QCoreApplication::processEvents();
+        screen();
+    }
+
+    void startReview()
+    {
+        activate(window());
+        QVERIFY(m_studio->settle());
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+    }
+
+    void review(Status status = Status::AwaitingApproval)
+    {
+        startReview();
+        await(status);
+    }
+
+    // It fails if the run asks a second time.
+    void approve(Status status = Status::Applied)
+    {
+        if (auto *names = control<QLineEdit>(window(), u"confirmation"_s))
+            QTest::keyClicks(names, window().runsPage()->review()->review().namesToConfirm().join(u", "_s));
+        push("Apply");
+        await(status);
+    }
+
+    void cancel()
+    {
+        push("Cancel");
+        await(Status::Cancelled);
+    }
+
+    void finishDialog(const char *confirmation)
+    {
+        push(confirmation);
+        QTRY_VERIFY2_WITH_TIMEOUT(!dialog(), qPrintable(screen()), patience);
+        reread();
+    }
+
+    void chooseFromMenu(const model::ItemRef &item, const char *text)
+    {
+        const auto find = [&] {
+            for (const shell::PaletteEntry &entry : window().workspace()->itemActions(item)) {
+                if (withoutPseudo(entry.text) == QString::fromUtf8(text))
+                    return entry.run;
+            }
+            return std::function<void()>();
+        };
+        window().workspace()->action(u"view.state"_s)->trigger();
+        QTRY_VERIFY2_WITH_TIMEOUT(find(), text, patience);
+        find()();
+    }
+
+    QStringList rowTitles()
+    {
+        QStringList titles;
+        for (const QWidget *row : window().findChildren<QWidget *>(u"change-row"_s))
+            titles.append(withoutPseudo(row->accessibleName()).section(u':', 0, 0));
+        return titles;
+    }
+
+    void picture(const char *name)
+    {
+        QTest::qWait(50);
+        keepPictures(dialog() ? dialog() : &window(), u"screens-"_s + QLatin1StringView(name));
+    }
+
+    QTemporaryDir m_folder;
+    QTranslator m_translator;
+    std::optional<SimulatedProject> m_project;
+    std::optional<Studio> m_studio;
+    QSet<QString> m_faults;
+    const model::ItemRef m_web{u"instances"_s, u"web"_s};
+    const model::ItemRef m_data{u"storages"_s, u"data"_s};
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        look::Look::instance().install(*qApp);
+        m_project.emplace(labProject());
+        const QString catalog = makePseudoCatalog(m_folder.path());
+        QVERIFY(m_translator.load(catalog) && QCoreApplication::installTranslator(&m_translator));
+        qputenv("CSIS_LANGUAGE", catalog.toUtf8());
+        m_studio.emplace().controller().setCommandLine(environment("CSIS_PROGRAM"));
+        openActive(*m_studio);
+        window().resize(1280, 800);
+        m_studio->controller().open(m_project->request.root);
+        window().runsPage()->setTarget(run::Target::Cloud);
+        reread();
+    }
+
+    void cleanup()
+    {
+        const QStringList faults = std::exchange(m_faults, {}).values();
+        for (const QString &fault : faults)
+            qInfo().noquote() << fault;
+        // After a failure, the next function can still run.
+        for (QDialog *open : window().findChildren<QDialog *>())
+            open->close();
+        if (window().runsPage()->current()->state().isActive())
+            window().workspace()->action(u"run.stop"_s)->trigger();
+        QVERIFY(QTest::qWaitFor([this] { return !window().runsPage()->current()->state().isActive(); },
+                                patience));
+        QCOMPARE(faults.size(), 0);
+    }
+
+    void cleanupTestCase()
+    {
+        m_studio.reset();
+        m_project.reset();
+    }
+
+    void withoutCredentials()
+    {
+        qputenv("AWS_SHARED_CREDENTIALS_FILE", m_folder.filePath(u"absent"_s).toUtf8());
+        review(Status::Failed);
+        qunsetenv("AWS_SHARED_CREDENTIALS_FILE");
+        SCREEN_HAS("You are not signed in to AWS, so nothing was planned.");
+        push("Sign in to AWS");
+        QTRY_VERIFY_WITH_TIMEOUT(control<QLineEdit>(window(), u"profile"_s), patience);
+    }
+
+    void anEmptyAccount()
+    {
+        SimulatedAccount().refuse(u"GetInstanceProfile"_s, u"NoSuchEntity"_s);
+        review(Status::Blocked);
+        SimulatedAccount().refuse(u"GetInstanceProfile"_s, {});
+        SCREEN_HAS("Prepare the account first");
+        picture("account");
+        QVERIFY(findButton("Prepare the account"));
+    }
+
+    void theRowsLastFromTheClickToTheResult()
+    {
+        startReview();
+        const QStringList atClick = rowTitles();
+        const bool wasDisabled = findButton("Apply") && !findButton("Apply")->isEnabled();
+        picture("click");
+        await(Status::AwaitingApproval);
+        const QString question = screen();
+        const QStringList atQuestion = rowTitles();
+        picture("first");
+        approve();
+        picture("applied");
+        QVERIFY(wasDisabled);
+        VERIFY_HAS(question, "Gate passed so far: nothing is deleted. It has yet to check web, gpu.");
+        QCOMPARE(atClick.size(), 6);
+        QCOMPARE(atQuestion, atClick);
+        QCOMPARE(rowTitles(), atClick);
+        QCOMPARE(screen().count(instanceId("web")), 1);
+        SCREEN_HAS("Applied, but not everything was checked"); // the simulation has no routes or quotas
+    }
+
+    void everydayEditsAskOnce()
+    {
+        edit("500 GiB", "600 GiB");
+        edit("packages: [git]", "packages: [git], docker: true, schedule: {days: [mon, tue, wed, thu, fri], "
+                                "start: '08:00', stop: '19:00', time_zone: Europe/Berlin}");
+        edit("id: lab", "id: lab\ntags: {CostCenter: x1}");
+        review();
+        const QString question = screen();
+        picture("edits");
+        approve();
+        VERIFY_HAS(question, "Grow Storage data");
+        VERIFY_HAS(question, "schedule: none → Mon–Fri, 08:00–19:00 (Europe/Berlin)");
+        QCOMPARE(question.count("tags.CostCenter"_L1), 1);
+        QVERIFY(!question.contains("set up Docker"_L1));
+    }
+
+    void aTypeThatWasChangedInAwsCanBeKept()
+    {
+        SimulatedAccount().set(u"aws_instance"_s, instanceId("gpu"), u"instance_type"_s, u"g5.2xlarge"_s);
+        edit("600 GiB", "610 GiB");
+        review();
+        SCREEN_HAS("machine_type: g5.2xlarge → g5.xlarge, which restarts it if it runs");
+        picture("drift");
+        push("Keep machine_type: g5.2xlarge");
+        push("Plan again");
+        QTRY_VERIFY_WITH_TIMEOUT(fileBytes(m_project->path()).contains("g5.2xlarge"), patience);
+        await(Status::AwaitingApproval);
+        QVERIFY(!screen().contains("restarts"_L1));
+        approve();
+        QCOMPARE(SimulatedAccount().named(u"aws_instance"_s, u"gpu"_s).value(u"instance_type"),
+                 u"g5.2xlarge"_s);
+    }
+
+    void aSecondQuestionOpensWithWhatIsNew()
+    {
+        edit("610 GiB", "620 GiB");
+        review();
+        SimulatedAccount().set(u"aws_instance"_s, instanceId("web"), u"instance_type"_s, u"t3.large"_s);
+        approve(Status::AwaitingApproval);
+        const QString question = screen();
+        picture("second");
+        approve();
+        VERIFY_HAS(question, "New since your approval Instance web: Update");
+        VERIFY_HAS(question, "Instance web: machine_type: t3.large → t3.micro, which restarts it if it runs");
+    }
+
+    void aRollbackAndAMoveCanBeTakenBack()
+    {
+        chooseFromMenu(m_data, "Snapshot…");
+        finishDialog("Take snapshot");
+        const QByteArray before = fileBytes(m_project->path());
+        chooseFromMenu(m_data, "Roll back…");
+        finishDialog("Request rollback");
+        SCREEN_HAS("The next apply rolls back data.");
+        picture("prepared");
+        push("Take back");
+        QTRY_COMPARE(fileBytes(m_project->path()), before);
+
+        chooseFromMenu(m_web, "Move to another zone…");
+        SCREEN_HAS("us-east-2b");
+        QTest::keyClick(control<QComboBox>(window(), u"--zone"_s), Qt::Key_Up);
+        SCREEN_HAS("us-east-2a (current)");
+        SCREEN_HAS("It is there already.");
+        picture("move");
+        QTest::keyClick(control<QComboBox>(window(), u"--zone"_s), Qt::Key_Down);
+        finishDialog("Stop and prepare the move");
+        push("Take back");
+        SCREEN_HAS("web stays in us-east-2a.");
+        QCOMPARE(m_project->validate().pending.items.size(), 0);
+        QTRY_VERIFY(!dialog() && window().workspace()->verdict()->pending.items.isEmpty());
+    }
+
+    void aRollbackWithAMove()
+    {
+        chooseFromMenu(m_data, "Roll back…");
+        finishDialog("Request rollback");
+        chooseFromMenu(m_web, "Move to another zone…");
+        finishDialog("Stop and prepare the move");
+        push("Review");
+        QTRY_VERIFY(window().runsPage()->current()->state().isActive());
+        await(Status::AwaitingApproval);
+        push("Gate details");
+        picture("rollback");
+        const QString question = screen();
+        push("Gate details");
+        approve();
+        QVERIFY2(question.contains(QRegularExpression(
+                     uR"(Roll back Storage data Its data goes back to \d+ \w+ \d+, \d\d:\d\d)"_s)),
+                 qPrintable(question));
+        VERIFY_HAS(question, "This ends the programs that use it on gpu.");
+        VERIFY_HAS(question, "Move Instance web");
+        VERIFY_HAS(question, "Its data moves with it.");
+        VERIFY_HAS(question,
+                   "Storage data: the volume is replaced. Allowed, because you requested the rollback.");
+        QCOMPARE(volumeOf("web-home").value(u"availability_zone"), u"us-east-2b"_s);
+    }
+
+    void aRestoreProposesTheInstanceOfItsOriginal()
+    {
+        const QByteArray before = fileBytes(m_project->path());
+        chooseFromMenu(m_data, "Restore a snapshot…");
+        auto *name = control<QLineEdit>(window(), u"--as"_s);
+        name->selectAll();
+        QTest::keyClicks(name, u"shared"_s);
+        SCREEN_HAS("This name is in use.");
+        QVERIFY(!findButton("Declare storage")->isEnabled());
+        QTest::keyClicks(name, u"2"_s);
+        finishDialog("Declare storage");
+        push("Attach");
+        QTRY_VERIFY(shell::mountedBy(*window().workspace()->configuration(), u"shared2"_s) ==
+                    QStringList{u"gpu"_s});
+        push("Take back");
+        QTRY_COMPARE(fileBytes(m_project->path()), before);
+    }
+
+    void theGateBlocksAReplacement()
+    {
+        edit("backup: true", "backup: true, encrypted: false");
+        review(Status::Blocked);
+        picture("blocked");
+        const QString blocked = screen();
+        const bool offersApply = findButton("Apply") != nullptr;
+        edit(", encrypted: false", "");
+        VERIFY_HAS(blocked, "Gate blocked: the plan replaces data, which you did not request.");
+        QVERIFY(!offersApply);
+    }
+
+    void theGateBlocksWiderAccess()
+    {
+        edit("name: gpu,", "name: gpu, internet: false,");
+        review();
+        approve();
+        edit(" internet: false,", "");
+        review(Status::Blocked);
+        SCREEN_HAS("Instance gpu: it would get a public address");
+        push("Allow this change: gpu (public-address)");
+        await(Status::AwaitingApproval);
+        SCREEN_HAS("Wider access to gpu is allowed.");
+        approve();
+    }
+
+    void aFailureAppearsInItsRow()
+    {
+        const QString address = u"module.instance_extra.aws_instance.this"_s;
+        SimulatedAccount().refuse(address, u"InsufficientInstanceCapacity"_s);
+        edit("instances:\n", "instances:\n  - {name: extra}\n");
+        edit("storages:\n", "storages:\n  - {name: scratch, size: 5}\n");
+        review();
+        approve(Status::Failed);
+        SimulatedAccount().refuse(address, {});
+        picture("failed");
+        const QString failed = screen();
+        const bool offersMove = findButton("Move extra to another zone") != nullptr;
+        push("Plan again");
+        await(Status::AwaitingApproval);
+        approve();
+        QCOMPARE(failed.count("AWS has no instance of that type free"_L1), 1);
+        QVERIFY(offersMove);
+    }
+
+    void aRenameADeletionAndANewStorageOfThatName()
+    {
+        edit("name: scratch", "name: spare");
+        review(Status::Blocked);
+        push("Treat as a rename");
+        await(Status::AwaitingApproval);
+        SCREEN_HAS("Rename Storage spare");
+        approve();
+
+        edit("  - {name: spare, size: 5}\n", "");
+        review(Status::Blocked);
+        push("Delete it");
+        finishDialog("Edit the project");
+        review();
+        SCREEN_HAS("Gate passed: deletes only spare, which you requested.");
+        push("Gate details");
+        SCREEN_HAS("Storage spare: the volume is deleted. Allowed, because you removed it from the project.");
+        push("Gate details");
+        approve();
+
+        edit("storages:\n", "storages:\n  - {name: spare, size: 5}\n");
+        review(Status::Blocked);
+        QVERIFY(findButton("Restore it from the snapshot"));
+        push("Create it without the data");
+        await(Status::AwaitingApproval);
+        approve();
+    }
+
+    void aStoppedInstanceFinishesAfterItsStart()
+    {
+        chooseFromMenu(m_web, "Stop…");
+        finishDialog("Stop");
+        QTRY_VERIFY_WITH_TIMEOUT(!window().workspace()->live()->isBusy(), patience);
+        edit("admin: true", "admin: false");
+        review();
+        SCREEN_HAS("When web starts: owner loses sudo on web.");
+        approve();
+        picture("stopped");
+        SCREEN_HAS("Applied, but not everything is in effect");
+        push("Start web");
+        finishDialog("Start");
+        review();
+        approve();
+        QCOMPARE(m_project->validate().pending.items.size(), 0);
+    }
+
+    void aFailedUnmountLeadsToItsLog()
+    {
+        SimulatedAccount().refuse(u"commands to gpu"_s, u"Refused"_s);
+        edit("[data, shared]", "[shared ]");
+        review();
+        approve(Status::Failed);
+        SimulatedAccount().refuse(u"commands to gpu"_s, {});
+        picture("unmount");
+        const QString failed = screen();
+        push("Show the log");
+        const bool showsLog = window().runsPage()->view()->tree()->isVisible();
+        edit("[shared ]", "[data, shared]");
+        VERIFY_HAS(failed, "data could not be unmounted from gpu");
+        QVERIFY(showsLog);
+    }
+
+    void errorsOfTheProjectOfferTheirRemedies()
+    {
+        const QList<std::array<const char *, 3>> edits{
+            {"id: lab", "id: other", "Rename the project"},
+            {"name: extra", "name: extra, userdata: date", "Replace extra"}};
+        for (const auto &[before, after, remedy] : edits) {
+            edit(before, after);
+            startReview();
+            push(remedy);
+            QTRY_VERIFY(dialog());
+            finishDialog("Cancel");
+            edit(after, before);
+        }
+    }
+
+    void aProtectedStorageStays()
+    {
+        edit("spare, size: 5", "spare, protect: true, size: 5");
+        review();
+        approve();
+        edit("spare, protect: true", "spare, state: destroyed");
+        review(Status::Blocked);
+        const QString blocked = screen();
+        edit("spare, state: destroyed", "spare, protect: true");
+        VERIFY_HAS(blocked, "is protected, and this run would destroy it.");
+    }
+
+    void theLeftoverOfAKilledApplyIsNotDuplicated()
+    {
+        const QJsonObject tags{{u"Name"_s, u"twin"_s}, {u"csis_config"_s, u"lab"_s}};
+        SimulatedAccount().put(u"aws_ebs_volume"_s, u"vol-0123"_s,
+                               {{u"id"_s, u"vol-0123"_s}, {u"size"_s, 5}, {u"tags"_s, tags}});
+        edit("storages:\n", "storages:\n  - {name: twin}\n");
+        review(Status::Blocked);
+        const bool offersToKeep = findButton("Keep vol-0123") != nullptr;
+        edit("  - {name: twin}\n", "");
+        SimulatedAccount().put(u"aws_ebs_volume"_s, u"vol-0123"_s, {});
+        QVERIFY(offersToKeep);
+    }
+
+    void aTerminatedInstanceIsLaunchedAgain()
+    {
+        SimulatedAccount().put(u"aws_instance"_s, instanceId("extra"), {});
+        review(Status::Failed);
+        push("Replace extra");
+        finishDialog("Mark for replacement");
+        QTRY_COMPARE(window().workspace()->verdict()->count(Severity::Error), 0);
+        review();
+        SCREEN_HAS("Create Instance extra");
+        QVERIFY(!screen().contains("after a snapshot"_L1));
+        cancel();
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(ScreensTest)
+#include "tst_screens.moc"
