@@ -3124,6 +3124,10 @@
         <source>Finishing…</source>
         <translation>Fast fertig…</translation>
     </message>
+    <message>
+        <source>its root volume</source>
+        <translation>ihrem Root-Volume</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::ChangeSummary</name>

@@ -28,6 +28,10 @@ bool hasExpectedValues(const ItemChanges &planned, const ExpectedItem &expected)
             change.action != ReviewAction::Destroy) // its plan could not be read
             return false;
         for (const gate::Attribute &attribute : change.attributes) {
+            // An instance's zone follows from its subnet, so no plan knows it.
+            if (attribute.unknown && change.type == "aws_instance"_L1 &&
+                attribute.path == "availability_zone"_L1)
+                continue;
             if (const SettingChange *shown = expected.setting(keyOfAttribute(change, attribute.path));
                 shown && shown->after != attribute.after)
                 return false;

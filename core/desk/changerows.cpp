@@ -256,6 +256,9 @@ bool ChangeRows::addUnlistedSetting(ChangeRow &row, const ResourceChange &resour
         if (resource.action != ReviewAction::Update || change.key.isEmpty())
             return false;
     }
+    if (!isKey && std::ranges::contains(resource.attributes, u"root_block_device[0]."_s.append(change.key),
+                                        &gate::Attribute::path))
+        change.owner = tr("its root volume");
     if (const ChangeLine line = RowText::line(change); !row.lines.contains(line))
         row.lines.append(line);
     if (isKey && hasDrifted(m_review, resource, change))

@@ -215,6 +215,7 @@ class NoCapacity(Managed):
         self.cli("bootstrap", "--yes")
         with self.refusing("vCPU quota"):  # it ends as a lack of capacity does, without a minute of retries
             self.cli("apply", "--yes", code=1)
+        self.assertIn("us-east-2b\n", self.cli("move", "web", "--list-zones").stdout)
         self.assertIn("is not a zone of", self.cli("move", "web", "--zone", "b", code=1).text)
         self.assertIn("Not approved", self.cli("move", "web", "--zone", "us-east-2b", answers="n\n", code=1).text)
         self.cli("move", "web", "--zone", "us-east-2b", "--yes")

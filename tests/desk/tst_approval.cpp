@@ -133,6 +133,30 @@ private Q_SLOTS:
         QCOMPARE(review.access, QStringList{u"owner gains sudo on web."_s});
     }
 
+    void aMoveIsCoveredAlthoughItsPlanLacksTheZone()
+    {
+        const events::PendingItem move{
+            .root = u"machines"_s,
+            .kind = u"instances"_s,
+            .name = u"web"_s,
+            .action = events::PendingItem::Action::Replace,
+            .settings = {{u"availability_zone"_s, u"us-east-1a"_s, u"us-east-1b"_s}}};
+        const auto isCovered = [&](const QString &zone) {
+            const desk::ResourceChange instance{
+                .address = u"module.instance_web.aws_instance.this"_s,
+                .action = desk::ReviewAction::Replace,
+                .attributes = {{.path = u"availability_zone"_s, .after = zone, .unknown = zone.isEmpty()}},
+                .type = u"aws_instance"_s};
+            return desk::isExpected({move}, {.item = move.ref(),
+                                             .root = move.root,
+                                             .action = instance.action,
+                                             .resources = {instance},
+                                             .destroysData = true});
+        };
+        QVERIFY(isCovered({}));
+        QVERIFY(!isCovered(u"us-east-1c"_s));
+    }
+
     void aRowNamesWhatOnlyThePlanHas()
     {
         using enum gate::Attribute::Kind;
