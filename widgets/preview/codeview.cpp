@@ -230,9 +230,11 @@ void CodeView::setMarks(QList<LineMark> marks, bool whole)
     m_gutter->update();
 }
 
-void CodeView::setLineNumbers(const QList<int> &numbers)
+void CodeView::setLineNumbers(const QList<int> &numbers, const QString &signs)
 {
     m_numbers = numbers;
+    m_signs = signs;
+    setViewportMargins(gutterWidth(), 0, 0, 0);
     m_gutter->update();
 }
 
@@ -256,8 +258,8 @@ void CodeView::showMarked()
 {
     m_showWhenFilled = false;
     const QTextBlock block = document()->findBlockByNumber(m_first);
-    if (block.isValid() && !(block.isVisible() && viewport()->rect().intersects(blockBoundingGeometry(block).translated(contentOffset()).toRect())))
-        verticalScrollBar()->setValue(std::max(0, m_first - 3));
+    if (block.isValid() && !(block.isVisible() && viewport()->rect().contains(0, cursorRect(QTextCursor(block)).center().y())))
+        verticalScrollBar()->setValue(document()->findBlockByNumber(std::max(0, m_first - 3)).firstLineNumber());
 }
 
 void CodeView::setStale(bool stale)
@@ -348,10 +350,15 @@ void CodeView::scrollContentsBy(int dx, int dy)
     colourVisible();
 }
 
+int CodeView::signWidth() const
+{
+    return m_signs.isEmpty() ? 0 : fontMetrics().horizontalAdvance(u'0') + 2;
+}
+
 int CodeView::gutterWidth() const
 {
-    const int digits = int(QString::number(std::max(blockCount(), 99)).size());
-    return digits * fontMetrics().horizontalAdvance(u'0') + look::spaceSmall + look::space;
+    const int digits = int(QString::number(std::max({blockCount(), m_numbers.value(m_numbers.size() - 1), 99})).size());
+    return digits * fontMetrics().horizontalAdvance(u'0') + signWidth() + look::spaceSmall + look::space;
 }
 
 void CodeView::paintGutter(QPaintEvent *event)
@@ -376,8 +383,10 @@ void CodeView::paintGutter(QPaintEvent *event)
         }
         painter.setPen(line >= m_first && line <= m_last ? palette().color(QPalette::Text) : theme.colour(look::Role::Muted));
         const int number = m_numbers.isEmpty() ? line + 1 : m_numbers.value(line);
+        const QRectF row(0, top, m_gutter->width() - look::space, height);
         if (number > 0)
-            painter.drawText(QRectF(0, top, m_gutter->width() - look::space, height), Qt::AlignRight | Qt::AlignVCenter, QString::number(number));
+            painter.drawText(row.adjusted(0, 0, -signWidth(), 0), Qt::AlignRight | Qt::AlignTop, QString::number(number));
+        painter.drawText(row, Qt::AlignRight | Qt::AlignTop, m_signs.mid(line, 1));
         top += height;
         block = block.next();
     }

@@ -39,7 +39,8 @@ public:
     /// `whole`: the ground of the lines is coloured too, not just the gutter.
     void setMarks(QList<LineMark> marks, bool whole = false);
     /// Other numbers than the rows' own, 0 for none; an empty list goes back to them.
-    void setLineNumbers(const QList<int> &numbers);
+    /// `signs` has a character for each row, which follows its number.
+    void setLineNumbers(const QList<int> &numbers, const QString &signs = {});
     const QList<LineMark> &marks() const { return m_marks; }
     /// Marks the lines from `first` to `last` and brings them into view; -1 marks none.
     void setMarked(int first, int last, bool show);
@@ -57,6 +58,7 @@ Q_SIGNALS:
     void lineChosen(int line);
 
 protected:
+    QWidget *gutter() const { return m_gutter; }
     void paintEvent(QPaintEvent *event) override;
     void scrollContentsBy(int dx, int dy) override;
     void resizeEvent(QResizeEvent *event) override;
@@ -74,12 +76,14 @@ private:
     void showMarked();
     void colourVisible();
     int lastVisible() const;
+    int signWidth() const;
 
     QWidget *m_gutter;
     std::unique_ptr<editor::Highlighter> m_highlighter;
     QList<LineMark> m_marks;
     bool m_whole = false;
     QList<int> m_numbers;
+    QString m_signs;
     QString m_path;
     QByteArray m_code;
     qsizetype m_filled = 0; ///< bytes of m_code that stand in the document; whole lines

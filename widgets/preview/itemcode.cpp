@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -37,7 +38,69 @@ LineRange linesWith(const QStringList &lines, const LineRange &within, const QSt
     return found;
 }
 
+struct FoldText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::preview::FoldText)
+};
+
+LineRange runFrom(const QStringList &lines, int first, const QRegularExpression &following)
+{
+    int last = first;
+    while (last + 1 < lines.size() && lines[last + 1].contains(following))
+        ++last;
+    return {first, last};
+}
+
+// The fold that starts at a line of formatted HCL. It has no lines if there is none.
+Fold foldAt(const QStringList &lines, int line)
+{
+    static const QRegularExpression comment(uR"(\A#)"_s);
+    static const QRegularExpression argument(uR"(\A  (user_data|user_data_base64|ebs_volumes) += )"_s);
+    static const QRegularExpression insideArgument(uR"(\A  [ })\]])"_s);
+    // The user's own packages have "-" as their source.
+    static const QRegularExpression builtIn(
+        uR"(\A    "(accounts \d|mounts \d|group |owner |package \S+ (?!-")))"_s);
+    if (line == 0 && lines[line].contains(comment))
+        return {u"#"_s, runFrom(lines, line, comment), u"# "_s, u"…"_s};
+    if (const QRegularExpressionMatch name = argument.match(lines[line]); name.hasMatch()) {
+        const LineRange all = runFrom(lines, line, insideArgument);
+        return {name.captured(1), all, name.captured(), FoldText::tr("… %1 lines").arg(all.last - line + 1)};
+    }
+    if (!lines[line].contains(builtIn))
+        return {};
+    const LineRange all = runFrom(lines, line, builtIn);
+    return {lines[line], all, u"    "_s, FoldText::tr("… %1 built-in entries").arg(all.last - line + 1)};
+}
+
 } // namespace
+
+bool isLaunchScript(const QString &path)
+{
+    return path.endsWith(".sh.tftpl"_L1);
+}
+
+QList<Fold> boilerplateIn(const PreviewFile &file)
+{
+    if (isLaunchScript(file.path)) {
+        for (const terraform::PlacedSpan span : file.provenance) {
+            if (span.key == "userdata"_L1 && span.first > 2)
+                return {{span.key,
+                         {1, span.first - 1},
+                         u"# "_s,
+                         FoldText::tr("… %1 lines that set up the instance").arg(span.first - 1)}};
+        }
+        return {};
+    }
+    QList<Fold> folds;
+    const QStringList lines = QString::fromUtf8(file.bytes).split(u'\n');
+    for (int line = 0; line < lines.size(); ++line) {
+        if (const Fold fold = foldAt(lines, line); fold.lines.last > line) {
+            folds.append(fold);
+            line = fold.lines.last;
+        }
+    }
+    return folds;
+}
 
 const PreviewFile *fileOfItem(const Comparison &files, const model::Item &item, const QString &key,
                               const QString &shown)
@@ -52,18 +115,24 @@ const PreviewFile *fileOfItem(const Comparison &files, const model::Item &item, 
         return found == files.files.end() ? nullptr : &*found;
     };
     const model::ItemRef ref = item.ref();
+    const auto isMadeBy = [&](const PreviewFile &file, const QString &wanted) {
+        return std::ranges::any_of(
+            file.provenance, [&](const terraform::PlacedSpan &span) { return comesFrom(span, ref, wanted); });
+    };
+    if (key == "userdata"_L1) {
+        for (const PreviewFile &file : files.files) {
+            if (isLaunchScript(file.path) && isMadeBy(file, key))
+                return &file;
+        }
+    }
     if (item.kind == aws::instancesKind || item.kind == aws::storagesKind)
         return find(
             [header = moduleHeader(ref)](const PreviewFile &file) { return file.bytes.contains(header); });
     // A user can decide a line by being left out of it.
     const QByteArray name = item.kind == "users"_L1 ? item.name.toUtf8() : QByteArray();
     for (const QString &wanted : {key, QString()}) {
-        if (const PreviewFile *found = find([&](const PreviewFile &file) {
-                return std::ranges::any_of(
-                           file.provenance,
-                           [&](const terraform::PlacedSpan &span) { return comesFrom(span, ref, wanted); }) &&
-                       file.bytes.contains(name);
-            }))
+        if (const PreviewFile *found = find(
+                [&](const PreviewFile &file) { return isMadeBy(file, wanted) && file.bytes.contains(name); }))
             return found;
     }
     return nullptr;
@@ -89,8 +158,9 @@ LineRange linesOfKey(const PreviewFile &file, const model::ItemRef &item, const 
             continue;
         const LineRange whole{span.first, span.last};
         const LineRange named = linesWith(lines, whole, words);
-        const std::tuple rank(lines.value(span.last).startsWith(u'#'), named.isEmpty(),
-                              span.last - span.first);
+        const std::tuple rank(lines.value(span.last).startsWith(u'#') ||
+                                  lines.value(span.first).startsWith("  user_data"_L1),
+                              named.isEmpty(), span.last - span.first);
         if (best.isEmpty() || rank < bestRank) {
             best = named.isEmpty() ? whole : named;
             bestRank = rank;

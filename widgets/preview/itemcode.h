@@ -15,10 +15,28 @@ struct LineRange
     int last = -1;
 
     bool isEmpty() const { return first < 0; }
+    bool contains(int line) const { return first <= line && line <= last; }
+    bool operator==(const LineRange &) const = default;
 };
 
-/// The file with the module call of an instance or a storage. For other items, it is a file that `key` or
-/// else the item affects, and `shown` if that is one. Null if there is none.
+/// Lines that can be shown as one.
+struct Fold
+{
+    QString id; ///< stays the same while the file is edited
+    LineRange lines;
+    QString start; ///< the part of the first line that stays visible
+    QString summary;
+
+    bool operator==(const Fold &) const = default;
+};
+
+/// The parts of a module call or a launch script that every project has, and that the user did not write.
+QList<Fold> boilerplateIn(const PreviewFile &file);
+bool isLaunchScript(const QString &path);
+
+/// The file with the module call of an instance or a storage, or the launch script for `userdata`. For other
+/// items, it is a file that `key` or else the item affects, and `shown` if that is one. Null if there is
+/// none.
 const PreviewFile *fileOfItem(const Comparison &files, const model::Item &item, const QString &key,
                               const QString &shown);
 
