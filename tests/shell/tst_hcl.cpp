@@ -11,6 +11,8 @@
 #include "widgets/editor/yamleditor.h"
 #include "workers/live/examples.h"
 
+#include <QClipboard>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTextBlock>
 #include <ranges>
@@ -28,7 +30,7 @@ class TestHcl : public QObject
     {
         return studio.window().tabs()->currentView()->editor();
     }
-    static preview::CodeView *hclOf(Studio &studio) { return studio.window().editPage()->hcl()->code(); }
+    static preview::ListingView *hclOf(Studio &studio) { return studio.window().editPage()->hcl()->code(); }
     static QTextBlock markedLine(Studio &studio)
     {
         return hclOf(studio)->document()->findBlockByNumber(hclOf(studio)->markedFirst());
@@ -48,6 +50,44 @@ class TestHcl : public QObject
             lines += mark.cursor.block().text().simplified() + u' ' +
                      editor::markTooltip(*text, mark.cursor.blockNumber());
         return lines;
+    }
+
+    static QString changedRows(Studio &studio)
+    {
+        using enum preview::LineMark;
+        QStringList rows;
+        for (const preview::CodeRow &row : hclOf(studio)->rows()) {
+            if (row.mark != None)
+                rows.append((row.mark == Added     ? u'+'
+                             : row.mark == Removed ? u'-'
+                                                   : u'~') +
+                            row.text.simplified());
+        }
+        return rows.join(u' ');
+    }
+
+    static void replace(Studio &studio, const QString &before, const QString &after)
+    {
+        putCursor(studio, before);
+        yamlOf(studio)->insertPlainText(after);
+        QVERIFY(studio.settle());
+    }
+
+    static QString copied(Studio &studio)
+    {
+        QTest::keyClick(hclOf(studio), Qt::Key_C, Qt::ControlModifier);
+        return QGuiApplication::clipboard()->text();
+    }
+
+    static void checkCopyOfAll(Studio &studio)
+    {
+        QTest::keyClick(hclOf(studio), Qt::Key_A, Qt::ControlModifier);
+        QCOMPARE(copied(studio).toUtf8(), studio.window()
+                                              .workspace()
+                                              ->views()
+                                              ->preview->file(studio.window().editPage()->hcl()->path())
+                                              ->bytes);
+        hclOf(studio)->moveCursor(QTextCursor::Start);
     }
 
 private Q_SLOTS:
@@ -92,7 +132,7 @@ private Q_SLOTS:
             QTRY_VERIFY2(hclOf(studio)->viewport()->rect().contains(
                              hclOf(studio)->cursorRect(QTextCursor(markedLine(studio))).center()),
                          qPrintable(item.name));
-            const int line = hclOf(studio)->markedFirst();
+            const int line = hclOf(studio)->rows().at(hclOf(studio)->markedFirst()).lines.first;
             QVERIFY2(std::ranges::any_of(views->preview->file(panel->path())->provenance,
                                          [&](const terraform::PlacedSpan &span) {
                                              return span.item == item && span.first <= line &&
@@ -147,42 +187,114 @@ private Q_SLOTS:
         }
     }
 
+    void boilerplateIsFoldedAndLongLinesWrap()
+    {
+        Studio studio(u"lab"_s);
+        openActive(studio);
+        putCursor(studio, u"name: web"_s);
+        preview::ListingView *hcl = hclOf(studio);
+        const auto shows = [hcl](const char *text) {
+            return hcl->toPlainText().contains(QLatin1StringView(text));
+        };
+        for (const char *hidden :
+             {"Module call", "sft_enrollment_token", "device_name", "accounts 1", "psmisc"})
+            QVERIFY2(!shows(hidden), hidden);
+        QVERIFY(shows("package git") && shows("user owner"));
+        QCOMPARE(hcl->horizontalScrollBar()->maximum(), 0);
+        checkCopyOfAll(studio);
+
+        QVERIFY(hcl->find(u"vpc_security_group_ids"_s));
+        QCOMPARE_GT(hcl->textCursor().block().lineCount(), 1);
+        QVERIFY(hcl->find(u"storage_shared"_s));
+        QCOMPARE(copied(studio), u"storage_shared");
+
+        QVERIFY(hcl->find(u"user_data"_s));
+        QTest::mouseClick(hcl->viewport(), Qt::LeftButton, {}, hcl->cursorRect().center() + QPoint(40, 0));
+        QVERIFY(shows("sft_enrollment_token"));
+        QTest::keyClick(hcl, Qt::Key_Space);
+        QVERIFY(!shows("sft_enrollment_token"));
+
+        putCursor(studio, u"[data, shared]"_s);
+        QVERIFY(shows("device_name") && !shows("sft_enrollment_token"));
+        putCursor(studio, u"idle_stop"_s);
+        QVERIFY(!shows("device_name"));
+    }
+
+    void userdataLeadsToTheScript()
+    {
+        Studio studio(u"lab"_s);
+        openActive(studio);
+        replace(studio, u"[git]"_s, u"[git]\n    userdata: |\n      echo one\n      touch /tmp/two"_s);
+        const shell::HclPanel *panel = studio.window().editPage()->hcl();
+        CSIS_SHOWS(*panel, u"echo one touch /tmp/two"_s);
+        QVERIFY(!visibleText(*panel).contains(u"hostnamectl"_s));
+        checkCopyOfAll(studio);
+        keepPictures(&studio.window(), u"hcl-script"_s);
+        putCursor(studio, u"t3.small"_s);
+        CSIS_SHOWS(*panel, u"instance_web"_s);
+    }
+
+    void theItemStaysWhileALineIsTyped()
+    {
+        Studio studio(u"lab"_s);
+        openActive(studio);
+        putCursor(studio, u"storages: [shared]"_s);
+        press(*yamlOf(studio), Qt::Key_End);
+        for (const char key : QByteArray("\rprotect: true")) {
+            QTest::keyClick(yamlOf(studio), key);
+            QVERIFY(studio.settle());
+            QVERIFY2(visibleText(*studio.window().editPage()->hcl()).contains(u"instance_web"_s),
+                     qPrintable(yamlOf(studio)->textCursor().block().text()));
+        }
+        QTest::keyClicks(yamlOf(studio), u": :"_s);
+        CSIS_SHOWS(*studio.window().editPage()->hcl(), u"last valid HCL"_s);
+    }
+
     void changesAreMarkedAndReverted()
     {
         const QByteArray applied =
             fileBytes(sourceDir() + u"/examples/lab/csis.yaml"_s).replace("us-east-1", "us-east-2");
         const SimulatedProject project(applied);
         CSIS_ENDS_WITH(project.apply(), 0);
+        project.edit("t3.small", "t3.nano");
+        project.edit("[git]", "[jq]");
         Studio studio;
         studio.playScript({});
         openActive(studio);
         studio.controller().open(project.request.root);
         studio.window().runsPage()->setTarget(run::Target::Cloud);
         QVERIFY(studio.settle());
-        // The text before and after, a part of the marked HCL, and of its tooltip.
+        // This window has never seen the applied text.
+        putCursor(studio, u"t3.nano"_s);
+        QTRY_COMPARE(
+            changedRows(studio),
+            uR"(-instance_type = "t3.small" +instance_type = "t3.nano" -"package git -", +"package jq -",)"_s);
+        keepPictures(&studio.window(), u"hcl-changed"_s);
+        replace(studio, u"t3.nano"_s, u"t3.small"_s);
+        replace(studio, u"[jq]"_s, u"[git]"_s);
+
+        // The text before and after, a part of the marked HCL, and of the YAML's tooltip.
         const QList<QStringList> edits{
-            {u"t3.small"_s, u"t3.micro"_s, u"instance_type"_s, u"t3.small → t3.micro"_s},
-            {u"size: 100"_s, u"size: 200"_s, u"size = 200"_s, u"100 → 200"_s},
-            {u"backup: true"_s, u"backup: false"_s, u"module"_s, u"true → false"_s},
+            {u"t3.small"_s, u"t3.micro"_s, uR"(-instance_type = "t3.small" +instance_type = "t3.micro")"_s,
+             u"t3.small → t3.micro"_s},
+            {u"size: 100"_s, u"size: 200"_s, u"-size = 100 +size = 200"_s, u"100 → 200"_s},
+            {u"backup: true"_s, u"backup: false"_s, u"-backup = {"_s, u"true → false"_s},
             {u"[git]"_s, u"[git, vim]"_s, u"vim"_s, u"[git] → "_s},
-            {u"[shared]"_s, u"[shared, scratch]"_s, u"scratch"_s, u"[shared] → "_s},
-            {u"admin: true"_s, u"admin: false"_s, u"user owner"_s, u"true → false"_s},
+            {u"[shared]"_s, u"[shared, scratch]"_s, u"~user_data"_s, u"[shared] → "_s},
+            {u"admin: true"_s, u"admin: false"_s, u"-\"user owner"_s, u"true → false"_s},
             {u"[git]"_s, u"[git]\n    idle_stop: 2h"_s, u"idle"_s, u"none → "_s},
         };
         for (const QStringList &edit : edits) {
-            putCursor(studio, edit[0]);
-            yamlOf(studio)->insertPlainText(edit[1]);
-            QVERIFY(studio.settle());
-            const QString hcl = changedLines(hclOf(studio));
-            QVERIFY2(hcl.section(u"<p>"_s, 0, 0).contains(edit[2]) && hcl.contains(edit[3]),
-                     qPrintable(edit[1] + hcl));
+            replace(studio, edit[0], edit[1]);
+            QVERIFY2(changedRows(studio).contains(edit[2]), qPrintable(edit[1] + changedRows(studio)));
+            checkCopyOfAll(studio);
             QVERIFY2(changedLines(yamlOf(studio)).contains(edit[3]), qPrintable(edit[1]));
             click(studio.window(), u"Revert"_s);
             QTRY_VERIFY2(
                 studio.session().bytes(u"csis.yaml"_s) == applied,
                 qPrintable(studio.window().workspace()->messages()->text() + yamlOf(studio)->toPlainText()));
             QVERIFY(studio.settle());
-            QCOMPARE(changedLines(yamlOf(studio)) + changedLines(hclOf(studio)), QString());
+            QCOMPARE(changedLines(yamlOf(studio)) + changedRows(studio), QString());
             QVERIFY(button(studio.window(), u"Review"_s)->isEnabled());
         }
 
@@ -192,6 +304,13 @@ private Q_SLOTS:
             actions.append(entry.text);
         QVERIFY(actions.contains(u"Stop…"_s) && actions.contains(u"Connect…"_s) &&
                 actions.contains(u"Delete…"_s));
+
+        click(studio.window(), u"Save"_s);
+        QTRY_COMPARE(fileBytes(project.path()), applied);
+        CSIS_ENDS_WITH(project.command("move web --zone us-east-2b --yes"), 0);
+        QTRY_VERIFY(yamlOf(studio)->toPlainText().contains(u"us-east-2b"_s));
+        putCursor(studio, u"t3.small"_s);
+        CSIS_SHOWS(*studio.window().editPage()->hcl(), u"replaces this instance · availability_zone"_s);
     }
 };
 

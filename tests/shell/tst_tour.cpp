@@ -236,8 +236,7 @@ private Q_SLOTS:
         changeWord(u"t3."_s, u"small"_s, u"large"_s);
         press(window(), Qt::Key_Escape);
         const shell::HclPanel *hcl = window().editPage()->hcl();
-        QCOMPARE(hcl->code()->extraSelections().value(0).cursor.block().text().simplified(),
-                 uR"(instance_type = "t3.large")"_s);
+        CSIS_SHOWS(*hcl, uR"(instance_type = "t3.small" instance_type = "t3.large")"_s);
         QCOMPARE(editor()->extraSelections().value(0).cursor.block().text(), currentLine());
         CSIS_SHOWS(*hcl, u"/month → $"_s);
         screenshot(u"edit"_s);

@@ -5,7 +5,7 @@
 #include "core/cost/costtext.h"
 #include "core/model/singlefile.h"
 #include "core/review/rowtext.h"
-#include "widgets/editor/linemarks.h"
+#include "widgets/editpage/appliedcode.h"
 #include "widgets/editpage/changemarks.h"
 #include "widgets/preview/previewmodel.h"
 
@@ -18,12 +18,14 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-HclPanel::HclPanel(Workspace *workspace) : m_workspace(workspace)
+HclPanel::HclPanel(Workspace *workspace) : m_workspace(workspace), m_applied(new AppliedCode(workspace, this))
 {
     for (QLabel *label : {m_title, m_cost, m_note, m_reason})
         label->setTextFormat(Qt::PlainText);
     m_title->setFont(look::Look::heading(font()));
     m_note->setForegroundRole(QPalette::PlaceholderText);
+    m_note->setWordWrap(true);
+    m_note->setMinimumSize(1, 2 * fontMetrics().lineSpacing()); // so that most notes do not move the code
     m_reason->setObjectName(u"no-hcl"_s);
     m_reason->setWordWrap(true);
     m_reason->setAlignment(Qt::AlignCenter);
@@ -42,42 +44,63 @@ HclPanel::HclPanel(Workspace *workspace) : m_workspace(workspace)
     layout->setSpacing(0);
     for (const auto &[left, right] : {std::pair<QWidget *, QWidget *>(m_title, m_cost), {m_note, revert}}) {
         auto *row = new QHBoxLayout;
-        row->setContentsMargins(look::space, 0, look::spaceSmall, 0);
+        row->setContentsMargins(look::space, 0, look::spaceSmall, 2);
         row->addWidget(left, 1);
         row->addWidget(right);
         layout->addLayout(row);
     }
     layout->addWidget(m_stack, 1);
     setFocusProxy(m_code);
-    connect(m_code, &preview::CodeView::lineChosen, this, &HclPanel::showSource);
-    connect(m_code, &QPlainTextEdit::blockCountChanged, this, &HclPanel::markChanges,
-            Qt::QueuedConnection); // a long file comes in parts
-    connect(&look::Look::instance(), &look::Look::changed, this, &HclPanel::refresh);
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(std::chrono::seconds(1));
+    connect(&m_pause, &QTimer::timeout, this, &HclPanel::showStale);
+    connect(m_code, &preview::ListingView::fileLineChosen, this, &HclPanel::showSource);
+    connect(m_applied, &AppliedCode::found, this, &HclPanel::refresh);
+    connect(workspace, &Workspace::projectChanged, this, [this] { m_item = {}; });
 }
 
 void HclPanel::refresh()
 {
     const auto project = m_workspace->configuration();
-    const Selection *selection = m_workspace->selection();
-    const model::Item *item = project ? project->item(selection->item()) : nullptr;
-    const preview::ComparisonPtr files = m_workspace->views() ? m_workspace->views()->preview : nullptr;
+    // Until a new line is validated, the cursor can seem to be in the next item.
+    const bool isSettled = m_workspace->isCurrent() && !m_workspace->tabs()->isUntold();
+    if (const Selection *selection = m_workspace->selection();
+        isSettled && !selection->item().name.isEmpty()) {
+        m_item = selection->item();
+        m_key = selection->key();
+    }
+    const model::Item *item = project ? project->item(m_item) : nullptr;
+    const preview::ComparisonPtr files =
+        project && m_applied->views() ? m_applied->views()->preview : nullptr;
     const bool isStale = files && !m_workspace->verdict()->emitted;
     // A half-typed line can hide its item for a moment.
     if (item || !isStale) {
         const preview::PreviewFile *file =
-            item && files ? preview::fileOfItem(*files, *item, selection->key(), path()) : nullptr;
+            item && files ? preview::fileOfItem(*files, *item, m_key, path()) : nullptr;
         m_file = file ? *file : preview::PreviewFile();
-        m_code->setCode(path(), m_file.bytes);
         m_reason->setText(file ? QString() : reasonForNoCode(item));
         m_stack->setCurrentIndex(file ? 1 : 0);
-        const preview::LineRange lines = file ? linesOf(*item, selection->key()) : preview::LineRange();
-        m_code->setMarked(lines.first, lines.last, lines.first != m_code->markedFirst());
         showHeader(item);
-        markChanges();
+        preview::Listing listing{path(), m_file.bytes, {}, {}, preview::boilerplateIn(m_file)};
+        addChanges(listing);
+        m_code->setListing(listing, file ? linesOf(*item, m_key) : preview::LineRange());
     }
-    m_code->setStale(isStale);
-    if (isStale)
-        m_note->setText(tr("The YAML has errors. This is the last valid HCL."));
+    if (!isStale) {
+        m_pause.stop();
+        m_isDimmed = false;
+        m_code->setStale(false);
+    } else if (m_isDimmed) {
+        showStale();
+    } else {
+        m_pause.start();
+    }
+}
+
+void HclPanel::showStale()
+{
+    m_isDimmed = true;
+    m_code->setStale(true);
+    m_note->setText(tr("The YAML has errors. This is the last valid HCL."));
 }
 
 void HclPanel::showHeader(const model::Item *item)
@@ -89,20 +112,39 @@ void HclPanel::showHeader(const model::Item *item)
         return;
     m_title->setText(item->displayName);
     m_title->setToolTip(Qt::convertFromPlainText(path()));
-    if (const cost::ItemCost *now = m_workspace->views()->cost.find(item->ref())) {
-        const cost::ItemCost *applied = m_workspace->views()->appliedCost.find(item->ref());
+    const ViewsPtr views = m_applied->views() ? m_applied->views() : m_workspace->views();
+    if (const cost::ItemCost *now = views->cost.find(item->ref())) {
+        const cost::ItemCost *applied = views->appliedCost.find(item->ref());
         const QString amount = cost::CostText::amount(*now);
         const QString before = applied ? cost::CostText::amount(*applied) : amount;
         m_cost->setText(before == amount ? amount : before + u" → "_s + amount);
         m_cost->setToolTip(Qt::convertFromPlainText(cost::CostText::details(*now).join(u'\n')));
     }
-    if (const review::Pending *pending = m_workspace->verdict()->pending.find(item->ref())) {
-        const QString whole = review::RowText::describe(*pending, u" · "_s);
-        m_note->setText(pending->settings.isEmpty() ? whole : review::RowText::texts(*pending).join(u"; "_s));
-        m_note->setToolTip(Qt::convertFromPlainText(whole, Qt::WhiteSpaceNormal));
+    const review::Pending *pending = m_applied->pending().find(item->ref());
+    if (preview::isLaunchScript(path()) && !(pending && pending->isDeleted())) {
+        m_note->setText(tr("Its launch script, which runs once as root at the first boot"));
+    } else if (pending) {
+        const int room = std::max(m_note->width(), width() / 2) * 5 / 2; // three lines at most
+        m_note->setText(m_note->fontMetrics().elidedText(headline(*pending), Qt::ElideRight, room));
+        m_note->setToolTip(
+            Qt::convertFromPlainText(review::RowText::describe(*pending), Qt::WhiteSpaceNormal));
     } else if (!path().isEmpty() && preview::moduleCallIn(m_file, item->ref()).isEmpty()) {
         m_note->setText(tr("Its part of %1").arg(preview::shortFileName(path())));
     }
+}
+
+// The most serious consequence comes first, because the end may not fit.
+QString HclPanel::headline(const review::Pending &pending) const
+{
+    if (pending.settings.isEmpty() || pending.action == review::Pending::Action::Create)
+        return review::RowText::describe(pending, u" · "_s);
+    review::Pending sorted = pending;
+    std::ranges::stable_sort(sorted.settings, std::greater(), &SettingChange::consequence);
+    QStringList texts = review::RowText::texts(sorted);
+    if (pending.action == review::Pending::Action::Replace)
+        texts.prepend(m_item.kind == "instances"_L1 ? tr("The next apply replaces this instance")
+                                                    : tr("The next apply replaces this storage"));
+    return texts.join(u" · "_s);
 }
 
 QString HclPanel::reasonForNoCode(const model::Item *item) const
@@ -136,33 +178,39 @@ preview::LineRange HclPanel::linesOf(const model::Item &item, const QString &key
         return call;
     if (item.kind == "users"_L1) {
         words = {item.name};
-    } else if (words.isEmpty()) {
+    } else if (words.isEmpty() && !preview::isLaunchScript(path())) {
         for (const yaml::Node &value : yaml::asList(item.node.find(key)))
             words.append(value.isScalar() ? value.text() : value.find(u"name").text());
         words << key.section(u'.', -1) << key.section(u'_', 0, 0);
     }
+    if (key == "storages"_L1)
+        words.append(u"mount"_s);
     const preview::LineRange lines = preview::linesOfKey(m_file, item.ref(), key, words);
     if (!lines.isEmpty())
         return lines;
     return call.isEmpty() ? preview::linesOfKey(m_file, item.ref(), {}, {item.name}) : call;
 }
 
-void HclPanel::markChanges()
+void HclPanel::addChanges(preview::Listing &listing)
 {
     const auto project = m_workspace->configuration();
-    QList<QTextEdit::ExtraSelection> marks;
     m_causes.clear();
     QSet<model::ItemRef> contributors;
     for (const terraform::PlacedSpan span : m_file.provenance)
         contributors.insert(span.item);
-    for (const model::ItemRef &ref : project ? contributors : QSet<model::ItemRef>()) {
-        const preview::LineRange call = preview::moduleCallIn(m_file, ref);
-        const review::Pending *pending = call.isEmpty() ? nullptr : m_workspace->verdict()->pending.find(ref);
+    for (const model::ItemRef &ref : std::as_const(contributors)) {
+        const bool ownsFile =
+            preview::isLaunchScript(path()) ? ref == m_item : !preview::moduleCallIn(m_file, ref).isEmpty();
+        const review::Pending *pending = ownsFile ? m_applied->pending().find(ref) : nullptr;
         if (!pending || !project->item(ref))
             continue;
-        if (ChangeMarks::isMarkedAsNew(*m_workspace->verdict(), *pending))
-            marks += editor::markLines(m_code, call.first, m_code->blockCount() - 2, look::Role::Create,
-                                       review::RowText::describe(*pending));
+        if (pending->action == review::Pending::Action::Create) {
+            const bool isMarked = ChangeMarks::isMarkedAsNew(*m_workspace->verdict(), *pending);
+            for (int line = isMarked ? int(m_file.bytes.count('\n')) : 0; line > 0; --line)
+                listing.marks.insert(line - 1, preview::LineMark::Added);
+            continue;
+        }
+        listing.applied = m_applied->text(ref, path());
         for (const SettingChange &change : pending->settings) {
             QStringList added = entriesOfListValue(change.after);
             added.removeIf([before = entriesOfListValue(change.before)](const QString &one) {
@@ -170,13 +218,12 @@ void HclPanel::markChanges()
             });
             const model::Item *user = project->user(change.key == "users"_L1 ? added.value(0) : change.owner);
             const preview::LineRange lines = linesOf(user ? *user : *project->item(ref), change.key, added);
-            marks += editor::markLines(m_code, lines.first, lines.last, look::Role::Change,
-                                       ChangeMarks::describe(change));
-            for (int line = lines.first; line <= lines.last; ++line)
-                m_causes.insert(line, change.location);
+            for (int line = lines.first; line <= lines.last; ++line) {
+                listing.marks.insert(line, preview::LineMark::Changed);
+                m_causes.insert(line, change);
+            }
         }
     }
-    m_code->setExtraSelections(marks);
 }
 
 // Of the keys that make a line, the one with the fewest lines is shown, and the selected item's among equals.
@@ -195,14 +242,13 @@ void HclPanel::showSource(int line)
             continue;
         const preview::LineRange lines = linesOf(*item, span.key);
         const bool isExact = where != project->locate(span.item) && lines.first <= line && line <= lines.last;
-        const std::tuple rank(!isExact, (2 * (lines.last - lines.first)) +
-                                            (span.item == m_workspace->selection()->item() ? 0 : 1));
+        const std::tuple rank(!isExact, (2 * (lines.last - lines.first)) + (span.item == m_item ? 0 : 1));
         if (best.file.isEmpty() || rank <= bestRank) {
             best = where;
             bestRank = rank;
         }
     }
-    m_workspace->jump(m_causes.value(line, best));
+    m_workspace->jump(m_causes.contains(line) ? m_causes.value(line).location : best);
 }
 
 bool HclPanel::eventFilter(QObject * /*watched*/, QEvent *event)
@@ -210,8 +256,17 @@ bool HclPanel::eventFilter(QObject * /*watched*/, QEvent *event)
     if (event->type() != QEvent::ToolTip)
         return false;
     const auto *help = static_cast<QHelpEvent *>(event);
+    const preview::CodeRow row = m_code->rows().value(m_code->cursorForPosition(help->pos()).blockNumber());
+    QStringList tips;
+    for (const SettingChange &change : m_causes.values(row.lines.first))
+        tips.append(ChangeMarks::describe(change));
+    if (row.mark == preview::LineMark::Removed)
+        tips = {tr("This line was applied last.")};
+    else if (row.isFolded)
+        tips.append(tr("Click to show these lines."));
     QToolTip::showText(help->globalPos(),
-                       editor::markTooltip(*m_code, m_code->cursorForPosition(help->pos()).blockNumber()),
+                       tips.isEmpty() ? QString()
+                                      : Qt::convertFromPlainText(tips.join(u'\n'), Qt::WhiteSpaceNormal),
                        m_code);
     return true;
 }

@@ -3,13 +3,14 @@
 #pragma once
 
 #include "widgets/look/elidedlabel.h"
-#include "widgets/preview/codeview.h"
-#include "widgets/preview/itemcode.h"
+#include "widgets/preview/listingview.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QStackedWidget>
 
 namespace csis::shell {
+
+class AppliedCode;
 
 /// The HCL of the selected item, with its cost and with what differs from the last apply.
 class HclPanel : public QWidget
@@ -19,7 +20,7 @@ public:
     explicit HclPanel(Workspace *workspace);
 
     void refresh();
-    preview::CodeView *code() const { return m_code; }
+    preview::ListingView *code() const { return m_code; }
     /// Empty if no file is shown.
     const QString &path() const { return m_file.path; }
 
@@ -28,20 +29,27 @@ protected:
 
 private:
     void showHeader(const model::Item *item);
+    QString headline(const review::Pending &pending) const;
+    void showStale();
     QString reasonForNoCode(const model::Item *item) const;
     preview::LineRange linesOf(const model::Item &item, const QString &key, QStringList words = {}) const;
-    void markChanges();
+    void addChanges(preview::Listing &listing);
     void showSource(int line);
 
     Workspace *m_workspace;
+    AppliedCode *m_applied;
     QLabel *m_title = new look::ElidedLabel(Qt::ElideRight);
     QLabel *m_cost = new QLabel;
-    QLabel *m_note = new look::ElidedLabel(Qt::ElideRight);
+    QLabel *m_note = new QLabel;
     QLabel *m_reason = new QLabel;
-    preview::CodeView *m_code = new preview::CodeView;
+    preview::ListingView *m_code = new preview::ListingView;
     QStackedWidget *m_stack = new QStackedWidget;
     preview::PreviewFile m_file;
-    QMap<int, Location> m_causes; ///< of the lines that are marked as changed
+    QMultiMap<int, SettingChange> m_causes; ///< by line of the file
+    model::ItemRef m_item;                  ///< the last one that was selected
+    QString m_key;
+    QTimer m_pause; ///< until then, errors count as unfinished typing
+    bool m_isDimmed = false;
 };
 
 } // namespace csis::shell
