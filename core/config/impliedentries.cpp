@@ -72,11 +72,27 @@ QString armImageOf(const yaml::Node &instance)
     return {};
 }
 
+bool needsHome(const yaml::Node &instance)
+{
+    return instance.find(u"home").isMissing() && !booleanAt(instance, u"ephemeral").value_or(false) &&
+           std::ranges::none_of(instance.find(u"storages").items(), [](const yaml::Node &mount) {
+               return QDir::cleanPath(mount.find(u"mount_point").text()) == model::homeMountPoint;
+           });
+}
+
+QStringList attachedNames(const yaml::Node &instance)
+{
+    QStringList names;
+    for (const yaml::Node &mount : yaml::asList(instance.find(u"storages")) + QList{instance.find(u"home")})
+        names.append(safeName((mount.isMapping() ? mount.find(u"name") : mount).text()));
+    return names;
+}
+
 /// Writes the implied keys of each entry.
 class EntryWriter
 {
 public:
-    explicit EntryWriter(const ImpliedProject &project) : m_project(project)
+    explicit EntryWriter(const ImpliedProject &project) : m_project(project), m_zones(project.keptZones)
     {
         for (const yaml::Node &storage : entries(u"storages"))
             m_storages.insert(safeName(storage.find(u"name").text()));
@@ -172,9 +188,8 @@ private:
     QString instanceLines(const yaml::Node &instance)
     {
         if (const QString zone = m_project.otherZoneOf(instance); !zone.isEmpty()) {
-            for (const yaml::Node &mount :
-                 yaml::asList(instance.find(u"storages")) + QList{instance.find(u"home")})
-                m_zones.insert(safeName((mount.isMapping() ? mount.find(u"name") : mount).text()), zone);
+            for (const QString &name : attachedNames(instance))
+                m_zones.insert(name, zone);
         }
         ImpliedKeys keys{{u"image"_s, u"linux"_s}, {u"machine_type"_s, u"t3.micro"_s}};
         if (m_project.version < 2)
@@ -189,14 +204,6 @@ private:
         if (needsHome(instance))
             keys.append({u"home"_s, yaml::writeScalar(homeOf(instance))});
         return linesOf(instance, keys, arm.isEmpty() ? arm : u"    image: %1\n"_s.arg(arm));
-    }
-
-    static bool needsHome(const yaml::Node &instance)
-    {
-        return instance.find(u"home").isMissing() && !booleanAt(instance, u"ephemeral").value_or(false) &&
-               std::ranges::none_of(instance.find(u"storages").items(), [](const yaml::Node &mount) {
-                   return QDir::cleanPath(mount.find(u"mount_point").text()) == model::homeMountPoint;
-               });
     }
 
     // The home volume follows its instance through a rename, and shares its removal policy.
@@ -232,7 +239,7 @@ private:
     QSet<QString> m_storages;                  ///< the written ones
     QSet<QString> m_currentHomes;              ///< named after the instances as they are called now
     QHash<QString, yaml::Node> m_writtenHomes; ///< each with its instance
-    QHash<QString, QString> m_zones; ///< by storage: that of its instance, if it is not the project's
+    QHash<QString, QString> m_zones;           ///< by storage, if it is not the project's
     QSet<QString> m_impliedHomes;
     QString m_homes;
 };
@@ -262,16 +269,40 @@ QString ImpliedProject::zone() const
 QString ImpliedProject::otherZoneOf(const yaml::Node &entry) const
 {
     const QString own = entry.find(u"availability_zone").text();
-    return !own.isEmpty() && keys.subnetId.isEmpty() && own != zone() &&
-                   model::regionOfZone(own) == keys.region
-               ? own
-               : QString();
+    return isOtherZone(own) ? own : QString();
+}
+
+bool ImpliedProject::isOtherZone(const QString &name) const
+{
+    return !name.isEmpty() && keys.subnetId.isEmpty() && name != zone() &&
+           model::regionOfZone(name) == keys.region;
+}
+
+void ImpliedProject::keepZones(const VolumeZones &deployed)
+{
+    if (std::ranges::none_of(deployed, [this](const QString &one) { return isOtherZone(one); }))
+        return;
+    QSet<QString> attached;
+    for (const yaml::Node &instance : namedEntries(written.find(u"instances"))) {
+        for (const QString &name : attachedNames(instance))
+            attached.insert(name);
+        if (needsHome(instance))
+            attached.insert(safeName(instance.find(u"name").text()) + homeSuffix);
+    }
+    for (const yaml::Node &storage : namedEntries(written.find(u"storages"))) {
+        const QString name = safeName(storage.find(u"name").text());
+        QString recorded = deployed.value(name);
+        for (const yaml::Node &former : yaml::asList(storage.find(u"moved_from")))
+            recorded = recorded.isEmpty() ? deployed.value(safeName(former.text())) : recorded;
+        if (!attached.contains(name) && !storage.entry(u"availability_zone") && isOtherZone(recorded))
+            keptZones.insert(name, recorded);
+    }
 }
 
 bool ImpliedProject::hasOtherZones() const
 {
     const auto isElsewhere = [this](const yaml::Node &entry) { return !otherZoneOf(entry).isEmpty(); };
-    return std::ranges::any_of(written.find(u"instances").items(), isElsewhere) ||
+    return !keptZones.isEmpty() || std::ranges::any_of(written.find(u"instances").items(), isElsewhere) ||
            std::ranges::any_of(written.find(u"storages").items(), isElsewhere);
 }
 

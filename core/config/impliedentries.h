@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/volumezones.h"
 #include "core/model/singlefile.h"
 
 namespace csis::config {
@@ -13,6 +14,7 @@ struct ImpliedProject
     model::SingleFileKeys keys; ///< the valid ones
     int version = 1;
     QString id; ///< as it appears in the names of roles and buckets; a rename keeps it
+    VolumeZones keptZones = {};
 
     QString bucketName(const QString &suffix) const;
     /// Empty if only `subnet_id` decides it.
@@ -20,6 +22,9 @@ struct ImpliedProject
     /// The zone that an entry names, unless it is the project's or the project has its own subnet.
     QString otherZoneOf(const yaml::Node &entry) const;
     bool hasOtherZones() const;
+    bool isOtherZone(const QString &name) const;
+    /// A deployed volume stays in its zone when it is no longer attached to the instance that put it there.
+    void keepZones(const VolumeZones &deployed);
 };
 
 using ImpliedKeys = QList<std::pair<QString, QString>>;

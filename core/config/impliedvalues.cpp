@@ -254,9 +254,10 @@ int defaultsVersionOf(const yaml::Node &written)
     return validKeys(written).defaults == 1 ? 1 : model::newestDefaults;
 }
 
-QByteArray impliedText(const yaml::Node &written)
+QByteArray impliedText(const yaml::Node &written, const VolumeZones &deployed)
 {
-    const ImpliedProject project = projectOf(written);
+    ImpliedProject project = projectOf(written);
+    project.keepZones(deployed);
     return QString(u"# The values that csis.yaml implies.\n"_s + impliedSettings(project) +
                    impliedRuntime(project) + impliedBackend(project) + impliedBuildersAndImages(project) +
                    impliedEntries(project))
@@ -277,9 +278,9 @@ QList<yaml::Node> impliedHomes(const yaml::Node &written)
     return homes;
 }
 
-QByteArray impliedText(const QByteArray &written)
+QByteArray impliedText(const QByteArray &written, const VolumeZones &deployed)
 {
-    return impliedText(yaml::read({model::singleFile, written}).root);
+    return impliedText(yaml::read({model::singleFile, written}).root, deployed);
 }
 
 } // namespace csis::config

@@ -124,6 +124,7 @@ void readAll(LoadState &state)
 struct Loader::Cache {
     QString root;
     QHash<QString, CachedFilePtr> files;
+    VolumeZoneReader zones = {};
 };
 
 Loader::Loader() : m_cache(std::make_unique<Cache>()) {}
@@ -172,10 +173,10 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
 {
     const bool single = isSingleFile(written, options.overlays);
     SourceTree tree = written;
-    if (single)
-        tree.files.insert(model::impliedFile, impliedText(tree.files.value(model::singleFile)));
     if (m_cache->root != tree.root)
         *m_cache = {tree.root, {}};
+    if (single)
+        tree.files.insert(model::impliedFile, impliedText(tree.files.value(model::singleFile), m_cache->zones.read(written.files)));
     LoadState state(tree, options);
     state.isSingleFile = single;
     if (single)

@@ -142,13 +142,13 @@ Result<QByteArray> withImpliedKeys(const QByteArray &written, const QByteArray &
 
 } // namespace
 
-Result<QMap<QString, QByteArray>> splitSingleFile(const QByteArray &written)
+Result<QMap<QString, QByteArray>> splitSingleFile(const QByteArray &written, const VolumeZones &deployed)
 {
     if (yaml::read({model::singleFile, written}).root.style() == yaml::Style::Flow)
         return failure(u"edit.unsupported"_s,
                        Say::tr("%1 is written in braces. Put each top-level key on a line of its own.")
                            .arg(model::singleFile));
-    const QByteArray implied = impliedText(written);
+    const QByteArray implied = impliedText(written, deployed);
     return withImpliedKeys(written, implied).transform([&](const QByteArray &complete) {
         QMap<QString, QByteArray> files;
         for (const Section &section : sectionsOf(complete)) {

@@ -9,6 +9,7 @@ csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp ../cloud/s
 set_target_properties(csis_test_simulation PROPERTIES UNITY_BUILD ON)
 
 csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp)
+csis_test(simulated_zones SIMULATED SOURCES tst_zones.cpp LABELS slow)
 csis_test(simulated_promises SIMULATED SOURCES tst_promises.cpp LABELS slow)
 csis_test(simulated_notices SIMULATED SOURCES tst_notices.cpp LABELS slow COST 100)
 csis_test(simulated_passes SIMULATED SOURCES tst_passes.cpp LABELS slow COST 320)

@@ -87,9 +87,12 @@ QString Workspace::targetDirectory() const
 
 void Workspace::setSources(const FileReader &bytes, const FileReader &disk)
 {
-    const auto withImplied = [bytes](const FileReader &read) -> FileReader {
-        return [bytes, read](const QString &file) {
-            return file == model::impliedFile ? config::impliedText(bytes(model::singleFile)) : read(file);
+    const auto withImplied = [this, bytes](const FileReader &read) -> FileReader {
+        return [this, bytes, read, zones = config::VolumeZoneReader()](const QString &file) mutable {
+            if (file != model::impliedFile)
+                return read(file);
+            return config::impliedText(bytes(model::singleFile),
+                                       verdict() ? zones.read(verdict()->tree.files) : config::VolumeZones());
         };
     };
     m_bytes = withImplied(bytes);

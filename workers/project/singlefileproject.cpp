@@ -54,7 +54,8 @@ Result<QMap<QString, QByteArray>> filesWithDefaults(const LoadedTree &tree)
     if (!config::isSingleFile(*tree.configuration))
         return failure(u"project.layout"_s,
                        tr("This is not a single-file project, so it has no implied values to write."));
-    Result<QMap<QString, QByteArray>> split = config::splitSingleFile(tree.texts.value(model::singleFile));
+    Result<QMap<QString, QByteArray>> split = config::splitSingleFile(
+        tree.texts.value(model::singleFile), config::VolumeZoneReader().read(tree.texts));
     if (!split)
         return split;
     const Clock::Instant now = files::SystemClock().now();
