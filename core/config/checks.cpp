@@ -135,7 +135,7 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
                     Say::tr("runtime '%1' names %2 additional security groups; at most five are allowed")
                         .arg(runtime.name)
                         .arg(net.additionalSecurityGroups.size()),
-                    placeOf(u"addl_security_groups"));
+                    state.isSingleFile ? runtime.placeOf(node.find(u"addl_security_groups")) : placeOf(u"addl_security_groups"));
 }
 
 /// Follows source images; a circle never reaches a base image.

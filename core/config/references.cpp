@@ -136,6 +136,13 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
         fixes.append(schema::replaceFix(Say::tr("Write '%1'").arg(near.first()), where.file, at.range(), near.first()));
     }
     m_state.report(u"reference.unresolved"_s, severity, message, where, {}, std::move(fixes));
+    if (!m_state.isSingleFile || !kind.endsWith("_builders"_L1))
+        return;
+    QString plain = Say::tr("`%1` is not needed here. Remove it.").arg(field);
+    if (kind == "storage_builders"_L1)
+        plain = m_c.defaultsVersion < 2 ? Say::tr("With `defaults: 1`, every storage is an EBS volume. Remove `type`, or upgrade the defaults.")
+                                        : Say::tr("`type` must be ebs, efs or s3.");
+    setPlainMessage(m_state.diagnostics.last(), plain);
 }
 
 QString Resolver::reference(const model::Item &item, const QString &field, const QString &kind, const QString &value,

@@ -156,6 +156,8 @@ void checkSingleFile(LoadState &state)
         const QString &key = entry.key.text();
         if (!model::singleFileKind().field(key))
             reportForeignKey(state, written, entry.key);
+        else if (key == "config"_L1)
+            binder.isMapping(entry.value, *model::singleFileKind().field(key));
         else if (model::singleFileLists().contains(key) && !entry.value.isNull() && !entry.value.isSequence())
             state.error(u"items.shape"_s, Say::tr("`%1` must be a list of entries").arg(key),
                         {model::singleFile, entry.value.range()});
@@ -189,7 +191,7 @@ yaml::Node singleFileSettings(LoadState &state, const QString &file)
     QList<yaml::Entry> entries = written.entries();
     entries.removeIf([](const yaml::Entry &entry) {
         return !model::globalSettingsKind().field(entry.key.text()) ||
-               (entry.key.text() == "config"_L1 && entry.value.isNull());
+               (entry.key.text() == "config"_L1 && !entry.value.isMapping());
     });
     for (yaml::Entry &entry : entries) {
         if (entry.key.text() == "config"_L1 && hasConfig) {

@@ -15,7 +15,8 @@ bool triesToEndAccess(const model::User &user, const yaml::Entry &entry)
     static const QRegularExpression grants(
         u"enab|activ|access|login|allow|ssh|present|ensure|^stat(e|us)$|shell"_s);
     static const QRegularExpression refusal(u"^(false|no|off|0|none|absent|gone|former)$|/false$"_s);
-    if (!user.isEnabled || (model::userKind().field(entry.key.text()) && entry.key.text() != "shell"_L1))
+    const bool isIgnoredShell = entry.key.text() == "shell"_L1 && user.shell.isEmpty();
+    if (!user.isEnabled || (model::userKind().field(entry.key.text()) && !isIgnoredShell))
         return false;
     const QString key = entry.key.text().toLower();
     const QString value = entry.value.text().toLower();

@@ -57,7 +57,8 @@ void checkBucketNames(const Subject &subject, Findings &findings)
                 storage->placeOf(storage->node.find(u"bucket_name")).file == model::impliedFile;
             if (const QString problem = bucketNameProblem(name);
                 !problem.isEmpty() && !name.isEmpty() && !secrets::isMarker(name) && !isPlaceholder)
-                findings.add(own ? storage->ref() : builder->ref(), u"bucket_name"_s,
+                findings.add(own || builder->file == model::impliedFile ? storage->ref() : builder->ref(),
+                             u"bucket_name"_s,
                              u"storage '%1': bucket name '%2' %3"_s.arg(storage->name, name, problem));
         }
     }

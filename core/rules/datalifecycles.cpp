@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+#include <QCoreApplication>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::rules {
@@ -92,9 +94,10 @@ void judgeLifecycles(const Subject &subject, Findings &findings)
         const Judge judge{storage, findings};
         const QString &token = known.traits->capability;
         if (token == "ebs"_L1) {
-            findings.add(storage.ref(), u"lifecycle"_s,
+            Diagnostic &found = findings.add(storage.ref(), u"lifecycle"_s,
                          u"storage '%1' (%2) declares a data lifecycle, which its builder does not realize (no lifecycle on "
                          "ebs storages)"_s.arg(storage.name, builder->name));
+            setPlainMessage(found, QCoreApplication::translate("csis::rules", "`lifecycle` applies only to EFS and S3. Remove it."));
         } else if (!storage.lifecycle.isMapping()) {
             judge.add(storage.lifecycle, u"lifecycle must be a map"_s);
         } else if (token == "efs"_L1) {

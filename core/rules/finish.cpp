@@ -8,6 +8,8 @@
 #include "core/config/syntaxerrors.h"
 #include "core/model/singlefile.h"
 #include "core/rules/singlefilerules.h"
+#include "core/rules/singlefilewording.h"
+#include "core/rules/unusablevalues.h"
 
 namespace csis::rules {
 
@@ -17,13 +19,19 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
     const auto &opened = subject.configuration.opened;
     if (opened)
         opened->tidy(found);
-    if (documents.contains(model::impliedFile))
-        relocateImplied(found, documents.value(model::singleFile).root, documents.value(model::impliedFile).root);
+    const bool isSingleFile = documents.contains(model::impliedFile);
+    const yaml::Node written = documents.value(model::singleFile).root;
+    if (isSingleFile) {
+        relocateImplied(found, written, documents.value(model::impliedFile).root);
+        found += tagsCutByComments(written, texts.value(model::singleFile));
+    }
     const Looked looked{.programs = subject.executables != nullptr,
                         .account = subject.account != nullptr,
                         .opened = !opened || opened->unopened.isEmpty()};
     QList<Silenced> silenced = silence(found, texts, documents, looked);
     config::dropConsequences(found);
+    if (isSingleFile)
+        wordForSingleFile(found, written);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {
         return std::tie(a.where.file, a.where.range.begin.offset) < std::tie(b.where.file, b.where.range.begin.offset);
     });

@@ -7,6 +7,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/namehints.h"
 #include "core/config/runtimes.h"
 
 #include <QHash>
@@ -79,8 +80,7 @@ void judgeHostnames(const Subject &subject, Findings &findings)
                                          u"instance '%1': canonical hostname '%2' %3 (RFC 1123 label, at most 63 characters of letters, digits "
                                          "and hyphens; it becomes the OS hostname and the OPA canonical name)"_s
                                              .arg(instance.name, hostname, fault)),
-                            u"Instance '%1' would get the host name '%2', which is not valid. Use at most 63 letters, digits and hyphens, "
-                            "and no hyphen at either end."_s.arg(instance.name, hostname));
+                            invalidHostNameText(instance.name));
     }
 }
 

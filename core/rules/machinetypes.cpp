@@ -45,7 +45,7 @@ void checkMachineTypes(const Subject &subject, Findings &findings)
                      u"'%1': '%2' is not a known instance type; did you mean '%3'?"_s.arg(item.name, type,
                                                                                           suggestion))
                 .arguments = {{u"key"_s, key}, {u"type"_s, type}, {u"suggestion"_s, suggestion}};
-        else if (!type.contains(u'.') || type.contains(u' '))
+        else if (!type.contains(u'.') || type.contains(u' ') || type.startsWith(u'.') || type.endsWith(u'.'))
             findings.add(
                 item.ref(), key,
                 u"'%1': '%2' is not an instance type; use a name such as 't3.large'"_s.arg(item.name, type));

@@ -3,6 +3,7 @@
 // Cures for what is found at users, groups, storages, images and instances.
 #include "core/base/names.h"
 #include "core/rules/mending.h"
+#include "core/rules/namehints.h"
 
 #include <QRegularExpression>
 
@@ -159,17 +160,6 @@ void mendLifecycle(Mending &m)
 void mendState(Mending &m)
 {
     m.setKey(FixWords::tr("Set `state: active`"), m.itemPath(), u"state"_s, u"active"_s);
-}
-
-QString hostLabel(QString name)
-{
-    static const QRegularExpression other(u"[^a-z0-9-]+"_s);
-    name = name.toLower().replace(other, u"-"_s);
-    while (name.startsWith(u'-'))
-        name.remove(0, 1);
-    while (name.endsWith(u'-'))
-        name.chop(1);
-    return name.left(59);
 }
 
 void mendHostname(Mending &m)
@@ -366,7 +356,7 @@ void mendRetention(Mending &m)
 
 void mendZone(Mending &m)
 {
-    m.removeKey(FixWords::tr("Use the runtime's zone"), m.itemPath(), u"availability_zone"_s);
+    m.removeKey(m.configuration.defaultsVersion > 0 ? FixWords::tr("Use the default zone") : FixWords::tr("Use the runtime's zone"), m.itemPath(), u"availability_zone"_s);
 }
 
 void fixMachineType(Mending &m)

@@ -3,21 +3,24 @@
 // Input that is valid, but does nothing or something other than it seems to. These are warnings, because
 // deployed projects must keep working.
 #include "core/aws/place.h"
+#include "core/base/plainmessage.h"
 #include "core/base/suggest.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/projectedit.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/appliedsettings.h"
-#include "core/live/awstables.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/review/accesskeys.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
+#include "core/rules/namehints.h"
+#include "core/rules/unusablevalues.h"
 #include "core/secrets/markers.h"
 #include "core/terraform/sources.h"
 #include "core/yaml/rewrite.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -163,13 +166,17 @@ void checkEmptyKeys(const Subject &subject, Findings &findings)
             if (!isEmpty(entry) || !field || field->required || !implied.entry(field->name))
                 continue;
             const SourceRange range = implied.find(field->name).range();
-            findings
-                .add(
-                    u"`%1` is empty, so it is %2, and not the implied %3. Write a value, or remove the key."_s
-                        .arg(field->name, field->defaultText.isEmpty() ? u"unset"_s : field->defaultText,
-                             QString::fromUtf8(
-                                 text.sliced(range.begin.offset, range.end.offset - range.begin.offset))))
-                .where = {model::singleFile, entry.key.range()};
+            const QString now = field->defaultText.isEmpty() ? u"unset"_s : field->defaultText;
+            const QString usual =
+                QString::fromUtf8(text.sliced(range.begin.offset, range.end.offset - range.begin.offset));
+            Diagnostic &found = findings.add(
+                u"`%1` is empty, so it is %2, and not the implied %3. Write a value, or remove the key."_s
+                    .arg(field->name, now, usual));
+            found.where = {model::singleFile, entry.key.range()};
+            setPlainMessage(found, QCoreApplication::translate("csis::rules",
+                                                               "`%1` is empty, so its default may not apply. "
+                                                               "Write a value, or remove the key to get %2.")
+                                       .arg(field->name, usual));
         }
     };
     check(u"config"_s, written.find(u"config"), model::configMapKind());
@@ -197,13 +204,19 @@ void checkZoneNames(const Subject &subject, Findings &findings)
     const config::Configuration &project = subject.configuration;
     const auto check = [&](const model::Item &item, const QString &key, const QString &zone,
                            const model::AwsRuntime *runtime) {
-        if (!zone.isEmpty() && runtime && live::knownRegions().contains(runtime->region) &&
-            (!zone.startsWith(runtime->region) || zone == runtime->region))
-            findings.add(item.ref(), key,
-                         u"'%1' is not a zone of the region; write one such as %2a or %2b"_s.arg(
-                             zone, lifecycle::isPublicValue(project, runtime->region) ? runtime->region
-                                                                                      : u"REGION"_s));
+        if (!runtime || mayBeZoneOf(zone, runtime->region))
+            return;
+        Diagnostic &found = findings.add(
+            item.ref(), key,
+            u"'%1' is not a zone of the region; write one such as %2a or %2b"_s.arg(
+                zone, lifecycle::isPublicValue(project, runtime->region) ? runtime->region : u"REGION"_s));
+        explainZoneName(found, project, item, runtime->region);
     };
+    for (const model::Instance &instance : project.instances) {
+        if (project.defaultsVersion > 0 && !instance.availabilityZone.isEmpty())
+            check(instance, u"availability_zone"_s, instance.availabilityZone,
+                  project.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance.runtime));
+    }
     for (const model::AwsRuntime *runtime : config::awsRuntimes(project)) {
         for (qsizetype i = 0; runtime->networking && i < runtime->networking->subnets.size(); ++i)
             check(*runtime, u"networking.subnets[%1].availability_zone"_s.arg(i),
@@ -238,6 +251,14 @@ void checkSurprisingValues(const Subject &subject, Findings &findings)
                 u"'%1': `%2` is %3 GiB, because the point is a decimal point. Write thousands without it."_s
                     .arg(item.name, text, size.text()));
     };
+    for (const model::User &user : subject.configuration.users) {
+        if (user.isEnabled && (user.shell.endsWith("/nologin"_L1) || user.shell.endsWith("/false"_L1)))
+            findings.add(user.ref(), u"shell"_s,
+                         QCoreApplication::translate("csis::rules",
+                                                     "This shell blocks logins, but does not revoke the key "
+                                                     "of '%1'. To end the access, write `is_enabled: false`.")
+                             .arg(user.name));
+    }
     for (const model::Storage &storage : subject.configuration.storages)
         checkSize(storage, u"size"_s);
     for (const model::Instance &instance : subject.configuration.instances) {
@@ -270,6 +291,8 @@ QList<Rule> misleadingInputRules()
     return {
         {u"config.unread-key"_s, Severity::Warning, checkUnreadKeys},
         {u"config.surprising-value"_s, Severity::Warning, checkSurprisingValues},
+        {u"config.unusable-value"_s, Severity::Warning, checkUnusableValues},
+        {u"project.id"_s, Severity::Error, checkProjectId},
         {u"project.state-bucket"_s, Severity::Warning, checkStateBucket},
         {u"project.empty-key"_s, Severity::Warning, checkEmptyKeys},
         {u"user.joined-keys"_s, Severity::Warning, checkJoinedKeys},

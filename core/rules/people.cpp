@@ -90,7 +90,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
         if (person.*number)
             byNumber[*(person.*number)].append(&person);
         else if (!unread) // else the loader has said what is wrong with it
-            findings.add(person.ref(), {},
+            findings.add(person.ref(), subject.configuration.defaultsVersion > 0 ? key : QString(),
                          u"%1 %2: no side supplies its id (the configuration); declare one (`%3:`)"_s.arg(kind, person.name, key));
     }
     for (auto it = byNumber.cbegin(); it != byNumber.cend(); ++it) {

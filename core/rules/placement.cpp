@@ -1,11 +1,14 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/place.h"
+#include "core/base/plainmessage.h"
 #include "core/model/singlefile.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/namehints.h"
 
+#include <QCoreApplication>
 #include <QMap>
 
 #include <algorithm>
@@ -46,6 +49,31 @@ Placement runtimePlacement(const model::AwsRuntime &runtime, bool forStorage)
             u"runtime '%1' subnet '%2'"_s.arg(runtime.name, subnet->name.isEmpty() ? subnet->subnetId : subnet->name)};
 }
 
+struct ZoneText {
+    Q_DECLARE_TR_FUNCTIONS(csis::rules::ZoneText)
+};
+
+void explainConflict(Diagnostic &problem, const config::Configuration &project, const model::Item &item, const model::AwsRuntime *runtime,
+                     const QList<Claim> &claims = {})
+{
+    const QString own = item.node.find(u"availability_zone").text();
+    if (runtime && !mayBeZoneOf(own, runtime->region)) {
+        explainZoneName(problem, project, item, runtime->region);
+        return;
+    }
+    if (!runtime || project.defaultsVersion == 0)
+        return;
+    const QString usual = runtimePlacement(*runtime, false).zone;
+    const QString zone = own.isEmpty() ? usual : own;
+    const auto other = std::ranges::find_if(claims, [&](const Claim &one) { return one.item.kind == "storages"_L1 && one.zone != zone; });
+    if (other == claims.end())
+        setPlainMessage(problem, ZoneText::tr("'%1' cannot be in %2, because the project's subnet is in %3. Remove its `availability_zone`.")
+                                     .arg(item.name, own, usual));
+    else if (!zone.isEmpty())
+        setPlainMessage(problem, ZoneText::tr("'%1' is in %2, so it cannot attach '%3', which is in %4. Give both the same `availability_zone`.")
+                                     .arg(item.name, zone, other->item.name, other->zone));
+}
+
 void judgeZones(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
@@ -55,12 +83,15 @@ void judgeZones(const Subject &subject, Findings &findings)
             continue;
         const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, known.builder->runtime);
         const Placement place = runtime && !aws::hasInstanceZones(*runtime) ? runtimePlacement(*runtime, true) : Placement{};
-        if (!place.zone.isEmpty() && place.zone != storage.availabilityZone)
+        if (place.zone.isEmpty() || place.zone == storage.availabilityZone)
+            continue;
+        Diagnostic &found =
             findings.add(storage.ref(), u"availability_zone"_s,
                          u"storage '%1' declares availability zone '%2' but %3 is in '%4': a zonal storage must be where its "
                          "runtime puts it (changing a zone REPLACES the storage)"_s
-                             .arg(storage.name, storage.availabilityZone, place.who, place.zone))
-                .arguments = {{u"zone"_s, place.zone}, {u"source"_s, place.who}};
+                             .arg(storage.name, storage.availabilityZone, place.who, place.zone));
+        found.arguments = {{u"zone"_s, place.zone}, {u"source"_s, place.who}};
+        explainConflict(found, configuration, storage, runtime);
     }
     for (const model::Instance &instance : configuration.instances) {
         const auto mounted = subject.facts->mounted(instance);
@@ -100,8 +131,11 @@ void judgeZones(const Subject &subject, Findings &findings)
         Diagnostic &found = findings.add(
             instance.ref(), key,
             u"instance '%1' cannot be in more than one availability zone: %2"_s.arg(instance.name, parts.join(u"; "_s)));
+        const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, instance.runtime);
+        explainConflict(found, configuration, instance, runtime, claims);
         for (const Claim &claim : std::as_const(claims)) {
-            if (!claim.zone.isEmpty() && claim.item != instance.ref())
+            const bool isImplied = configuration.defaultsVersion > 0 && runtime && claim.item == runtime->ref();
+            if (!claim.zone.isEmpty() && claim.item != instance.ref() && !isImplied)
                 found.related.append(findings.claimant(claim.item, claim.key, u"%1 is in '%2'"_s.arg(claim.who, claim.zone)));
         }
     }

@@ -23,14 +23,25 @@ QList<Rule> singleFileRules()
 
 void relocateImplied(QList<Diagnostic> &problems, const yaml::Node &singleFile, const yaml::Node &implied)
 {
+    // The settings that turn an implied value into a problem.
+    static const QHash<QString, QString> causes{{u"config.member-tags"_s, u"csis_config_tag"_s},
+                                                {u"image.bake"_s, u"bake_images"_s}};
     const yaml::Entry *defaults = singleFile.entry(u"defaults");
     for (Diagnostic &problem : problems) {
         if (problem.where.file != model::impliedFile)
             continue;
         problem.fixes.clear();
+        const yaml::Path whole =
+            yaml::pathAt(implied, problem.where.range.begin.line, problem.where.range.begin.column);
+        const yaml::Entry *cause = whole.value(0).key == "runtime_builders"_L1
+                                       ? singleFile.entry(model::singleFileKeyFor(whole.last().key))
+                                       : singleFile.find(u"config").entry(causes.value(problem.id));
+        if (cause) {
+            problem.where = {model::singleFile, cause->key.range()};
+            continue;
+        }
         // A key that a written entry implies can be set in that entry.
-        const yaml::Path path =
-            yaml::pathAt(implied, problem.where.range.begin.line, problem.where.range.begin.column).mid(0, 2);
+        const yaml::Path path = whole.mid(0, 2);
         if (const yaml::Path written = config::entryPath(
                 singleFile, {path.value(0).key, safeName(yaml::at(implied, path).find(u"name").text())});
             !written.isEmpty()) {

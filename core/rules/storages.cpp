@@ -178,7 +178,7 @@ void judgeUseless(const Subject &subject, Findings &findings)
     for (const model::Storage &storage : subject.configuration.storages) {
         const model::StorageTraits *traits = subject.facts->of(storage).traits;
         if (traits && storage.groups.isEmpty() && !storage.publicRead && storage.state == "active"_L1 && !hasUnreadGroups(storage))
-            findings.add(storage.ref(), {},
+            findings.add(storage.ref(), subject.configuration.defaultsVersion > 0 ? u"groups"_s : QString(),
                          u"storage '%1' allows no group and is not public_read, so no instance may attach it; name groups "
                          "under `groups:`"_s.arg(storage.name));
     }
@@ -204,7 +204,9 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
         if (privateSubnet && !runtime->networking->additionalSecurityGroups.isEmpty())
             continue;
         told.insert(builder->name);
-        findings.add(builder->ref(), {},
+        const bool isImplied = subject.configuration.defaultsVersion > 0;
+        findings.add(isImplied ? (*std::ranges::find_if_not(owner.storages, hasOwnTarget))->ref() : builder->ref(),
+                     isImplied ? u"mount_targets"_s : QString(),
                      u"storage builder '%1': its file systems get no mount target, so nothing can mount them; runtime '%2' "
                      "needs a private subnet and `addl_security_groups:` under `networking:`, or its storages `mount_targets: attached`"_s.arg(builder->name, runtime->name));
     }

@@ -71,7 +71,7 @@ void checkTypeAndSize(Findings &findings, const model::Item &item, const QString
                 u"%1: volume_type must be one of %2"_s.arg(subject, listText(volumeLimits().keys()))),
             u"%1: volume_type must be one of %2"_s.arg(subject, volumeLimits().keys().join(u", "_s)));
     else if (volume.size < limit->leastSize || volume.size > limit->mostSize)
-        findings.add(item.ref(), u"size"_s,
+        findings.add(item.ref(), item.node.entry(u"size") ? u"size"_s : typeKey,
                      u"%1: %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(
                          subject, limit.key(), QString::number(limit->leastSize),
                          QString::number(limit->mostSize), QString::number(volume.size)));

@@ -40,6 +40,11 @@ QString pythonTuple(const QStringList &choices)
     return u"(%1)"_s.arg(quotedChoices.join(u", "_s));
 }
 
+QString notAChoice(const QString &subject, const QString &path, const QString &value, const Field &field)
+{
+    return Say::tr("%1: `%2` cannot be '%3'. Use one of %4.").arg(subject, path, value, plainList(field.choices));
+}
+
 bool isPlainWord(const yaml::Node &node)
 {
     return node.style() == yaml::Style::Plain && node.tag().isEmpty();
@@ -183,7 +188,10 @@ void Binder::missingKey(const Kind &kind, const Field &field, const yaml::Node &
     if (m_path.isEmpty() && !field.whenMissing.isEmpty())
         message = QString(field.whenMissing).replace("%1"_L1, safeName(m_name)); // the contract's own words
     Diagnostic finding{u"schema.missing-key"_s, Severity::Error, message, {fileOf(node), node.range()}, {}, {}, {{u"key"_s, pathTo(field)}}};
-    if (node.isMapping() && !node.entries().isEmpty()) {
+    if (const yaml::Entry *empty = node.entry(field.name)) {
+        finding.where = {fileOf(empty->value), empty->key.range()};
+        setPlainMessage(finding, Say::tr("%1: `%2` needs a value").arg(subject(), pathTo(field)));
+    } else if (node.isMapping() && !node.entries().isEmpty()) {
         const yaml::Node &first = node.entries().first().key;
         finding.where.range = {node.range().begin, first.range().end};
         if (node.style() == yaml::Style::Block && first.range().begin.line >= node.range().begin.line) {
@@ -218,6 +226,13 @@ std::optional<QString> Binder::textOf(const yaml::Node &node, const Field &field
                        Say::tr("%1: `%2` must be a string, but %3 without quotes is a boolean; quote it")
                            .arg(subject(), pathTo(field), node.text()),
                        node, std::move(fixes));
+                QString ifQuoted = field.check ? field.check(safeName(m_name), node.text()) : QString();
+                if (field.type == FieldType::Choice && !field.choices.contains(node.text()))
+                    ifQuoted = notAChoice(subject(), pathTo(field), node.text(), field);
+                if (!ifQuoted.isEmpty()) {
+                    reword(ifQuoted);
+                    m_out.last().fixes.clear();
+                }
                 return std::nullopt;
             }
             report(u"schema.boolean-word"_s, Severity::Warning,
@@ -320,7 +335,7 @@ QString Binder::choiceOf(const yaml::Node &node, const Field &field, const QStri
     if (const QStringList near = didYouMean(folded, field.choices); !near.isEmpty())
         fixes.append(replaceFix(Say::tr("Write '%1'").arg(near.first()), fileOf(node), node.range(), near.first()));
     report(u"schema.choice"_s, Severity::Error, message, node, std::move(fixes));
-    reword(Say::tr("%1: `%2` cannot be '%3'. Use one of %4.").arg(subject(), pathTo(field), folded, plainList(field.choices)));
+    reword(notAChoice(subject(), pathTo(field), folded, field));
     return folded;
 }
 

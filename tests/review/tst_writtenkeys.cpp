@@ -52,7 +52,7 @@ private Q_SLOTS:
             QTest::newRow(added.simplified().constData()) << after << added << warning << fix;
         };
         for (const char *key : {" enabled: false,", " disabled: true,", " expires: 2027-01-01,",
-                                " state: absent,", " shell: /sbin/nologin,", " is_enabeld: no,"})
+                                " state: absent,", " shell: none,", " is_enabeld: no,"})
             row("name: member,", key, "so member keeps access", "End the access");
         for (const char *key : {" role: admin,", " groups: [docker],", " enabled: true,"})
             row("name: member,", key, "has no effect: it is not a setting", "Remove it");
@@ -60,11 +60,9 @@ private Q_SLOTS:
             "the state stays on this computer", "Write `state: s3`");
         row("id: lab\n", "config: {montly_budget: 5000}\n", "monthly_budget", "Rename");
         row("id: lab\n", "config: {budget: 5}\n", "`budget` has no effect", "Remove it");
-        row("id: lab\n", "config:\n  member_tags:\n",
-            "`member_tags` is empty, so it is false, and not the implied true", "Remove it");
-        row("name: web,", " home: ,", "`home` is empty, so it is unset, and not the implied web-home",
-            "Remove it");
-        row("name: web,", " internet: ,", "`internet` is empty, so it is false", "Remove it");
+        row("id: lab\n", "config:\n  member_tags:\n", "`member_tags` is empty", "Remove it");
+        row("name: web,", " home: ,", "remove the key to get web-home", "Remove it");
+        row("name: web,", " internet: ,", "remove the key to get true", "Remove it");
         row("name: web,", " config: {size: 5},", "`size` has no effect", "Remove it");
         const QByteArray key =
             "      ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAICCCCCCCCCCCCCCCCCCCtxDJHRPDui7bWMs6y1zeIJpG\n";

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/rules/namehints.h"
+
+#include "core/base/plainmessage.h"
+#include "core/lifecycle/appliedsettings.h"
+#include "core/live/awstables.h"
+#include "core/model/singlefile.h"
+#include "core/schema/binder.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+struct NameHint
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::rules::NameHint)
+};
+
+} // namespace
+
+QString hostLabel(const QString &name)
+{
+    constexpr qsizetype longest = 59; // a host name adds a number, as in "-001"
+    static const QRegularExpression accents(uR"(\p{M})"_s);
+    static const QRegularExpression other(u"[^a-z0-9-]+"_s);
+    static const QRegularExpression ends(u"^-+|-+$"_s);
+    return name.toLower()
+        .normalized(QString::NormalizationForm_D)
+        .remove(accents)
+        .replace(other, u"-"_s)
+        .left(longest)
+        .remove(ends);
+}
+
+QString invalidHostNameText(const QString &instance)
+{
+    const QString label = hostLabel(instance);
+    const QString cause =
+        NameHint::tr("'%1' cannot be a host name, which has up to 59 letters, digits and inner hyphens.")
+            .arg(instance);
+    return label.isEmpty() || label == instance ? cause : NameHint::tr("%1 Write %2.").arg(cause, label);
+}
+
+bool mayBeZoneOf(const QString &zone, const QString &region)
+{
+    return zone.isEmpty() || !live::knownRegions().contains(region) || model::regionOfZone(zone) == region ||
+           zone.startsWith(region + u'-');
+}
+
+void explainZoneName(Diagnostic &problem, const config::Configuration &project, const model::Item &item,
+                     const QString &region)
+{
+    // An ID such as use1-az2 has another letter in each account.
+    static const QRegularExpression lastLetter(uR"((?:\A|[\d -])([a-f])\z)"_s);
+    const yaml::Node zone = item.node.find(u"availability_zone");
+    if (!zone.isScalar() || !lifecycle::isPublicValue(project, region) ||
+        !lifecycle::isPublicValue(project, zone.text()))
+        return;
+    const QString letter = lastLetter.match(zone.text().toLower()).captured(1);
+    setPlainMessage(
+        problem,
+        letter.isEmpty()
+            ? NameHint::tr("'%1' is not a zone of %2. Write a name such as %2a or %2b.")
+                  .arg(zone.text(), region)
+            : NameHint::tr("'%1' is not a zone of %2. Write %3.").arg(zone.text(), region, region + letter));
+    if (!letter.isEmpty() && project.defaultsVersion > 0)
+        problem.fixes.append(schema::replaceFix(NameHint::tr("Write %1").arg(region + letter),
+                                                item.placeOf(zone).file, zone.range(), region + letter));
+}
+
+} // namespace csis::rules
