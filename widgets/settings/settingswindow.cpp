@@ -254,6 +254,12 @@ Page SettingsWindow::currentPage() const
     return item ? Page(item->data(Qt::UserRole).toInt()) : Page::Tools;
 }
 
+Page SettingsWindow::pageOf(const QString &key) const
+{
+    const auto row = std::ranges::find_if(m_rows, [&](const Row &one) { return one.form->parentWidget()->isAncestorOf(editorOf(key)); });
+    return row == m_rows.end() ? currentPage() : row->page;
+}
+
 void SettingsWindow::showPage(Page page)
 {
     m_search->clear();

@@ -46,8 +46,10 @@ public:
     QPushButton *resetButton() const { return m_reset; }
     QPushButton *testButton() const { return m_test; }
     KeyboardPage *keyboard() const { return m_keyboard; }
-    /// A setting's editor by its stored key, for tests: "editor/wrap".
+    /// A setting's editor by its stored key, such as "editor/wrap".
     QWidget *editorOf(const QString &key) const { return m_editors.value(key); }
+    QStringList keys() const { return m_editors.keys(); }
+    desk::Page pageOf(const QString &key) const;
     QString toolText() const;
     /// Asks for a file or a folder; replaced in tests.
     std::function<QString(const QString &title, bool folder)> askPath;
@@ -92,7 +94,7 @@ private:
     QPushButton *m_reset;
     QLabel *m_nothing;
     QList<Row> m_rows;
-    QHash<QString, QWidget *> m_editors;
+    QMap<QString, QWidget *> m_editors;
     QList<std::function<void()>> m_fill;
     QPushButton *m_test = nullptr;
     QLabel *m_tool = nullptr;

@@ -11,6 +11,7 @@
 #include "widgets/shell/itemactions.h"
 #include "widgets/shell/mainmenus.h"
 #include "widgets/shell/maintoolbar.h"
+#include "widgets/shell/paletteentries.h"
 
 #include <QAction>
 #include <QActionGroup>
@@ -282,14 +283,7 @@ void MainWindow::startFromTemplate()
 
 void MainWindow::openPalette()
 {
-    QList<PaletteEntry> entries;
-    for (QAction *action : m_workspace->actions()->all()) {
-        if (!action->isEnabled() || Actions::idOf(action).startsWith("project.add-"_L1)) // these follow below
-            continue;
-        entries.append({Actions::idOf(action), action->text().remove(u'&'),
-                        action->shortcut().toString(QKeySequence::NativeText) + action->data().toString(), action->icon(),
-                        [action] { action->trigger(); }});
-    }
+    QList<PaletteEntry> entries = actionEntries(actions()->all());
     if (m_workspace->configuration()) {
         model::ItemRef item = m_editPage->currentItem();
         if (m_mapPage->isVisible())
@@ -300,8 +294,15 @@ void MainWindow::openPalette()
             entry.text = item.name + u": "_s + entry.text;
             entries.append(entry);
         }
-        entries += m_items->addEntries();
+        for (const PaletteEntry &entry : m_items->addEntries()) {
+            if (!m_workspace->action(u"project.add-"_s + entry.id.section(u'.', 1)))
+                entries.append(entry);
+        }
+        entries += fieldEntries(m_workspace, item);
     }
+    entries += m_preferencesUi->paletteEntries();
+    for (const PaletteEntry &recent : actionEntries(m_recent->actions()))
+        entries.emplaceBack(recent).needsWords = true;
     m_palette->open(tr("Type a command"), entries);
 }
 

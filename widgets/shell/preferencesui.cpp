@@ -108,7 +108,7 @@ PreferencesUi::PreferencesUi(Workspace *workspace)
     m_workspace->action(u"view.theme-system"_s)->setChecked(true);
 }
 
-void PreferencesUi::showSettings(desk::Page page)
+void PreferencesUi::makeSettings()
 {
     if (!m_settings) {
         m_settings = new settings::SettingsWindow(m_workspace->window());
@@ -128,6 +128,31 @@ void PreferencesUi::showSettings(desk::Page page)
         connect(m_settings, &settings::SettingsWindow::sandboxAsked, this, &PreferencesUi::sandboxAsked);
         connect(m_settings, &settings::SettingsWindow::forgetAsked, this, &PreferencesUi::forgetAsked);
     }
+}
+
+QList<PaletteEntry> PreferencesUi::paletteEntries()
+{
+    makeSettings();
+    QList<PaletteEntry> entries;
+    const QIcon icon = m_workspace->action(u"tools.settings"_s)->icon();
+    for (const QString &key : m_settings->keys()) {
+        entries.append({u"setting."_s + key,
+                        tr("Settings: %1").arg(m_settings->editorOf(key)->accessibleName()),
+                        {},
+                        icon,
+                        [this, key] {
+                            showSettings(m_settings->pageOf(key));
+                            m_settings->editorOf(key)->setFocus();
+                        },
+                        QString(key).replace(u'/', u' '),
+                        true});
+    }
+    return entries;
+}
+
+void PreferencesUi::showSettings(desk::Page page)
+{
+    makeSettings();
     m_settings->showPage(page);
     Q_EMIT surveyAsked();
 }

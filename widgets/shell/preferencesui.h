@@ -23,9 +23,11 @@ public:
     void setThemePreference(look::Preference preference);
     /// Shows the environment check, unless `seen` says that the user has dismissed the same result.
     void setSurroundings(const desk::Surroundings &found, const QString &seen);
-    /// Null until the window is first opened.
+    /// Null until it is first needed.
     settings::SettingsWindow *settings() const { return m_settings; }
     look::MessageBar *foundBar() const { return m_foundBar; }
+    /// One for each setting.
+    QList<PaletteEntry> paletteEntries();
 Q_SIGNALS:
     void preferencesChanged(const csis::desk::Preferences &preferences);
     void toolTestAsked(const QString &path);
@@ -36,6 +38,7 @@ Q_SIGNALS:
 
 private:
     void refreshFoundBar();
+    void makeSettings();
     void showSettings(desk::Page page);
 
     Workspace *m_workspace;

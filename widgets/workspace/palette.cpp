@@ -9,6 +9,7 @@
 #include <QListWidget>
 #include <QMenu>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
@@ -43,6 +44,33 @@ public:
         return QStyledItemDelegate::sizeHint(option, index).expandedTo({0, option.fontMetrics.height() + look::space});
     }
 };
+
+QStringList wordsOf(const QString &text)
+{
+    static const QRegularExpression between(uR"([^\p{L}\p{N}]+)"_s);
+    return text.toCaseFolded().split(between, Qt::SkipEmptyParts);
+}
+
+// The whole name comes first, then words in any order, and then scattered letters. Below zero is no match.
+int scoreOf(const PaletteEntry &entry, const QString &typed, const QStringList &words)
+{
+    constexpr int tier = 10000;
+    const auto hasWords = [&](const QString &text) {
+        return !words.isEmpty() && std::ranges::all_of(words, [&](const QString &word) { return text.contains(word, Qt::CaseInsensitive); });
+    };
+    const QString withDetail = entry.text + u' ' + entry.detail;
+    // The settings of several items keep their order, with the current item first.
+    const int letters = entry.needsWords ? -1 : fuzzyScore(typed, entry.text);
+    if (hasWords(withDetail + u' ' + entry.keywords)) {
+        if (wordsOf(entry.text) == words)
+            return 4 * tier + std::max(letters, 0);
+        return (wordsOf(entry.detail) == words && words.size() > 1 ? 3 : hasWords(entry.text) ? 2 : 1) * tier + std::max(letters, 0);
+    }
+    if (letters >= 0 || entry.needsWords)
+        return letters;
+    const int withHelp = fuzzyScore(typed, withDetail);
+    return withHelp < 0 ? withHelp : withHelp / 2;
+}
 
 } // namespace
 
@@ -131,15 +159,12 @@ void Palette::refill()
         qsizetype entry;
     };
     QList<Hit> hits;
+    const QStringList words = wordsOf(m_input->text());
     for (qsizetype i = 0; i < m_entries.size(); ++i) {
         const PaletteEntry &entry = m_entries.at(i);
-        int score = fuzzyScore(m_input->text(), entry.text);
-        if (score < 0) {
-            score = fuzzyScore(m_input->text(), entry.text + u' ' + entry.detail);
-            if (score < 0)
-                continue;
-            score /= 2; // what the detail helps to find stands below
-        }
+        const int score = scoreOf(entry, m_input->text(), words);
+        if (score < 0)
+            continue;
         const qsizetype used = m_recent.indexOf(entry.id);
         hits.append({score + (used >= 0 ? int(mostRecent - used) : 0), i});
     }
@@ -149,8 +174,11 @@ void Palette::refill()
         const PaletteEntry &entry = m_entries.at(hits.at(i).entry);
         auto *item = new QListWidgetItem(entry.icon.isNull() ? noIcon : entry.icon, entry.text, m_list);
         item->setData(Qt::UserRole, int(hits.at(i).entry));
-        item->setData(detailRole, entry.detail);
-        item->setData(Qt::AccessibleTextRole, entry.detail.isEmpty() ? entry.text : entry.text + u", "_s + entry.detail);
+        const QString detail = entry.run ? entry.detail : tr("not available now");
+        item->setData(detailRole, detail);
+        item->setData(Qt::AccessibleTextRole, detail.isEmpty() ? entry.text : entry.text + u", "_s + detail);
+        if (!entry.run)
+            item->setForeground(look::Look::instance().colour(look::Role::Muted));
     }
     m_list->setCurrentRow(0);
 }
@@ -161,6 +189,8 @@ void Palette::run()
     if (!item)
         return;
     const PaletteEntry entry = m_entries.at(item->data(Qt::UserRole).toInt());
+    if (!entry.run)
+        return;
     m_recent.removeAll(entry.id);
     m_recent.prepend(entry.id);
     if (m_recent.size() > mostRecent)

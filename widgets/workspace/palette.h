@@ -24,7 +24,9 @@ struct PaletteEntry {
     QString text;
     QString detail; ///< right of it: keys, or the file
     QIcon icon;
-    std::function<void()> run;
+    std::function<void()> run; ///< null if it is not available now
+    QString keywords = {};     ///< more words that find it, such as its menu
+    bool needsWords = false;   ///< it is listed only when its words are typed, not for scattered letters
 };
 
 /// Appends the entries to a menu as one section.
