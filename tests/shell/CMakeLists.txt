@@ -13,6 +13,7 @@ csis_test(shell_edits WIDGETS SOURCES tst_edits.cpp sheets.h USES csis_tests_stu
 csis_test(shell_work WIDGETS SOURCES tst_work.cpp USES csis_tests_studio TIMEOUT 240 LABELS slow)
 csis_test(shell_guided WIDGETS SOURCES tst_guided.cpp sheets.h USES csis_tests_studio TIMEOUT 240)
 csis_test(shell_palette WIDGETS SOURCES tst_palette.cpp userinput.h sheets.h USES csis_tests_studio)
+csis_test(shell_small_screen WIDGETS SIMULATED SOURCES tst_smallscreen.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_secrets WIDGETS SOURCES tst_secrets.cpp USES csis_tests_studio)
 csis_test(shell_desk WIDGETS SOURCES tst_deskwork.cpp USES csis_tests_studio TIMEOUT 240 LABELS slow)
 csis_test(shell_account WIDGETS SIMULATED SOURCES tst_account.cpp USES csis_tests_studio)

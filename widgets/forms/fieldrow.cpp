@@ -67,7 +67,8 @@ template<class Part> void FieldRow::forwardSignals(Part *part)
 }
 
 FieldRow::FieldRow(const schema::Field &field, int depth, QWidget *parent)
-    : QWidget(parent), m_field(field), m_suggestions(suggestionsOf(field)), m_note(new QLabel(this))
+    : QWidget(parent), m_field(field), m_suggestions(suggestionsOf(field)), m_note(new QLabel(this)),
+      m_label(makeLabel()), m_labelWidth(fieldLabelWidth - (depth * look::space))
 {
     using schema::FieldType;
     const bool isMapping = field.type == FieldType::Object && field.object && field.object() &&
@@ -78,10 +79,12 @@ FieldRow::FieldRow(const schema::Field &field, int depth, QWidget *parent)
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(look::spaceSmall);
     grid->setVerticalSpacing(0);
-    grid->setColumnMinimumWidth(0, fieldLabelWidth - (depth * look::space));
+    grid->setColumnMinimumWidth(0, m_labelWidth);
+    setMinimumWidth(m_labelWidth); // so that no row pushes the buttons of the others out of view
+    m_label->setFixedWidth(m_labelWidth);
     grid->setColumnStretch(1, 1);
-    grid->setRowStretch(1, 1);
-    grid->addWidget(makeLabel(depth), 0, 0, 2, 1, Qt::AlignTop);
+    grid->setRowStretch(2, 1);
+    grid->addWidget(m_label, 0, 0, 3, 1, Qt::AlignTop);
     if (!isEntries && (!isMapping || field.form.control != schema::Control::Plain)) {
         m_editor = makeEditor(field, this);
         m_editor->setToolTip(tipOf(field));
@@ -98,7 +101,8 @@ FieldRow::FieldRow(const schema::Field &field, int depth, QWidget *parent)
     m_note->setFont(smaller(font()));
     m_note->setAlignment(Qt::AlignTop);
     m_note->hide();
-    grid->addWidget(m_note, 1, 1);
+    m_note->setMinimumWidth(1);
+    grid->addWidget(m_note, 2, 1);
 
     m_reset = toolButton(u"reset"_s, tr("Remove %1").arg(field.name), this);
     QSizePolicy policy = m_reset->sizePolicy();
@@ -116,18 +120,43 @@ FieldRow::FieldRow(const schema::Field &field, int depth, QWidget *parent)
         forwardSignals(m_panel = new FieldsPanel(depth + 1, this));
     if (QWidget *nested = isEntries ? static_cast<QWidget *>(m_entries) : m_panel) {
         nested->setContentsMargins(look::space, look::spaceTiny, 0, 0);
-        grid->addWidget(nested, 2, 0, 1, 3);
+        grid->addWidget(nested, 3, 0, 1, 3);
     }
 }
 
-QWidget *FieldRow::makeLabel(int depth)
+bool FieldRow::event(QEvent *event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        arrange();
+    return QWidget::event(event);
+}
+
+void FieldRow::arrange()
+{
+    const int room = width() - m_labelWidth - m_reset->sizeHint().width() - (2 * look::spaceSmall);
+    const bool hasLongWord =
+        m_label->wordWrap() &&
+        fontMetrics().boundingRect(0, 0, m_labelWidth, 0, Qt::TextWordWrap, m_label->text()).width() >
+            m_labelWidth;
+    const bool isStacked = hasLongWord || (m_editor && m_editor->minimumSizeHint().width() > room);
+    if (std::exchange(m_isStacked, isStacked) == isStacked)
+        return;
+    auto *grid = static_cast<QGridLayout *>(layout());
+    const int column = isStacked ? 0 : 1;
+    m_label->setMaximumWidth(isStacked ? QWIDGETSIZE_MAX : m_labelWidth);
+    grid->addWidget(m_label, 0, 0, isStacked ? 1 : 3, 2 - column, Qt::AlignTop);
+    if (m_editor)
+        grid->addWidget(m_editor, 1 - column, column, 1, 2 - column);
+    grid->addWidget(m_note, 2, column, 1, 2 - column);
+}
+
+QLabel *FieldRow::makeLabel()
 {
     // A key has no spaces to wrap at. The tooltip always has it.
     QLabel *label = m_field.form.label.isEmpty() ? new look::ElidedLabel(Qt::ElideMiddle) : new QLabel;
     label->setTextFormat(Qt::PlainText);
     label->setText(m_field.label());
     label->setWordWrap(!m_field.form.label.isEmpty());
-    label->setFixedWidth(fieldLabelWidth - (depth * look::space));
     label->setContentsMargins(0, look::spaceTiny, 0, 0);
     label->setToolTip(tipOf(m_field));
     return label;

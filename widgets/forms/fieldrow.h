@@ -33,9 +33,13 @@ Q_SIGNALS:
     void showInText(const QString &key);
     void referenceFollowed(const QString &kind, const QString &name);
 
+protected:
+    bool event(QEvent *event) override;
+
 private:
+    void arrange();
     template<class Part> void forwardSignals(Part *part);
-    QWidget *makeLabel(int depth);
+    QLabel *makeLabel();
     void showNested(const FormContent &content, const yaml::Node &value);
     QString note(const FormContent &content, const rules::EffectiveValue &effective) const;
 
@@ -47,6 +51,9 @@ private:
     QToolButton *m_reset = nullptr;
     QLabel *m_note;
     Intent m_removal;
+    QLabel *m_label = nullptr;
+    int m_labelWidth = 0;
+    bool m_isStacked = false; ///< the editor is below its label, because they do not fit side by side
 };
 
 } // namespace csis::forms

@@ -6,6 +6,7 @@
 #include "widgets/look/fittingtoolbar.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "widgets/statepage/columnfitter.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -102,18 +103,13 @@ void DeployedView::makeTable()
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setTabKeyNavigation(false);
-    m_table->setWordWrap(false);
     m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + look::spaceLarge);
+    m_table->verticalHeader()->setDefaultSectionSize((2 * fontMetrics().lineSpacing()) + look::spaceTiny);
     QHeaderView *header = m_table->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
-    header->setResizeContentsPrecision(0);
     header->setMinimumSectionSize(48);
-    header->setSectionResizeMode(QHeaderView::ResizeToContents);
-    header->setSectionResizeMode(DeployedModel::NextStep, QHeaderView::Interactive);
-    header->resizeSection(DeployedModel::NextStep, 200); // a narrow window scrolls
-    header->setStretchLastSection(true);
+    new ColumnFitter(m_table, 200);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &DeployedView::refreshActions);
     connect(m_table, &QTableView::activated, this, [this] { m_workspace->showItem(currentItem()); });
