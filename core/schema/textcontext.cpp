@@ -3,6 +3,7 @@
 #include "core/schema/textcontext.h"
 
 #include "core/schema/shorthand.h"
+#include "core/yaml/lineshape.h"
 
 #include <algorithm>
 
@@ -11,59 +12,7 @@ using namespace Qt::StringLiterals;
 namespace csis::schema {
 namespace {
 
-/// One line of block YAML: its dashes, then perhaps a key and what follows it.
-struct Line {
-    bool blank = true;   ///< empty or a comment
-    QList<int> dashes;   ///< columns
-    int content = 0;     ///< column of what follows indentation and dashes
-    QString key;         ///< empty when the line has none
-    QStringView rest;    ///< after the key's colon, or the content when there is no key
-    int restColumn = 0;
-};
-
-Line parse(QStringView text)
-{
-    Line line;
-    qsizetype i = 0;
-    while (true) {
-        while (i < text.size() && text[i] == u' ')
-            ++i;
-        if (i < text.size() && text[i] == u'-' && (i + 1 == text.size() || text[i + 1] == u' ')) {
-            line.dashes.append(int(i));
-            ++i;
-        } else {
-            break;
-        }
-    }
-    line.content = int(i);
-    line.rest = text.sliced(i);
-    line.restColumn = int(i);
-    line.blank = line.dashes.isEmpty() && (i == text.size() || text[i] == u'#');
-    qsizetype end = i;
-    if (end < text.size() && (text[end] == u'"' || text[end] == u'\'')) {
-        end = text.indexOf(text[i], end + 1);
-        if (end < 0)
-            return line;
-        ++end;
-    } else {
-        while (end < text.size() && text[end] != u':' && text[end] != u'{' && text[end] != u'[' && text[end] != u'#')
-            ++end;
-        while (end + 1 < text.size() && text[end] == u':' && text[end + 1] != u' ') {
-            ++end;
-            while (end < text.size() && text[end] != u':')
-                ++end;
-        }
-    }
-    if (end >= text.size() || text[end] != u':' || end == i)
-        return line;
-    QStringView key = text.sliced(i, end - i).trimmed();
-    if (key.size() >= 2 && (key.front() == u'"' || key.front() == u'\''))
-        key = key.sliced(1).chopped(1);
-    line.key = key.toString();
-    line.restColumn = int(end) + 1;
-    line.rest = text.sliced(end + 1);
-    return line;
-}
+using Line = yaml::LineShape;
 
 /// A step outwards: the key that holds the mapping, whether by a list, and the scalar that stands under `type` there.
 struct Outer {
@@ -94,12 +43,12 @@ public:
         int edge = column; // what holds the mapping stands left of this
         bool open = !startsItem;
         if (startsItem) {
-            const Line own = parse(m_lines[from]);
+            const Line own = yaml::shapeOf(m_lines[from]);
             edge = own.dashes.last();
             outer.inList = true;
         }
         for (int i = from - 1; i >= 0 && open; --i) {
-            const Line line = parse(m_lines[i]);
+            const Line line = yaml::shapeOf(m_lines[i]);
             if (line.blank)
                 continue;
             const int first = line.dashes.isEmpty() ? line.content : line.dashes.first();
@@ -116,7 +65,7 @@ public:
             }
         }
         for (qsizetype i = from + 1; i < m_lines.size(); ++i) {
-            const Line line = parse(m_lines[i]);
+            const Line line = yaml::shapeOf(m_lines[i]);
             if (line.blank)
                 continue;
             if (line.content < column || (!line.dashes.isEmpty() && line.dashes.first() < column))
@@ -128,15 +77,17 @@ public:
             return;
         // A list may stand at the same column as its key.
         for (int i = at - 1; i >= 0; --i) {
-            const Line line = parse(m_lines[i]);
+            const Line line = yaml::shapeOf(m_lines[i]);
             if (line.blank)
                 continue;
             const bool keyOnly = !line.key.isEmpty() && (line.rest.trimmed().isEmpty() || line.rest.trimmed().startsWith(u'#'));
             const bool holds = outer.inList ? line.content <= edge : line.content < edge;
             if (!holds || (outer.inList && line.content == edge && !line.dashes.isEmpty()))
                 continue;
-            if (!keyOnly)
+            if (!keyOnly) { // inside a value, such as a script, where no key is known
+                path.prepend(Outer());
                 return;
+            }
             outer.key = line.key;
             path.prepend(outer);
             QStringList ignored;
@@ -274,7 +225,7 @@ TextContext contextAt(const Kind &document, QStringView text, int line, int colu
     const QStringView before = own.first(column);
     if (before.trimmed().startsWith(u'#') || before.contains(u" #"))
         return context;
-    Line parsed = parse(before);
+    Line parsed = yaml::shapeOf(before);
     const bool startsItem = !parsed.dashes.isEmpty();
     context.ownLine = own.sliced(column).trimmed().isEmpty();
     context.indent = parsed.content;
