@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/config/syntaxerrors.h"
 
+#include "core/model/registry.h"
+#include "core/schema/slips.h"
+
 #include <QSet>
 
 #include <algorithm>
@@ -45,6 +48,27 @@ void dropConsequences(QList<Diagnostic> &problems)
         return !problem.id.startsWith("yaml."_L1) &&
                (damaged.contains(problem.where.file) || !dependsOnOneFile(problem));
     });
+}
+
+void explainSlips(QList<Diagnostic> &problems, const QMap<QString, QByteArray> &files)
+{
+    constexpr int mostPerFile = 4; // each one takes a pass over the file
+    QHash<QString, int> examined;
+    for (Diagnostic &problem : problems) {
+        const QString file = problem.where.file;
+        const bool isAboutShape = problem.id == "yaml.syntax"_L1 || problem.id == "yaml.duplicate-key"_L1 ||
+                                  problem.id.startsWith("schema."_L1) || problem.id.startsWith("items."_L1);
+        if (isAboutShape && problem.severity == Severity::Error && files.contains(file) &&
+            ++examined[file] <= mostPerFile)
+            schema::explainSlip(problem, model::documentKindOf(file), files.value(file));
+    }
+    const auto isSameSlip = [](const Diagnostic &a, const Diagnostic &b) {
+        return a.where == b.where && a.message == b.message;
+    };
+    if (!examined.isEmpty()) {
+        const auto repeated = std::ranges::unique(problems, isSameSlip);
+        problems.erase(repeated.begin(), repeated.end());
+    }
 }
 
 } // namespace csis::config

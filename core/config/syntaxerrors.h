@@ -13,4 +13,8 @@ bool losesText(const Diagnostic &problem);
 /// the syntax errors, and the problems that other files have by themselves.
 void dropConsequences(QList<Diagnostic> &problems);
 
+/// Gives the first errors of each file the cause and the quick fix of a typing mistake, if there is one. This
+/// changes messages and locations, so only Studio uses it.
+void explainSlips(QList<Diagnostic> &problems, const QMap<QString, QByteArray> &files);
+
 } // namespace csis::config

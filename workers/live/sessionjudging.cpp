@@ -3,6 +3,7 @@
 // The judging side of a session: jobs, their outcomes, and what the computer is asked for them.
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
+#include "core/config/syntaxerrors.h"
 #include "core/rules/publickeys.h"
 #include "workers/live/sessionjob.h"
 
@@ -37,6 +38,7 @@ Session::Outcome Session::Job::judge()
     run.dryRun = true;
     auto verdict = std::make_shared<rules::Verdict>(memory->judge(tree, load, run, outside));
     verdict->number = number;
+    config::explainSlips(verdict->diagnostics, tree.files);
     rules::addKeyFileFixes(verdict->diagnostics, {verdict->loaded, tree.files, verdict->meta}, files::DiskFiles(), environment);
     // The command line's fixed wording names cfg/executables.yml, whichever file declares the executable.
     for (qsizetype i = 0; i < verdict->diagnostics.size(); ++i) {
