@@ -32,9 +32,13 @@ QString keyInsert(const Field &field, const TextContext &context)
 
 void addKeys(const TextContext &context, QList<Completion> &items)
 {
-    for (const bool required : {true, false}) {
+    // The required keys come first, and then the lists and what a form shows by default.
+    const auto rankOf = [](const Field &field) {
+        return field.required ? 0 : field.type == FieldType::ObjectList || field.form.section != Section::Other ? 1 : 2;
+    };
+    for (const int rank : {0, 1, 2}) {
         for (const Field &field : context.kind->fields) {
-            if (field.required != required || !field.retired.isEmpty() || context.presentKeys.contains(field.name))
+            if (rankOf(field) != rank || !field.retired.isEmpty() || context.presentKeys.contains(field.name))
                 continue;
             QString detail = typeText(field);
             if (field.required)
@@ -61,7 +65,7 @@ void addValues(const Field &field, const Names &names, QList<Completion> &items)
     if (!field.isReference() || !names)
         return;
     for (const QString &name : names(field.refersTo))
-        items.append({Completion::Kind::Reference, name, name, field.refersTo, field.doc});
+        items.append({Completion::Kind::Reference, name, name, field.refersTo.endsWith("_builders"_L1) ? QString() : field.refersTo, field.doc});
     if (field.defaultText == "default"_L1)
         value(u"default"_s, Say::tr("the one marked as default"));
 }

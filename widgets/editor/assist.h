@@ -5,11 +5,15 @@
 #include <QList>
 #include <QString>
 
+namespace csis::schema {
+struct Kind;
+}
+
 namespace csis::editor {
 
 /// One proposal at the caret.
 struct Proposal {
-    enum class Kind { Key, Value, Reference, Builder };
+    enum class Kind { Key, Value, Reference, Builder, Entry }; ///< an Entry replaces its whole line
     Kind kind = Kind::Key;
     QString text;   ///< shown and matched
     /// What takes the place of the word; `text` when empty. A '\n' is followed by all the spaces the next line needs.
@@ -38,6 +42,8 @@ class Assist
 public:
     virtual ~Assist() = default;
     virtual Proposals complete(const QString &path, const QString &text, int line, int column) const = 0;
+    /// The description of a whole file, or null.
+    virtual const schema::Kind *schemaOf(const QString & /*path*/) const { return nullptr; }
     virtual HoverText hover(const QString &path, const QString &text, int line, int column) const = 0;
 };
 

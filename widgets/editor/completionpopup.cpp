@@ -58,6 +58,7 @@ QString iconOf(Proposal::Kind kind)
     case Proposal::Kind::Key: return u"key"_s;
     case Proposal::Kind::Value: return u"chip-keep"_s;
     case Proposal::Kind::Reference: return u"jump"_s;
+    case Proposal::Kind::Entry: return u"add"_s;
     case Proposal::Kind::Builder: return u"builder"_s;
     }
     return u"key"_s;
@@ -69,6 +70,8 @@ int matchQuality(const QString &proposal, const QString &word)
 {
     if (word.isEmpty())
         return 1;
+    if (proposal == word)
+        return 6;
     if (proposal.startsWith(word))
         return 5;
     if (proposal.startsWith(word, Qt::CaseInsensitive))
@@ -96,6 +99,7 @@ CompletionPopup::CompletionPopup(QWidget *parent) : QFrame(parent, Qt::ToolTip |
     layout->setSpacing(0);
     m_list = new QListWidget(this);
     m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setIconSize({16, 16});
     m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setItemDelegate(new ProposalDelegate(m_list));
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -139,8 +143,44 @@ bool CompletionPopup::filter(const QString &word)
     }
     if (m_shown.isEmpty())
         return false;
-    m_list->setCurrentRow(0);
+    // A value that merely resembles a proposal may be complete. A key without its colon never is.
+    const bool onlyKeys = std::ranges::all_of(m_all, [](const Proposal &one) { return one.kind == Proposal::Kind::Key; });
+    const Proposal &best = m_shown.first();
+    const bool isMeant = best.kind == Proposal::Kind::Entry || (!word.isEmpty() && (onlyKeys || best.text.startsWith(word)));
+    m_list->setCurrentRow(0, isMeant ? QItemSelectionModel::ClearAndSelect : QItemSelectionModel::Clear);
     return true;
+}
+
+bool CompletionPopup::isChosen() const
+{
+    return m_list->selectionModel()->hasSelection();
+}
+
+void CompletionPopup::choose()
+{
+    m_list->setCurrentRow(m_list->currentRow(), QItemSelectionModel::ClearAndSelect);
+}
+
+void CompletionPopup::showEvent(QShowEvent *)
+{
+    qApp->installEventFilter(this);
+}
+
+void CompletionPopup::hideEvent(QHideEvent *)
+{
+    qApp->removeEventFilter(this);
+    parentWidget()->update(); // the line's problem was held back
+}
+
+// Buttons and tabs take no focus, so the editor does not learn of a click on them.
+bool CompletionPopup::eventFilter(QObject *watched, QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Shortcut || (type == QEvent::Hide && watched == parent()) ||
+        (type == QEvent::Move && watched == parentWidget()->window()) ||
+        (type == QEvent::MouseButtonPress && watched->isWidgetType() && static_cast<QWidget *>(watched)->window() != this))
+        hide();
+    return false;
 }
 
 void CompletionPopup::fit()
@@ -200,7 +240,7 @@ bool CompletionPopup::handleKey(QKeyEvent *event)
     const int last = m_list->count() - 1;
     switch (event->key()) {
     case Qt::Key_Up: m_list->setCurrentRow(row > 0 ? row - 1 : last); return true;
-    case Qt::Key_Down: m_list->setCurrentRow(row < last ? row + 1 : 0); return true;
+    case Qt::Key_Down: m_list->setCurrentRow(row < last && isChosen() ? row + 1 : 0); return true;
     case Qt::Key_PageUp: m_list->setCurrentRow(std::max(0, row - mostRows)); return true;
     case Qt::Key_PageDown: m_list->setCurrentRow(std::min(last, row + mostRows)); return true;
     default: return false;

@@ -27,6 +27,9 @@ public:
     /// Shows the list under `caret` (global), or above it where there is no room.
     void popUp(const QRect &caret);
     Proposal current() const;
+    /// Whether the current proposal is highlighted, which means that Enter takes it. Tab always does.
+    bool isChosen() const;
+    void choose();
     int count() const;
     QStringList texts() const;
     /// Takes up, down, page and end keys.
@@ -34,6 +37,11 @@ public:
 
 Q_SIGNALS:
     void accepted();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void showDocumentation();

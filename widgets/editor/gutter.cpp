@@ -3,7 +3,7 @@
 #include "widgets/editor/gutter.h"
 
 #include "widgets/editor/folding.h"
-#include "widgets/editor/problemmarks.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/icons.h"
 
@@ -86,7 +86,7 @@ void Gutter::paintEvent(QPaintEvent *event)
         painter.setPen(look.colour(line == caret ? Role::Text : Role::Muted));
         painter.drawText(QRect(0, row.top(), c.numbers, m_editor->fontMetrics().height()), Qt::AlignRight,
                          QString::number(line + 1));
-        const auto marks = m_editor->m_problems->within(block.position(), block.position() + block.length() - 1);
+        const auto marks = m_editor->notes()->problemsOn(block);
         if (!marks.isEmpty()) {
             const Severity worst = marks.first()->diagnostic.severity;
             const QString name = worst == Severity::Error ? u"error"_s

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/editor/schemaassist.h"
 
+#include "core/schema/newentry.h"
+
 #include <utility>
 
 namespace csis::editor {
@@ -19,6 +21,8 @@ Proposals SchemaAssist::complete(const QString &path, const QString &text, int l
     const schema::Completions found = schema::complete(*kind, text, line, column, m_names);
     Proposals proposals{found.from, {}};
     proposals.items.reserve(found.items.size());
+    if (const auto entry = schema::newEntryAt(*kind, text, line))
+        proposals.items.append({Proposal::Kind::Entry, entry->label, entry->insert, entry->detail, entry->doc});
     for (const schema::Completion &item : found.items) {
         const auto type = item.kind == schema::Completion::Kind::Key ? Proposal::Kind::Key
             : item.kind == schema::Completion::Kind::Reference       ? Proposal::Kind::Reference

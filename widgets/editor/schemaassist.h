@@ -21,6 +21,7 @@ public:
     SchemaAssist(DocumentKind kind, Root root, schema::Names names);
 
     Proposals complete(const QString &path, const QString &text, int line, int column) const override;
+    const schema::Kind *schemaOf(const QString &path) const override { return m_kind(path); }
     HoverText hover(const QString &path, const QString &text, int line, int column) const override;
 
 private:

@@ -9,6 +9,7 @@
 #include "widgets/editor/gutter.h"
 #include "widgets/editor/highlighter.h"
 #include "widgets/editor/linemarks.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/problemmarks.h"
 #include "widgets/look/icons.h"
 
@@ -33,6 +34,7 @@ YamlEditor::YamlEditor(QWidget *parent)
       m_problems(std::make_unique<ProblemMarks>())
 {
     m_gutter = new Gutter(this);
+    m_notes = new LineNotes(this);
     setLineWrapMode(QPlainTextEdit::NoWrap);
     setFrameShape(QFrame::NoFrame);
     setAccessibleName(tr("Text editor"));
@@ -64,7 +66,10 @@ YamlEditor::YamlEditor(QWidget *parent)
     refreshGutter();
 }
 
-YamlEditor::~YamlEditor() = default;
+YamlEditor::~YamlEditor()
+{
+    delete m_popup; // it uses the editor when it is hidden
+}
 
 void YamlEditor::setEditorDocument(EditorDocument *document)
 {
@@ -79,6 +84,8 @@ void YamlEditor::setEditorDocument(EditorDocument *document)
     hidePlaintext();
     m_highlighter->setDocument(nullptr);
     m_problems->set({}, this->document());
+    m_notes->clear();
+    m_entryEnd = {};
     m_matches.clear();
     // The font first: a change of it while the text is shown measures every line twice.
     if (document && document->textDocument()->defaultFont() != font())
@@ -98,6 +105,7 @@ void YamlEditor::setEditorDocument(EditorDocument *document)
     connect(document, &QObject::destroyed, this, [this] {
         m_highlighter->setDocument(nullptr);
         m_problems->set({}, this->document());
+        m_notes->clear();
         setDocument(nullptr);
     });
     connect(document, &EditorDocument::diskChanged, m_gutter, &Gutter::scheduleChanges);
@@ -143,8 +151,7 @@ void YamlEditor::setDiagnostics(const QList<Diagnostic> &diagnostics)
     if (auto *menu = findChild<QMenu *>(u"fixes"_s))
         menu->close(); // what it offers is of an older text
     m_problems->set(diagnostics, document());
-    viewport()->update();
-    m_gutter->update();
+    m_notes->problemsChanged();
 }
 
 QList<Diagnostic> YamlEditor::diagnosticsAt(int line, int column) const
@@ -203,6 +210,7 @@ void YamlEditor::setFolded(int line, bool folded)
             goTo(line);
     }
     folding::setFolded(block, folded);
+    Q_EMIT visibleLinesChanged();
     viewport()->update();
     m_gutter->update();
 }
@@ -302,6 +310,7 @@ void YamlEditor::applyFont()
     document()->setDefaultFont(font);
     setTabStopDistance(fontMetrics().horizontalAdvance(u' ') * 2);
     refreshGutter();
+    Q_EMIT visibleLinesChanged();
 }
 
 void YamlEditor::applyLook()
@@ -330,6 +339,7 @@ void YamlEditor::resizeEvent(QResizeEvent *event)
     refreshGutter();
     const auto [first, last] = visibleLines();
     m_highlighter->setVisible(first, last + 1);
+    Q_EMIT visibleLinesChanged();
 }
 
 void YamlEditor::scrollContentsBy(int dx, int dy)
@@ -337,6 +347,7 @@ void YamlEditor::scrollContentsBy(int dx, int dy)
     QPlainTextEdit::scrollContentsBy(dx, dy);
     const auto [first, last] = visibleLines();
     m_highlighter->setVisible(first, last + 1);
+    Q_EMIT visibleLinesChanged();
     hidePlaintext();
     if (isCompletionVisible())
         m_popup->hide();
@@ -370,6 +381,7 @@ void YamlEditor::focusOutEvent(QFocusEvent *event)
     if (isCompletionVisible())
         m_popup->hide();
     hidePlaintext();
+    m_notes->endTyping();
     QPlainTextEdit::focusOutEvent(event);
 }
 
@@ -418,7 +430,7 @@ bool YamlEditor::viewportEvent(QEvent *event)
     const auto *help = static_cast<QHelpEvent *>(event);
     const QTextCursor cursor = cursorForPosition(help->pos());
     const bool beside = help->pos().x() > cursorRect(cursor).right() + fontMetrics().averageCharWidth();
-    const QString html = beside ? markTooltip(*this, cursor.blockNumber()) : hoverHtml(cursor.blockNumber(), cursor.positionInBlock());
+    const QString html = beside ? QString(m_notes->tooltip(cursor.block()) + markTooltip(*this, cursor.blockNumber())) : hoverHtml(cursor.blockNumber(), cursor.positionInBlock());
     if (html.isEmpty())
         QToolTip::hideText();
     else

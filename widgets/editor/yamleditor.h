@@ -20,6 +20,7 @@ class CompletionPopup;
 class EditorDocument;
 class Gutter;
 class Highlighter;
+class LineNotes;
 class ProblemMarks;
 class SecretPeek;
 namespace chips {
@@ -75,6 +76,10 @@ public:
     /// The findings under a place, worst first.
     QList<Diagnostic> diagnosticsAt(int line, int column) const;
 
+    LineNotes *notes() const { return m_notes; }
+    /// The first and the last line in view.
+    std::pair<int, int> visibleLines() const;
+
     int caretLine() const;
     int caretColumn() const;
     void goTo(int line, int column = 0);
@@ -115,6 +120,9 @@ Q_SIGNALS:
     void caretMoved(int line, int column);
     /// The typed text is in the document, and the proposals for it are about to be computed.
     void aboutToComplete();
+    /// The user has paused, or has left the line in which they typed.
+    void typingEnded();
+    void visibleLinesChanged();
     void fixChosen(const csis::Fix &fix);
     void definitionAsked(int line, int column);
     void referencesAsked(int line, int column);
@@ -131,6 +139,7 @@ protected:
     bool event(QEvent *event) override;
     bool viewportEvent(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void insertFromMimeData(const QMimeData *source) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void wheelEvent(QWheelEvent *event) override;
@@ -142,17 +151,17 @@ protected:
 
 private:
     friend class Gutter;
+    friend class LineNotes;
     bool handleCommand(QKeyEvent *event);
     void carryOut(Command command);
     bool handleTyping(QKeyEvent *event);
-    void newLine();
     void indent(bool less);
     bool typePair(const QString &text);
     bool deletePair();
     void complete(bool asked);
     void accept();
+    bool goToNextValue();
     QString wordBefore(int from) const;
-    std::pair<int, int> visibleLines() const;
     void applyLook();
     void applyFont();
     void refreshGutter();
@@ -173,7 +182,9 @@ private:
     CommandKeys m_keys = standardCommandKeys();
     FixSource m_fixSource;
     Gutter *m_gutter = nullptr;
+    LineNotes *m_notes = nullptr;
     CompletionPopup *m_popup = nullptr;
+    QTextCursor m_entryEnd; ///< in the last line of an entry that completion has added
     std::unique_ptr<Highlighter> m_highlighter;
     std::unique_ptr<ProblemMarks> m_problems;
     QList<std::pair<int, int>> m_matches;

@@ -4,6 +4,7 @@
 #include "widgets/editor/assist.h"
 #include "widgets/editor/completionpopup.h"
 #include "widgets/editor/editordocument.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 
 #include <QTextBlock>
@@ -40,7 +41,7 @@ void YamlEditor::complete(bool asked)
     m_wordFrom = std::clamp(proposals.from, 0, caretColumn());
     const QString word = wordBefore(m_wordFrom);
     // Unasked, a list helps only with something to go by, or where a value is due.
-    const bool due = !word.isEmpty() || textCursor().block().text().first(caretColumn()).endsWith(u": "_s);
+    const bool due = !word.isEmpty() || wordBefore(0).endsWith(u": "_s) || wordBefore(0).endsWith(u"- "_s);
     if (proposals.items.isEmpty() || (!asked && !due)) {
         if (m_popup)
             m_popup->hide();
@@ -52,11 +53,13 @@ void YamlEditor::complete(bool asked)
     }
     m_popup->setProposals(proposals.items);
     const bool some = m_popup->filter(word);
-    const bool done = some && m_popup->count() == 1 && m_popup->current().text == word;
+    const bool done = some && m_popup->count() == 1 && m_popup->current().text == word && m_popup->current().kind != Proposal::Kind::Key;
     if (!some || (done && !asked)) {
         m_popup->hide();
         return;
     }
+    if (asked)
+        m_popup->choose();
     QRect caret = cursorRect();
     caret.moveLeft(caret.left() - fontMetrics().horizontalAdvance(word));
     m_popup->popUp(QRect(viewport()->mapToGlobal(caret.topLeft()), caret.size()));
@@ -78,14 +81,37 @@ void YamlEditor::accept()
     if (text.endsWith(u": "_s) && line.sliced(end).startsWith(u':'))
         text.chop(2);
     m_document->beginStep(tr("complete %1").arg(proposal.text), textCursor().position());
-    cursor.setPosition(cursor.block().position() + m_wordFrom);
+    const bool isEntry = proposal.kind == Proposal::Kind::Entry;
+    const int first = caretLine();
+    cursor.setPosition(cursor.block().position() + (isEntry ? 0 : m_wordFrom));
     cursor.setPosition(cursor.block().position() + end, QTextCursor::KeepAnchor);
     cursor.insertText(text);
     m_document->endStep();
     setTextCursor(cursor);
     ensureCursorVisible();
-    if (proposal.kind == Proposal::Kind::Key && text.endsWith(u": "_s))
+    if (isEntry) {
+        m_entryEnd = QTextCursor(cursor.block());
+        goTo(first, int(text.size()));
+    } else if (proposal.kind == Proposal::Kind::Key && text.endsWith(u' ')) {
         complete(false);
+    }
+    m_notes->startTyping();
+}
+
+// In an entry that completion has just added, moves to the next key that has no value yet.
+bool YamlEditor::goToNextValue()
+{
+    if (m_entryEnd.isNull() || !textCursor().atBlockEnd() || caretLine() >= m_entryEnd.blockNumber())
+        return false;
+    const QString next = textCursor().block().next().text();
+    if (!next.endsWith(u": "_s))
+        return false;
+    goTo(caretLine() + 1, int(next.size()));
+    if (caretLine() == m_entryEnd.blockNumber())
+        m_entryEnd = {};
+    m_notes->startTyping();
+    complete(false);
+    return true;
 }
 
 } // namespace csis::editor

@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the editor does with keys.
 #include "widgets/editor/assist.h"
+#include "widgets/editor/autoindent.h"
 #include "widgets/editor/completionpopup.h"
 #include "widgets/editor/editordocument.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 
 #include <QKeyEvent>
+#include <QMimeData>
 #include <QTextBlock>
 
 #include <optional>
@@ -94,25 +97,30 @@ void YamlEditor::keyPressEvent(QKeyEvent *event)
         switch (event->key()) {
         case Qt::Key_Return:
         case Qt::Key_Enter:
+            if (!m_popup->isChosen() || (m_popup->current().kind != Proposal::Kind::Key && m_popup->current().text == wordBefore(m_wordFrom)))
+                break;
+            [[fallthrough]];
         case Qt::Key_Tab: accept(); return;
         case Qt::Key_Escape: m_popup->hide(); return;
         default: break;
         }
     }
-    if (handleCommand(event))
-        return;
-    if (!isReadOnly() && handleTyping(event))
-        return;
-    QPlainTextEdit::keyPressEvent(event);
     const QString text = event->text();
     const bool typed = !isReadOnly() && text.size() == 1 && text.at(0).isPrint()
         && !event->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier);
-    if (typed && (isWordLetter(text.at(0)) || text.at(0) == u' '))
-        complete(false);
-    else if (isCompletionVisible() && (event->key() == Qt::Key_Backspace || event->key() == Qt::Key_Delete))
-        complete(false);
-    else if (isCompletionVisible() && typed)
+    const bool erases = !isReadOnly() && (event->key() == Qt::Key_Backspace || event->key() == Qt::Key_Delete);
+    const bool completes = typed ? isWordLetter(text.at(0)) || text.at(0) == u' ' : erases && isCompletionVisible();
+    const bool isModifier = (event->key() >= Qt::Key_Shift && event->key() <= Qt::Key_CapsLock) || event->key() == Qt::Key_AltGr;
+    if (isCompletionVisible() && !completes && !isModifier)
         m_popup->hide();
+    if (handleCommand(event))
+        return;
+    if (isReadOnly() || !m_document || !handleTyping(event))
+        QPlainTextEdit::keyPressEvent(event);
+    if (typed || erases)
+        m_notes->startTyping();
+    if (completes)
+        complete(false);
 }
 
 // QPlainTextEdit claims the keys of undo and redo for itself before any action is asked. They are its own only where
@@ -178,11 +186,13 @@ bool YamlEditor::handleTyping(QKeyEvent *event)
     const int key = event->key();
     const Qt::KeyboardModifiers keys = event->modifiers() & ~Qt::KeypadModifier;
     if ((key == Qt::Key_Return || key == Qt::Key_Enter) && (keys == Qt::NoModifier || keys == Qt::ShiftModifier)) {
-        newLine();
+        if (!goToNextValue())
+            AutoIndent(this, m_assist).startLine();
         return true;
     }
     if (!m_tabLeaves && key == Qt::Key_Tab && keys == Qt::NoModifier) {
-        indent(false);
+        if (!goToNextValue())
+            indent(false);
         return true;
     }
     if (!m_tabLeaves && (key == Qt::Key_Backtab || (key == Qt::Key_Tab && keys == Qt::ShiftModifier))) {
@@ -194,36 +204,14 @@ bool YamlEditor::handleTyping(QKeyEvent *event)
     if (key == Qt::Key_Delete && keys == Qt::NoModifier)
         return deleteChip(false);
     if (!event->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier))
-        return typePair(event->text());
+        return AutoIndent(this, m_assist).type(event->text()) || typePair(event->text());
     return false;
 }
 
-// A new line stands where the next key would: under the key of a list entry, deeper after "key:" and "key: |".
-void YamlEditor::newLine()
+void YamlEditor::insertFromMimeData(const QMimeData *source)
 {
-    QTextCursor cursor = textCursor();
-    const QTextBlock block = document()->findBlock(cursor.selectionStart());
-    const QString before = block.text().first(cursor.selectionStart() - block.position());
-    qsizetype indent = leading(before);
-    QStringView rest = QStringView(before).sliced(indent);
-    while (rest.startsWith(u"- ")) {
-        qsizetype skip = 2;
-        while (skip < rest.size() && rest.at(skip) == u' ')
-            ++skip;
-        indent += skip;
-        rest = rest.sliced(skip);
-    }
-    rest = rest.trimmed();
-    if (!rest.startsWith(u'#')) {
-        static const QStringList openers{u"|"_s, u">"_s, u"|-"_s, u">-"_s, u"|+"_s, u">+"_s};
-        const qsizetype colon = rest.lastIndexOf(u": ");
-        const bool opens = colon > 0 && openers.contains(rest.sliced(colon + 2).trimmed().toString());
-        if (rest.endsWith(u':') || opens)
-            indent += indentWidth;
-    }
-    cursor.insertText(u'\n' + QString(indent, u' '));
-    setTextCursor(cursor);
-    ensureCursorVisible();
+    if (m_document && !isReadOnly() && source->hasText())
+        AutoIndent(this, m_assist).paste(source->text());
 }
 
 void YamlEditor::indent(bool less)

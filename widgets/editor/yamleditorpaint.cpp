@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the editor draws behind and above the text.
 #include "widgets/editor/folding.h"
-#include "widgets/editor/problemmarks.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/secretchips.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/icons.h"
@@ -116,7 +116,7 @@ void YamlEditor::paintAbove(QPainter &painter, const QRect &area)
         if (box.bottom() < area.top())
             continue;
         paintChips(painter, block);
-        auto marks = m_problems->within(block.position(), block.position() + block.length() - 1);
+        auto marks = m_notes->problemsOn(block);
         std::ranges::reverse(marks); // the worst is drawn last
         for (const ProblemMarks::Mark *mark : std::as_const(marks)) {
             if (mark->begin() < block.position())
@@ -161,6 +161,7 @@ void YamlEditor::paintEvent(QPaintEvent *event)
     QPlainTextEdit::paintEvent(event);
     QPainter painter(viewport());
     paintAbove(painter, event->rect());
+    m_notes->paint(painter, event->rect());
 }
 
 } // namespace csis::editor
