@@ -126,8 +126,13 @@ void ItemComparison::compareTags(const model::Tags &declared, const model::AwsRu
         // The other tags of this program follow from settings that have their own names.
         const bool isDerived = key == aws::internetTag || key.startsWith(aws::memberTagPrefix) ||
                                key == "csis_backup"_L1 || key == "csis_schedule"_L1;
-        if (!isDerived && !aws::isUnmanagedTag(runtime, key) && differs(stored, wanted))
-            add({u"tags."_s + key, stored, wanted.isEmpty() ? u"\"\""_s : wanted});
+        if (isDerived || aws::isUnmanagedTag(runtime, key) || !differs(stored, wanted))
+            return;
+        const model::Item *item = m_configuration.item(m_pending.ref());
+        terraform::SourceList sources;
+        if (runtime.defaultTags.contains(key) && !(item && item->tags.contains(key)))
+            sources.append({runtime.ref(), u"default_tags."_s + key});
+        add({u"tags."_s + key, stored, wanted.isEmpty() ? u"\"\""_s : wanted}, sources);
     };
     // Beside an absent tag, the text "none" needs quotes to differ.
     const auto present = [](const QString &value) -> QString {

@@ -5,6 +5,7 @@
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/lifecycle/projectchanges.h"
+#include "core/model/singlefile.h"
 #include "core/review/changetext.h"
 #include "core/review/pendingchanges.h"
 #include "core/review/rowtext.h"
@@ -80,7 +81,8 @@ Advice adviceOnRow(const events::PendingItem &item)
 void checkInside(const Subject &subject, Findings &findings)
 {
     for (const Pending &item : subject.pending->items) {
-        if (item.inside.isEmpty())
+        const bool isHarmless = item.inside.isLive && item.inside.revoked.isEmpty();
+        if (item.inside.isEmpty() || (isHarmless && subject.isForStudio))
             continue;
         QString message = lifecycle::InstanceUpdates::describe(item.inside);
         if (const QString edits = settingsText(item, std::mem_fn(&SettingChange::isInside)); !edits.isEmpty())
@@ -92,15 +94,36 @@ void checkInside(const Subject &subject, Findings &findings)
         // Otherwise the message names no command.
         if (!item.inside.isLive || item.waitsForStart())
             found.advice = adviceOnRow(item);
-        if (item.inside.isLive && item.inside.revoked.isEmpty())
+        if (isHarmless)
             found.severity = Severity::Info;
     }
+}
+
+// The request to remove an item, or else the list that it was in.
+Location placeInEditor(const Subject &subject, const Pending &item)
+{
+    Location list;
+    for (const auto &[file, document] : subject.documents.asKeyValueRange()) {
+        for (const yaml::Node &request : yaml::asList(document.root.find(u"removed"))) {
+            if (request.find(u"name").text() == item.name &&
+                item.kind.startsWith(request.find(u"kind").text()))
+                return {file, request.range()};
+        }
+        const yaml::Entry *entry = file == model::impliedFile ? nullptr : document.root.entry(item.kind);
+        if (entry && (list.file.isEmpty() || file < list.file))
+            list = {file, entry->key.range()};
+    }
+    return list;
 }
 
 // Where a missing entry was, or what may have taken its place.
 Location placeOfRemoval(const Subject &subject, const Pending &item)
 {
     const config::Configuration &project = subject.configuration;
+    if (subject.isForStudio && item.possibleNames.isEmpty()) {
+        if (Location where = placeInEditor(subject, item); !where.file.isEmpty())
+            return where;
+    }
     return item.possibleNames.isEmpty() ? project.locate(terraform::settingsRef(), u"id"_s)
                                         : project.locate({item.kind, item.possibleNames.first()}, u"name"_s);
 }
@@ -121,8 +144,7 @@ void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
         });
         if (item.settings.isEmpty() && (areBlocked ? item.obstacle.isEmpty() : !review::isApplicable(item)))
             continue;
-        const bool isHarmless = !areBlocked && review::consequenceOf(item) < Consequence::LostProtection;
-        if (isHarmless && !subject.listsEdits)
+        if (!areBlocked && review::consequenceOf(item) < Consequence::LostProtection)
             continue;
         Diagnostic &found = findings.add(item.ref(), u"name"_s, ChangeText::describe(item));
         if (!item.settings.isEmpty())
@@ -131,8 +153,6 @@ void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
             found.where = placeOfRemoval(subject, whole);
         found.arguments = {{u"kind"_s, item.kind}, {u"name"_s, item.name}};
         found.advice = adviceOnRow(item);
-        if (isHarmless)
-            found.severity = Severity::Info;
     }
 }
 

@@ -224,6 +224,10 @@ private:
         const QString text =
             u"%1: %2 → %3"_s.arg(review::ChangeText::key(change), change.before, change.after);
         for (const auto &[view, shown] : views.asKeyValueRange()) {
+            // An ordinary change is no problem.
+            if (view == "Problems" && change.obstacle.isEmpty() &&
+                change.consequence < Consequence::LostProtection)
+                continue;
             if (!shown.contains(text) &&
                 !(view == "Problems" && !after.emitted && !shown.contains("launch.immutable"_L1)))
                 m_found.faults.append(m_edit +

@@ -37,7 +37,7 @@ struct BadgeLook {
 };
 constexpr std::array badgeLooks{
     BadgeLook{Error, "error", Role::Error},         BadgeLook{Warning, "warning", Role::Warning},
-    BadgeLook{Pending, "pending", Role::Info},      BadgeLook{Elsewhere, "elsewhere", Role::Muted},
+    BadgeLook{Elsewhere, "elsewhere", Role::Muted},
     BadgeLook{Transient, "transient", Role::Muted}, BadgeLook{Unsaved, "unsaved", Role::Accent},
 };
 
