@@ -211,7 +211,8 @@ QString CostText::hardware(const InstanceType &type)
         if (type.gpus > 0)
             parts.append(type.gpus == 1 ? tr("1 GPU (%1)").arg(type.gpuModel)
                                         : tr("%1 GPUs (%2)").arg(type.gpus).arg(type.gpuModel));
-        parts.append(type.architecture);
+        if (!type.architecture.isEmpty())
+            parts.append(type.architecture);
     }
     return parts.join(", "_L1);
 }

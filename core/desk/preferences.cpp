@@ -32,6 +32,7 @@ const QList<Row> &rows()
         {u"editor/size"_s, Page::Editor, Number{&Preferences::fontSize, 0, 72}},
         {u"editor/wrap"_s, Page::Editor, &Preferences::wrap},
         {u"editor/whitespace"_s, Page::Editor, &Preferences::whitespace},
+        {u"editor/hints"_s, Page::Editor, &Preferences::hints},
         {u"runs/keep"_s, Page::Runs, Number{&Preferences::keepRuns, 0, 10000}},
         {u"runs/notify"_s, Page::Runs, &Preferences::notify},
         {u"sandbox/python"_s, Page::Sandbox, &Preferences::sandboxPython},

@@ -24,6 +24,7 @@ struct Preferences {
     int fontSize = 0;   ///< points; 0: the system's
     bool wrap = false;
     bool whitespace = false;
+    bool hints = true;
     int keepRuns = 50; ///< how many runs stay in .csis/runs; 0: all
     bool notify = true;
     QString sandboxPython;    ///< empty: that of CSIS_SANDBOX_PYTHON, or the one beside the program

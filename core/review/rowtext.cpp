@@ -94,6 +94,16 @@ ChangeLine RowText::line(const SettingChange &change)
                                                               : ChangeLine::Weight::Routine};
 }
 
+QString RowText::schedule(const model::Schedule &schedule)
+{
+    const auto &[start, stop, days, zone] = schedule;
+    QStringList parts{daysInWords(days), start.isEmpty()  ? tr("stops at %1").arg(stop)
+                                         : stop.isEmpty() ? tr("starts at %1").arg(start)
+                                                          : u"%1–%2"_s.arg(start, stop)};
+    parts.removeAll(QString());
+    return zone.isEmpty() ? parts.join(u", "_s) : u"%1 (%2)"_s.arg(parts.join(u", "_s), zone);
+}
+
 // Empty unless a schedule is added or removed as a whole.
 QString RowText::wholeSchedule(const events::PendingItem &item)
 {
@@ -105,14 +115,8 @@ QString RowText::wholeSchedule(const events::PendingItem &item)
         const SettingChange *change = item.setting(u"schedule."_s.append(key));
         return !change ? QString() : isAdded ? change->after : change->before;
     };
-    const QString start = value(u"start"_s);
-    const QString stop = value(u"stop"_s);
-    QStringList parts{daysInWords(entriesOfListValue(value(u"days"_s))),
-                      start.isEmpty()  ? tr("stops at %1").arg(stop)
-                      : stop.isEmpty() ? tr("starts at %1").arg(start)
-                                       : u"%1–%2"_s.arg(start, stop)};
-    parts.removeAll(QString());
-    const QString words = u"%1 (%2)"_s.arg(parts.join(u", "_s), value(u"time_zone"_s));
+    const QString words = schedule(
+        {value(u"start"_s), value(u"stop"_s), entriesOfListValue(value(u"days"_s)), value(u"time_zone"_s)});
     return ChangeText::setting({u"schedule"_s, isAdded ? unsetValue : words, isAdded ? words : unsetValue});
 }
 

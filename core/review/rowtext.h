@@ -6,6 +6,10 @@
 
 #include <QCoreApplication>
 
+namespace csis::model {
+struct Schedule;
+}
+
 namespace csis::review {
 
 /// What the user does to an item, from the most to the least serious.
@@ -47,6 +51,8 @@ public:
     static QString task(Verb verb, const QString &names);
     /// `mountedOn` has the instances that use a storage, as far as they are known.
     static QList<ChangeLine> lines(const events::PendingItem &item, const QStringList &mountedOn = {});
+    /// As in "Mon–Fri, 08:00–19:00 (Europe/Berlin)".
+    static QString schedule(const model::Schedule &schedule);
     static ChangeLine line(const SettingChange &change);
     static QStringList texts(const events::PendingItem &item);
     /// Why an apply does not do all of it, and what helps. Empty if an apply does.

@@ -41,7 +41,8 @@ bool Studio::open(run::Target target)
 bool Studio::settle(int timeout)
 {
     QCoreApplication::processEvents(); // edits are told with the next turn of the loop
-    return QTest::qWaitFor([this] { return session().verdict() && session().isCurrent() && window().workspace()->refresher()->isDone(); }, timeout);
+    return QTest::qWaitFor([this] { return session().verdict() && session().isCurrent() && window().workspace()->refresher()->isDone() &&
+                                           !window().workspace()->holdsErrors(); }, timeout);
 }
 
 void Studio::playScript(const QByteArray &script)

@@ -5,10 +5,13 @@
 #include "core/review/changetext.h"
 #include "core/review/rowtext.h"
 #include "core/rules/trialedit.h"
+#include "core/yaml/lineshape.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/linemarks.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/workspace/elsewhere.h"
+
+#include <QTextBlock>
 
 using namespace Qt::StringLiterals;
 
@@ -49,8 +52,25 @@ bool ChangeMarks::isMarkedAsNew(const rules::Verdict &verdict, const review::Pen
            !(verdict.meta.storageState.isEmpty() && verdict.meta.launchParams.isEmpty());
 }
 
+QList<int> ChangeMarks::linesOf(const review::Pending &item, const SettingChange &change,
+                                const LineMap &toText, const QTextDocument &text)
+{
+    const int first = toText.line(change.location.file, change.location.range.begin.line);
+    const int last = toText.line(change.location.file, lastMarkedLine(item, change));
+    const QStringList before = entriesOfListValue(change.before);
+    const QStringList after = entriesOfListValue(change.after);
+    QList<int> lines;
+    for (int line = first + 1; line <= last; ++line) {
+        const QString entry = yaml::shapeOf(text.findBlockByNumber(line).text()).value().toString();
+        if (after.contains(entry) && !before.contains(entry))
+            lines.append(line);
+    }
+    return lines.isEmpty() ? QList<int>{first} : lines;
+}
+
 void ChangeMarks::refresh()
 {
+    constexpr qsizetype mostTexts = 8;
     constexpr qsizetype mostMarks = 1000; // each one slows every keystroke
     const EditorTabs *tabs = m_workspace->tabs();
     m_revert->setEnabled(changeAtCursor().has_value());
@@ -59,24 +79,35 @@ void ChangeMarks::refresh()
         return;
     editor::YamlEditor *editor = tabs->currentView()->editor();
     const QString file = tabs->currentFile();
-    QList<QTextEdit::ExtraSelection> marks;
-    QSet<std::pair<int, QString>> seen; // a user's key changes each of their instances
+    const LineMap &toText = m_workspace->shown().toText;
+    // A line has one tint, however many settings and items it changes.
+    QMap<int, std::pair<look::Role, QStringList>> byLine;
+    const auto mark = [&](int line, look::Role role, const QString &text) {
+        auto &[tint, texts] = byLine[line];
+        if (tint != look::Role::Create)
+            tint = role;
+        if (texts.size() < mostTexts && !texts.contains(text))
+            texts.append(text);
+    };
     for (const review::Pending &item : m_workspace->verdict()->pending.items) {
-        if (marks.size() > mostMarks)
+        if (byLine.size() > mostMarks)
             break;
-        if (item.location.file == file && isMarkedAsNew(*m_workspace->verdict(), item))
-            marks +=
-                csis::editor::markLines(editor, item.location.range.begin.line, item.location.range.end.line,
-                                        look::Role::Create, review::RowText::describe(item));
+        if (item.location.file == file && isMarkedAsNew(*m_workspace->verdict(), item)) {
+            const SourceRange entry = toText.map(item.location).range;
+            const QString text = review::RowText::describe(item);
+            for (int line = entry.begin.line; line <= entry.end.line; ++line)
+                mark(line, look::Role::Create, text);
+        }
         for (const SettingChange &change : item.settings) {
-            const std::pair mark(change.location.range.begin.line, describe(change));
-            if (change.location.file != file || seen.contains(mark))
-                continue;
-            seen.insert(mark);
-            marks += csis::editor::markLines(editor, mark.first, lastMarkedLine(item, change),
-                                             look::Role::Change, mark.second);
+            for (const int line : change.location.file == file
+                                      ? linesOf(item, change, toText, *editor->document())
+                                      : QList<int>())
+                mark(line, look::Role::Change, describe(change));
         }
     }
+    QList<QTextEdit::ExtraSelection> marks;
+    for (const auto &[line, one] : byLine.asKeyValueRange())
+        marks += csis::editor::markLines(editor, line, line, one.first, one.second.join(u'\n'));
     editor->setExtraSelections(marks);
     if (!editor->actions().contains(m_revert))
         editor->addAction(m_revert);
@@ -88,7 +119,7 @@ std::optional<ChangeMarks::Change> ChangeMarks::changeAtCursor() const
     if (!shown || !m_workspace->verdict())
         return {};
     const QString file = m_workspace->tabs()->currentFile();
-    const int line = shown->editor()->caretLine();
+    const int line = m_workspace->shown().fromText.line(file, shown->editor()->caretLine());
     std::optional<Change> found;
     for (const review::Pending &item : m_workspace->verdict()->pending.items) {
         for (const SettingChange &change : item.settings) {
@@ -113,7 +144,12 @@ void ChangeMarks::revert()
     const std::optional<Change> found = changeAtCursor();
     if (!found)
         return;
-    const rules::VerdictPtr verdict = m_workspace->verdict();
+    const rules::VerdictPtr verdict = m_workspace->validated();
+    if (!verdict || !m_workspace->shown().loads) {
+        m_workspace->showMessage(look::MessageBar::Kind::Info,
+                                 Workspace::tr("Fix the errors in the project first."));
+        return;
+    }
     workElsewhere(
         m_workspace->project(),
         [verdict, change = *found] { return rules::revertEdits(verdict->tree, change.first, change.second); },

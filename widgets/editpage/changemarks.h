@@ -17,6 +17,9 @@ public:
     static QString describe(const SettingChange &change);
     /// Before the first apply everything is new, and nothing is marked.
     static bool isMarkedAsNew(const rules::Verdict &verdict, const review::Pending &item);
+    /// The lines of `text` that a change is marked on: the entries that a list has gained, or else its key.
+    static QList<int> linesOf(const review::Pending &item, const SettingChange &change, const LineMap &toText,
+                              const QTextDocument &text);
 
 private:
     using Change = std::pair<model::ItemRef, SettingChange>;

@@ -24,7 +24,7 @@ DeletedFiles::DeletedFiles(Workspace *workspace) : QObject(workspace), m_workspa
 
 void DeletedFiles::compare()
 {
-    const rules::VerdictPtr now = m_workspace->verdict();
+    const rules::VerdictPtr now = m_workspace->latest();
     if (!m_workspace->isCurrent())
         return;
     const rules::VerdictPtr before = std::exchange(m_previous, now);
@@ -45,7 +45,7 @@ void DeletedFiles::compare()
 void DeletedFiles::report(const QString &file, const rules::Verdict &before)
 {
     EditorTabs *tabs = m_workspace->tabs();
-    const auto project = m_workspace->configuration();
+    const auto project = m_workspace->latest()->loaded.configuration;
     const auto close = [tabs](const QString &name) {
         if (tabs->view(name))
             Q_EMIT tabs->tabCloseRequested(tabs->indexOf(tabs->view(name)));

@@ -4,12 +4,14 @@
 
 #include "core/base/result.h"
 #include "core/config/singlefileloader.h"
+#include "core/model/singlefile.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editpage/changemarks.h"
 #include "widgets/editpage/contexthelp.h"
 #include "widgets/editpage/deletedfiles.h"
 #include "widgets/editpage/editoractions.h"
 #include "widgets/editpage/formbinding.h"
+#include "widgets/editpage/linehints.h"
 #include "widgets/editpage/quickfixes.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/look/messagebar.h"
@@ -74,6 +76,7 @@ EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperatio
     new EditorActions(workspace);
     new ContextHelp(workspace, this);
     new ChangeMarks(workspace);
+    new LineHints(workspace);
     m_hcl = new HclPanel(workspace);
     makeDocks(history);
     makeActions();
@@ -263,11 +266,11 @@ void EditPage::connectViews()
     });
     connect(tabs, &EditorTabs::renameAsked, m_workspace->action(u"edit.rename"_s), &QAction::trigger);
     connect(m_problems, &problems::ProblemView::jump, m_workspace, &Workspace::jump);
-    connect(m_effect, &EffectView::jump, m_workspace, &Workspace::jump);
+    connect(m_effect, &EffectView::jump, m_workspace, &Workspace::showSource);
     connect(m_preview, &preview::PreviewView::sourceAsked, this,
             [this](const model::ItemRef &item, const QString &key) {
                 if (m_workspace->verdict() && m_workspace->verdict()->loaded.configuration)
-                    m_workspace->jump(m_workspace->verdict()->loaded.configuration->locate(item, key));
+                    m_workspace->showSource(m_workspace->verdict()->loaded.configuration->locate(item, key));
             });
     connect(m_preview, &preview::PreviewView::saveAsked, m_workspace, &Workspace::saveBytesAsked);
     connect(m_workspace, &Workspace::rescanAsked, m_preview, &preview::PreviewView::rereadModules);
@@ -329,21 +332,28 @@ void EditPage::connectRefresh(ResourceOperations *resources)
         m_workspace->refresher()->add(id, dock.isEmpty() ? nullptr : findChild<QDockWidget *>(dock),
                                       std::move(refresh));
     };
+    // These views mark errors, which would flash while a line is half typed.
+    const auto addCalm = [this, add](const QString &id, const QString &dock,
+                                     const std::function<void()> &refresh) {
+        add(id, dock, [this, refresh] {
+            if (!m_workspace->holdsErrors())
+                refresh();
+        });
+    };
     add(u"marks"_s, {}, [this, editorFixes] {
-        editorFixes->setVerdict(m_workspace->verdict());
-        if (m_workspace->verdict())
-            m_workspace->tabs()->setDiagnostics(
-                {m_workspace->verdict(), &m_workspace->verdict()->diagnostics});
+        editorFixes->setVerdict(m_workspace->latest());
+        if (m_workspace->latest())
+            m_workspace->tabs()->setDiagnostics({m_workspace->latest(), &m_workspace->latest()->diagnostics});
     });
     add(u"problems"_s, u"problems"_s, [this, listFixes] {
-        listFixes->setVerdict(m_workspace->verdict());
-        m_problems->setDiagnostics(m_workspace->verdict() ? m_workspace->verdict()->diagnostics
-                                                          : QList<Diagnostic>());
+        listFixes->setVerdict(m_workspace->latest());
+        m_problems->setDiagnostics(m_workspace->latest() ? m_workspace->latest()->diagnostics
+                                                         : QList<Diagnostic>());
     });
     add(u"hcl"_s, u"preview"_s, [this] { m_hcl->refresh(); });
-    add(u"files"_s, u"files"_s, [this] { refreshPreview(); });
-    add(u"form"_s, u"item"_s, [binding] { binding->refreshForm(); });
-    add(u"outline"_s, u"outline"_s, [this] {
+    addCalm(u"files"_s, u"files"_s, [this] { refreshPreview(); });
+    addCalm(u"form"_s, u"item"_s, [binding] { binding->refreshForm(); });
+    addCalm(u"outline"_s, u"outline"_s, [this] {
         if (m_workspace->views())
             m_outline->model()->setRows({m_workspace->views(), m_workspace->views()->outline.get()});
         if (const auto project = m_workspace->configuration())
@@ -354,7 +364,7 @@ void EditPage::connectRefresh(ResourceOperations *resources)
             QSet<QString>(m_workspace->unsaved().cbegin(), m_workspace->unsaved().cend()));
     });
     add(u"outline-follow"_s, u"outline"_s, [this] { m_outline->follow(m_workspace->selection()->item()); });
-    add(u"effect"_s, u"effect"_s, [this] {
+    addCalm(u"effect"_s, u"effect"_s, [this] {
         if (m_workspace->views())
             m_effect->setEffects(m_workspace->views()->effects);
     });
@@ -447,8 +457,9 @@ void EditPage::showFirstItem()
             m_workspace->selection()->select(first->ref());
         return first != items.end();
     };
-    if (!showFirstOf(project->instances))
-        showFirstOf(project->storages);
+    if (!showFirstOf(project->instances) && !showFirstOf(project->storages) && !shown &&
+        m_workspace->files().contains(model::singleFile))
+        m_workspace->tabs()->jump({model::singleFile, {}});
 }
 
 void EditPage::refreshPreview()

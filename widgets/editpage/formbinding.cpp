@@ -4,6 +4,7 @@
 
 #include "core/base/result.h"
 #include "core/config/singlefileloader.h"
+#include "core/config/syntaxerrors.h"
 #include "core/cost/costtext.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
@@ -33,7 +34,7 @@ FormBinding::FormBinding(Workspace *workspace, forms::ItemForm *form)
     connect(m_form, &forms::ItemForm::showInText, this, [this](const QString &key) {
         const yaml::Entry *entry = m_form->content().item.entry(key);
         if (entry)
-            m_workspace->jump({m_form->content().file, entry->key.range()});
+            m_workspace->showSource({m_form->content().file, entry->key.range()});
     });
     connect(m_form, &forms::ItemForm::referenceFollowed, this, &FormBinding::followReference);
     connect(workspace, &Workspace::aboutToCommit, this, [this] { forms::commitTyping(m_form); });
@@ -68,7 +69,10 @@ void FormBinding::refreshForm()
         return;
     forms::FormContent content;
     if (shown && m_workspace->verdict() && m_workspace->verdict()->loaded.configuration) {
-        const rules::VerdictPtr verdict = m_workspace->verdict();
+        // A setting that hides the items must still show its value, so that it can be corrected here.
+        const bool isProject = m_workspace->selection()->item().name.isEmpty();
+        const rules::VerdictPtr verdict =
+            isProject && m_workspace->shown().parses ? m_workspace->latest() : m_workspace->verdict();
         const model::Item *item = verdict->loaded.configuration->item(m_workspace->selection()->item());
         if (item)
             content = forms::itemContent(verdict, *item);
@@ -110,6 +114,12 @@ void FormBinding::applyIntent(const forms::Intent &intent)
     const QString file = isImplied ? QString(model::singleFile) : m_form->content().file;
     m_workspace->tabs()->flush();
     const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};
+    if (std::ranges::any_of(yaml::read(source).diagnostics, config::losesText)) {
+        m_form->setContent(forms::FormContent(m_form->content()));
+        m_workspace->showMessage(look::MessageBar::Kind::Warning,
+                                 tr("Nothing was edited. Fix the syntax error in %1 first.").arg(file));
+        return;
+    }
     config::ProjectEdit edit(m_workspace->verdict()->loaded, [&](const QString &) { return source.bytes; });
     // The text may have changed since the form was filled, so find the item again.
     const std::optional<yaml::Path> item =
@@ -170,7 +180,7 @@ std::optional<yaml::Path> FormBinding::formItemIn(const yaml::Source &source, co
 void FormBinding::followReference(const QString &kind, const QString &name)
 {
     if (m_workspace->verdict() && m_workspace->verdict()->loaded.configuration)
-        m_workspace->jump(m_workspace->verdict()->loaded.configuration->locate({kind, name}));
+        m_workspace->showSource(m_workspace->verdict()->loaded.configuration->locate({kind, name}));
 }
 
 } // namespace csis::shell

@@ -27,11 +27,12 @@ Navigator::Navigator(Workspace *workspace, ReferencesView *references)
     connect(workspace, &Workspace::projectChanged, this, [this] { m_assist.setTree(nullptr); });
     connect(workspace, &Workspace::verdictChanged, this, [this] {
         m_assist.setTree({m_workspace->verdict(), &m_workspace->verdict()->loaded});
+        m_assist.setLineMap(m_workspace->shown().fromText);
         m_assist.setMachineTypes(m_workspace->views()->machineTypes);
     });
     connect(workspace->tabs(), &EditorTabs::definitionAsked, this, &Navigator::definition);
     connect(workspace->tabs(), &EditorTabs::referencesAsked, this, &Navigator::referencesAt);
-    connect(references, &ReferencesView::jump, workspace, &Workspace::jump);
+    connect(references, &ReferencesView::jump, workspace, &Workspace::showSource);
     connect(m_workspace->tabs(), &EditorTabs::visitsChanged, this, [this](bool back, bool forward) {
         m_workspace->action(u"go.back"_s)->setEnabled(back);
         m_workspace->action(u"go.forward"_s)->setEnabled(forward);
@@ -68,7 +69,7 @@ void Navigator::definition(const QString &file, int line, int column)
     if (where.file.isEmpty())
         m_workspace->showStatus(tr("No definition here"));
     else
-        m_workspace->jump(where);
+        m_workspace->showSource(where);
 }
 
 void Navigator::referencesAt(const QString &file, int line, int column)
@@ -86,7 +87,8 @@ void Navigator::referencesAt(const QString &file, int line, int column)
                                                  where.file, where.range.begin.line))
             return showMentions(named->ref());
     }
-    if (const model::Item *item = m_workspace->verdict()->loaded.configuration->itemAt(file, line))
+    if (const model::Item *item = m_workspace->verdict()->loaded.configuration->itemAt(
+            file, m_workspace->shown().fromText.line(file, line)))
         showMentions(item->ref());
     else
         m_workspace->showStatus(tr("No item here"));
@@ -146,7 +148,7 @@ void Navigator::nextProblem(bool forward)
         return;
     // Search the whole project, starting at the cursor.
     QList<Location> places;
-    for (const Diagnostic &finding : m_workspace->verdict()->diagnostics) {
+    for (const Diagnostic &finding : m_workspace->latest()->diagnostics) {
         if (!finding.where.file.isEmpty())
             places.append(finding.where);
     }
@@ -186,7 +188,7 @@ QList<PaletteEntry> Navigator::destinations()
             entries.append({item.kind + u':' + item.name, item.displayName,
                             u"%1:%2"_s.arg(where.file).arg(where.range.begin.line + 1),
                             look::icon(look::kindIcon(item.kind)),
-                            [this, where] { m_workspace->jump(where); }});
+                            [this, where] { m_workspace->showSource(where); }});
         };
         for (const auto &item : tree.storages)
             add(item);

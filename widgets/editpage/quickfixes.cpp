@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/editpage/quickfixes.h"
 
+#include "core/config/syntaxerrors.h"
 #include "core/rules/fixes.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/operations/guided.h"
@@ -31,6 +32,12 @@ QString actionFor(const Diagnostic &problem, const config::Configuration *projec
     return actions.value(problem.id);
 }
 
+// A fix that looks at the whole project, for a free name or for references, must not see only a part of it.
+bool isFullyRead(const rules::VerdictPtr &verdict)
+{
+    return verdict && std::ranges::none_of(verdict->loaded.diagnostics, config::losesText);
+}
+
 } // namespace
 
 QuickFixes::QuickFixes(Workspace *workspace, ResourceOperations *operations)
@@ -49,7 +56,8 @@ FixSource QuickFixes::source()
         collect(problems, then);
     };
     source.alike = [this](const Diagnostic &problem) {
-        return m_verdict && operationsFor(problem).isEmpty()
+        return (isFullyRead(m_verdict) || (m_verdict && config::losesText(problem))) &&
+                       operationsFor(problem).isEmpty()
                    ? int(std::ranges::count(m_verdict->diagnostics, problem.id, &Diagnostic::id))
                    : 0;
     };
@@ -70,7 +78,7 @@ FixSource QuickFixes::source()
 
 void QuickFixes::collect(const QList<Diagnostic> &problems, const FixSource::ThenCures &then)
 {
-    if (!m_verdict) {
+    if (!isFullyRead(m_verdict)) {
         FixSource().of(problems, then);
         return;
     }

@@ -3,6 +3,7 @@
 #include "widgets/editpage/secretediting.h"
 
 #include "core/config/structure.h"
+#include "core/config/syntaxerrors.h"
 #include "core/secrets/markers.h"
 #include "core/secrets/secretbytes.h"
 #include "core/yaml/edits.h"
@@ -93,7 +94,9 @@ void SecretEditing::encrypt(const QString &file, int line, int column)
         shown->messageBar()->showMessage(look::MessageBar::Kind::Error, message);
     };
     const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};
-    const yaml::Node root = yaml::read(source).root;
+    const auto [root, problems] = yaml::read(source);
+    if (std::ranges::any_of(problems, config::losesText))
+        return refuse(tr("Nothing was edited. Fix the syntax error in %1 first.").arg(file));
     const yaml::Path path = yaml::pathAt(root, line, column);
     const yaml::Node node = yaml::at(root, path);
     if (path.isEmpty() || !node.isScalar() || node.text().trimmed().isEmpty())

@@ -45,7 +45,7 @@ TreeAssist::TreeAssist()
 editor::Proposals TreeAssist::complete(const QString &path, const QString &text, int line, int column) const
 {
     if (m_loaded) {
-        const config::TemplateWords words = config::templateWordsAt(*m_loaded, path, lineOf(text, line), line, column);
+        const config::TemplateWords words = config::templateWordsAt(*m_loaded, path, lineOf(text, line), m_lines.line(path, line), column);
         if (words.isInside) {
             editor::Proposals proposals{words.from, {}};
             proposals.items.reserve(words.words.size());
@@ -60,7 +60,7 @@ editor::Proposals TreeAssist::complete(const QString &path, const QString &text,
     const schema::Kind *document = model::documentKindOf(path);
     const schema::TextContext context = document ? schema::contextAt(*document, text, line, column) : schema::TextContext();
     if (context.where == schema::TextContext::Where::Value && context.field) {
-        const model::Item *item = m_loaded && m_loaded->configuration ? m_loaded->configuration->itemAt(path, line) : nullptr;
+        const model::Item *item = m_loaded && m_loaded->configuration ? m_loaded->configuration->itemAt(path, m_lines.line(path, line)) : nullptr;
         if (const forms::Suggestions types = m_machineTypes.suggestions(*context.field, item)) {
             editor::Proposals proposals{context.from, {}};
             for (const forms::Suggestion &type : *types)
@@ -73,6 +73,9 @@ editor::Proposals TreeAssist::complete(const QString &path, const QString &text,
 
 editor::HoverText TreeAssist::hover(const QString &path, const QString &text, int line, int column) const
 {
+    if (m_lines.isEdited(path, line, line))
+        return {};
+    line = m_lines.line(path, line);
     editor::HoverText hover = SchemaAssist::hover(path, text, line, column);
     const QList<config::RenderedText> rendered = m_loaded && m_loaded->rendered
         ? config::renderedAt(*m_loaded->rendered, path, line, column) : QList<config::RenderedText>();

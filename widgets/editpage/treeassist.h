@@ -5,6 +5,7 @@
 #include "core/config/loader.h"
 #include "widgets/editor/schemaassist.h"
 #include "widgets/workspace/machinetypelists.h"
+#include "widgets/workspace/shownproject.h"
 
 namespace csis::shell {
 
@@ -21,6 +22,8 @@ public:
     TreeAssist();
     void setTree(std::shared_ptr<const config::Loaded> loaded) { m_loaded = std::move(loaded); }
 
+    /// Leads from the lines of the editor to those of the tree, if that is of an earlier text.
+    void setLineMap(const LineMap &lines) { m_lines = lines; }
     void setMachineTypes(const MachineTypeLists &lists) { m_machineTypes = lists; }
     /// Inside of `{{ }}` the names that may stand there; else as the schema has it.
     editor::Proposals complete(const QString &path, const QString &text, int line, int column) const override;
@@ -34,6 +37,7 @@ public:
 
 private:
     std::shared_ptr<const config::Loaded> m_loaded;
+    LineMap m_lines;
     MachineTypeLists m_machineTypes;
 };
 

@@ -23,7 +23,14 @@ MapPage::MapPage(Workspace *workspace, ItemOperations *items, ResourceOperations
       m_stack(new QStackedLayout), m_retry(new QAction(tr("Try again"), this))
 {
     auto *header = new PageHeader(tr("Map"), makeActions());
-    header->setSubtitle(tr("Click an item to edit it. Drag a storage onto an instance to attach it."));
+    const auto explain = [header, workspace] {
+        const QString note = workspace->retentionNote();
+        header->setSubtitle(
+            note.isEmpty() ? tr("Click an item to edit it. Drag a storage onto an instance to attach it.")
+                           : note);
+    };
+    connect(this, &MapPage::layoutAsked, header, explain);
+    connect(workspace, &Workspace::typingEnded, header, explain);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);

@@ -518,7 +518,7 @@ void RunsPage::editItem(const desk::Remedy &remedy)
         if (const auto edits = edit.edits(); edits && m_workspace->applyEdits(*edits, remedy.title, madeFor))
             return;
     }
-    m_workspace->jump(desk::locationOf(remedy, *project));
+    m_workspace->showSource(desk::locationOf(remedy, *project));
     Q_EMIT m_workspace->fieldNeeded(remedy.attributes.value(0));
 }
 

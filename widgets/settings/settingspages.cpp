@@ -109,6 +109,8 @@ void SettingsWindow::makeEditor()
     m_fill.append([this, size] { size->setValue(m_preferences.fontSize == 0 ? size->minimum() : m_preferences.fontSize); });
     checkRow(Page::Editor, form, tr("&Wrap long lines"), {}, u"editor/wrap"_s, &Preferences::wrap);
     checkRow(Page::Editor, form, tr("S&how spaces and tabs"), {}, u"editor/whitespace"_s, &Preferences::whitespace);
+    checkRow(Page::Editor, form, tr("Show h&ints at the ends of lines"), tr("Prices, schedules and the consequences of changes. Problems are always shown."),
+             u"editor/hints"_s, &Preferences::hints);
 }
 
 void SettingsWindow::makeRuns()

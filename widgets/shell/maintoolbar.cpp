@@ -54,6 +54,7 @@ MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), 
     connect(&look::Look::instance(), &look::Look::changed, this, &MainToolBar::refreshTarget);
     connect(workspace, &Workspace::targetChanged, this, &MainToolBar::refreshTarget);
     connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCounter);
+    connect(workspace, &Workspace::typingEnded, this, &MainToolBar::refreshCounter);
     connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCounter);
     connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCost);
     connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCost);
@@ -86,9 +87,6 @@ void MainToolBar::addRunButtons()
 void MainToolBar::refreshCost()
 {
     const ViewsPtr &views = m_workspace->views();
-    // While the text does not parse, the last estimate stays, so that the toolbar does not flicker.
-    if (views && !m_workspace->configuration())
-        return;
     m_costAction->setVisible(views && !views->cost.items.isEmpty());
     if (!views)
         return;
@@ -125,6 +123,8 @@ void MainToolBar::refreshTarget()
 
 void MainToolBar::refreshCounter()
 {
+    if (m_workspace->holdsErrors())
+        return;
     const int errors = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Error) : 0;
     const int warnings = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Warning) : 0;
     const int notes = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Info) : 0;

@@ -162,7 +162,7 @@ void PreferencesUi::setPreferences(const desk::Preferences &preferences)
     m_preferences = preferences;
     setThemePreference(preferenceOf(preferences.appearance));
     look::Look::instance().setCodeFont(preferences.fontFamily, preferences.fontSize);
-    m_workspace->tabs()->setOptions(preferences.wrap, preferences.whitespace);
+    m_workspace->tabs()->setOptions(preferences.wrap, preferences.whitespace, preferences.hints);
     m_workspace->actions()->setKeys(preferences.keys);
     m_workspace->tabs()->setKeys(EditorActions::editorKeys(*m_workspace->actions()));
     m_workspace->action(u"view.whitespace"_s)->setChecked(preferences.whitespace);

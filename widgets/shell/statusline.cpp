@@ -48,8 +48,8 @@ StatusLine::StatusLine(Workspace *workspace) : m_workspace(workspace)
     m_validationSoon.setSingleShot(true);
     m_validationSoon.setInterval(200);
     connect(&m_validationSoon, &QTimer::timeout, this, &StatusLine::refreshStatus);
-    for (const auto signal :
-         {&Workspace::projectChanged, &Workspace::verdictChanged, &Workspace::unsavedChanged})
+    for (const auto signal : {&Workspace::projectChanged, &Workspace::verdictChanged,
+                              &Workspace::unsavedChanged, &Workspace::typingEnded})
         connect(workspace, signal, this, &StatusLine::refreshStatus);
     connect(m_workspace->tabs(), &EditorTabs::caretMoved, this, &StatusLine::refreshPlace);
     connect(m_workspace->tabs(), &EditorTabs::currentFileChanged, this, &StatusLine::refreshPlace);
@@ -132,7 +132,8 @@ void StatusLine::refreshStatus()
 {
     refreshPlace();
     const bool isWaiting = !m_workspace->verdict() || (m_busy && !m_workspace->isCurrent());
-    m_validation->setText(isWaiting && !m_workspace->root().isEmpty() ? tr("validating…") : QString());
+    m_validation->setText(isWaiting && !m_workspace->root().isEmpty() ? tr("validating…")
+                                                                      : m_workspace->retentionNote());
 }
 
 } // namespace csis::shell

@@ -62,6 +62,7 @@ EditorTabs::EditorTabs(QWidget *parent) : QTabWidget(parent)
 EditorTabs::~EditorTabs()
 {
     disconnect(this, &QTabWidget::currentChanged, this, nullptr);
+    blockSignals(true); // an editor reports that it loses the focus
 }
 
 void EditorTabs::setAssist(const editor::Assist *assist)
@@ -134,12 +135,15 @@ editor::EditorDocument *EditorTabs::document(const QString &file)
     document->mayMoveGroup = [this, document](quint64 group, bool undone) { return mayMoveGroup(document, group, undone); };
     connect(document, &editor::EditorDocument::groupMoved, this,
             [this, document](quint64 group, bool undone) { moveGroup(document, group, undone); });
-    connect(document, &editor::EditorDocument::textChanged, this, [this, file] {
+    const auto noteEdit = [this, file] {
         // Keys that come in one go are told in one go, and before the text is painted: the verdict is on its way by then.
         if (m_untold.isEmpty())
             QMetaObject::invokeMethod(this, &EditorTabs::flush, Qt::QueuedConnection);
         m_untold.insert(file);
-    });
+    };
+    connect(document, &editor::EditorDocument::textChanged, this, noteEdit);
+    // This comes before the cursor moves, whose new line must not be looked up in the old text.
+    connect(document->textDocument(), &QTextDocument::contentsChange, this, noteEdit);
     return document;
 }
 
@@ -177,6 +181,8 @@ editor::EditorView *EditorTabs::openFile(const QString &file)
             Q_EMIT caretMoved(file, line, column);
     });
     connect(editor, &editor::YamlEditor::aboutToComplete, this, &EditorTabs::flush); // validation runs meanwhile
+    connect(editor, &editor::YamlEditor::typingEnded, this, &EditorTabs::typingEnded);
+    connect(editor, &editor::YamlEditor::visibleLinesChanged, this, &EditorTabs::hintsNeeded);
     connect(editor, &editor::YamlEditor::fixChosen, this, &EditorTabs::fixChosen);
     connect(editor, &editor::YamlEditor::definitionAsked, this,
             [this, file](int line, int column) { Q_EMIT definitionAsked(file, line, column); });
@@ -202,8 +208,10 @@ void EditorTabs::setKeys(const editor::CommandKeys &keys)
         shown->editor()->setKeys(keys);
 }
 
-void EditorTabs::setOptions(bool wrap, bool whitespace)
+void EditorTabs::setOptions(bool wrap, bool whitespace, bool hints)
 {
+    m_hints = hints;
+    Q_EMIT hintsNeeded();
     m_wrap = wrap;
     m_whitespace = whitespace;
     for (const editor::EditorView *shown : std::as_const(m_views)) {

@@ -49,7 +49,8 @@ public:
     /// Who makes the fix for all findings like one.
     void setFixSource(FixSource source) { m_fixSource = std::move(source); }
     /// How every editor shows its text.
-    void setOptions(bool wrap, bool whitespace);
+    void setOptions(bool wrap, bool whitespace, bool hints);
+    bool showsHints() const { return m_hints; }
 
     /// Why a file with these contents cannot be edited safely. Empty if it can.
     static QString readOnlyReason(const QByteArray &bytes);
@@ -93,6 +94,9 @@ Q_SIGNALS:
     void referencesAsked(const QString &file, int line, int column);
     void helpAsked(const QString &file, int line, int column);
     void renameAsked();
+    void typingEnded();
+    /// Other lines have come into view, or the hints were turned on or off.
+    void hintsNeeded();
     /// The user wants to edit what a single-file project implies.
     void conversionAsked();
     void revealAsked(const QString &file, const QString &marker);
@@ -130,6 +134,7 @@ private:
     QSet<QString> m_untold;
     quint64 m_lastGroup = 0;
     QHash<quint64, QStringList> m_groups; ///< the files of each step that was made in several
+    bool m_hints = true;
     bool m_wrap = false;
     bool m_whitespace = false;
     look::EmptyState *m_none = nullptr; ///< what stands here while no file is open

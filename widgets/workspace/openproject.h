@@ -25,6 +25,8 @@ struct OpenProject : QObject
     QStringList unsaved;
     QStringList overlays;
     rules::VerdictPtr verdict;
+    rules::VerdictPtr latest;
+    int settledErrors = 0; ///< how many there were when the user began to type
     ViewsPtr views;
     bool isValidated = false; ///< the verdict is that of the current text
     QList<desk::PastRun> runs;

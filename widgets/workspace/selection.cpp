@@ -4,11 +4,14 @@
 
 #include "core/config/projectedit.h"
 #include "core/config/singlefileloader.h"
+#include "core/model/registry.h"
+#include "core/yaml/lineshape.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QScopedValueRollback>
+#include <QTextBlock>
 
 namespace csis::shell {
 namespace {
@@ -23,6 +26,20 @@ Location entryOf(const config::Configuration &project, const model::ItemRef &ite
             return project.locate(instance.ref());
     }
     return project.locate(item);
+}
+
+// Whether the nearest top-level key is one of the project's settings, rather than a list of items.
+bool isAmongSettings(const QString &file, QTextBlock line)
+{
+    const schema::Kind *document = model::documentKindOf(file);
+    for (; document && line.isValid(); line = line.previous()) {
+        const QString text = line.text();
+        const schema::Field *field =
+            text.startsWith(u' ') ? nullptr : document->field(yaml::shapeOf(text).key);
+        if (field)
+            return field->type != schema::FieldType::ObjectList;
+    }
+    return true;
 }
 
 } // namespace
@@ -46,7 +63,10 @@ void Selection::select(const model::ItemRef &item)
     m_isChosen = true;
     m_workspace->whenValidated([this, item] {
         if (const auto project = m_workspace->configuration(); project && m_isChosen && m_item == item)
-            keepDuring([&] { m_workspace->tabs()->jump(entryOf(*project, item), false); });
+            keepDuring([&] {
+                m_workspace->tabs()->jump(m_workspace->shown().toText.map(entryOf(*project, item)), false);
+            });
+        m_file = m_workspace->tabs()->currentFile();
         Q_EMIT changed();
     });
 }
@@ -74,8 +94,18 @@ void Selection::update()
     if (!project || !m_workspace->isCurrent() || tabs->isUntold() || (m_isChosen && project->item(m_item)))
         return;
     const editor::YamlEditor *editor = tabs->currentView() ? tabs->currentView()->editor() : nullptr;
-    const model::Item *item = editor ? project->itemAt(tabs->currentFile(), editor->caretLine()) : nullptr;
+    const QString file = tabs->currentFile();
+    const ShownProject &shown = m_workspace->shown();
+    const int line = editor ? shown.fromText.line(file, editor->caretLine()) : 0;
+    const model::Item *item = editor ? project->itemAt(file, line) : nullptr;
     m_isChosen = false;
+    // A half-typed name hides its item for a moment.
+    const bool canStay =
+        std::exchange(m_file, file) == file && editor && (project->item(m_item) || !shown.loads);
+    if (canStay && (!item || item->name.isEmpty()) && !isAmongSettings(file, editor->textCursor().block())) {
+        Q_EMIT changed();
+        return;
+    }
     m_item = item ? item->ref() : model::ItemRef();
     m_key.clear();
     if (item) {
@@ -86,7 +116,7 @@ void Selection::update()
             const Position &at = entry.key.range().begin;
             // The indentation belongs to the first key of a line.
             const int column = std::exchange(previousLine, at.line) == at.line ? at.column : 0;
-            if (std::pair(at.line, column) <= std::pair(editor->caretLine(), editor->caretColumn()))
+            if (std::pair(at.line, column) <= std::pair(line, editor->caretColumn()))
                 m_key = entry.key.text();
         }
     }

@@ -11,7 +11,8 @@ namespace csis::shell {
 class Workspace;
 
 /// The item that the Edit page shows. It is the one that the user chose, wherever edits move its lines, until
-/// they move the cursor. Then it is the one at the cursor.
+/// they move the cursor. Then it is the one that the cursor has entered last, or none among the project's
+/// settings.
 class Selection : public QObject
 {
     Q_OBJECT
@@ -36,6 +37,7 @@ private:
     Workspace *m_workspace;
     model::ItemRef m_item;
     QString m_key;
+    QString m_file; ///< in which the item was selected
     bool m_isChosen = false;
     bool m_ignoresCursor = false;
 };

@@ -8,14 +8,22 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-ViewsPtr viewsOf(const rules::Verdict &verdict, const QStringList &files, const ViewsPtr &before, const cost::PriceBook &prices)
+ViewsPtr viewsOf(const rules::Verdict &latest, const QStringList &files, const ViewsPtr &before, const cost::PriceBook &prices)
 {
     auto made = std::make_shared<Views>();
+    made->shown = shownProject(latest, before ? before->shown : ShownProject());
+    const rules::Verdict &verdict = *made->shown.verdict;
     made->effects = effectsOf(verdict);
     if (before)
         made->machineTypes = before->machineTypes;
     if (const auto &project = verdict.loaded.configuration) {
         made->cost = cost::estimate(*project, verdict.meta, prices);
+        if (before && !made->shown.loads) { // a half-typed name can separate items from the builder that prices them
+            for (const cost::ItemCost &earlier : before->cost.items) {
+                if (!made->cost.find(earlier.item) && project->item(earlier.item))
+                    made->cost.append(earlier);
+            }
+        }
         QList<model::ItemRef> changed;
         for (const review::Pending &item : verdict.pending.items) {
             if (item.action != review::Pending::Action::Create)

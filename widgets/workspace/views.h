@@ -8,12 +8,14 @@
 #include "widgets/preview/comparison.h"
 #include "widgets/effect/effect.h"
 #include "widgets/workspace/machinetypelists.h"
+#include "widgets/workspace/shownproject.h"
 
 namespace csis::shell {
 
 /// What the views show of a verdict, with what became other since the verdict before. Immutable; it is made in the thread
 /// that judged, because it costs as much as the tree is large.
 struct Views {
+    ShownProject shown; ///< from which the others are made
     outline::OutlineRowsPtr outline;
     Effects effects;
     cost::Estimate cost;
@@ -24,6 +26,6 @@ struct Views {
 using ViewsPtr = std::shared_ptr<const Views>;
 
 /// `files`: the configuration files of the tree; `before`: the views of the verdict shown last, or null.
-ViewsPtr viewsOf(const rules::Verdict &verdict, const QStringList &files, const ViewsPtr &before, const cost::PriceBook &prices = {});
+ViewsPtr viewsOf(const rules::Verdict &latest, const QStringList &files, const ViewsPtr &before, const cost::PriceBook &prices = {});
 
 } // namespace csis::shell

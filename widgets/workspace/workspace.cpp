@@ -6,6 +6,7 @@
 #include "core/model/singlefile.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 
 #include <QTime>
@@ -16,6 +17,18 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
+
+namespace {
+
+// A syntax error hides the other errors, so it counts as more than any number of them.
+int errorLevel(const ShownProject &shown)
+{
+    if (!shown.verdict)
+        return 0;
+    return shown.isRetained ? std::numeric_limits<int>::max() : shown.verdict->count(Severity::Error);
+}
+
+} // namespace
 
 bool isInView(const QWidget *widget)
 {
@@ -31,6 +44,12 @@ Workspace::Workspace(QWidget *window)
     connect(m_tabs, &EditorTabs::edited, this, [this] {
         m_project->isValidated = false;
         message(Topic::Reply)->dismiss();
+    });
+    connect(m_tabs, &EditorTabs::typingEnded, this, [this] {
+        const int errors = errorLevel(shown());
+        if (std::exchange(m_project->settledErrors, errors) < errors)
+            m_refresher->markAll();
+        Q_EMIT typingEnded();
     });
     connect(m_tabs, &EditorTabs::conversionAsked, this,
             [this] { action(u"command.write-defaults"_s)->trigger(); });
@@ -152,6 +171,11 @@ void Workspace::jump(const Location &where)
     m_selection->followCursor();
 }
 
+void Workspace::showSource(const Location &where)
+{
+    jump(shown().toText.map(where));
+}
+
 void Workspace::showItem(const model::ItemRef &item)
 {
     if (const auto project = configuration(); !project || !project->item(item)) {
@@ -197,9 +221,7 @@ rules::VerdictPtr Workspace::validated()
 {
     // Positions from an older validation would edit the wrong text.
     m_tabs->flush();
-    return m_project->verdict && m_project->isValidated && m_project->verdict->loaded.configuration
-               ? m_project->verdict
-               : nullptr;
+    return isCurrent() && shown().parses && !shown().isRetained ? latest() : nullptr;
 }
 
 bool Workspace::requireValidated(const std::function<void()> &retry)
@@ -233,11 +255,32 @@ void Workspace::askWhenValidated(const std::function<void()> &ask)
     QMetaObject::invokeMethod(project(), [this, open] { whenValidated(open); }, Qt::QueuedConnection);
 }
 
+const ShownProject &Workspace::shown() const
+{
+    static const ShownProject none;
+    return views() ? views()->shown : none;
+}
+
+bool Workspace::holdsErrors() const
+{
+    const editor::EditorView *view = m_tabs->currentView();
+    return view && view->editor()->notes()->isTyping() && errorLevel(shown()) > m_project->settledErrors;
+}
+
+QString Workspace::retentionNote() const
+{
+    return shown().isRetained && !holdsErrors() ? tr("Showing the last readable version of the YAML")
+                                                : QString();
+}
+
 void Workspace::setVerdict(const rules::VerdictPtr &verdict, bool current, const ViewsPtr &views)
 {
-    m_project->verdict = verdict;
+    m_project->latest = verdict;
     m_project->views = views ? views : viewsOf(*verdict, m_project->files, m_project->views);
+    m_project->verdict = shown().loads ? verdict : shown().verdict;
     m_project->isValidated = current;
+    if (!holdsErrors())
+        m_project->settledErrors = errorLevel(shown());
     if (m_tabs->view(model::impliedFile) &&
         m_tabs->document(model::impliedFile)->bytes() != bytes(model::impliedFile))
         m_tabs->reload(model::impliedFile);

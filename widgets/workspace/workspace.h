@@ -79,14 +79,23 @@ public:
     bool applyEdits(const QList<FileEdit> &edits, const QString &undoText, const FileReader &madeFor);
 
     void setVerdict(const rules::VerdictPtr &verdict, bool current, const ViewsPtr &views = nullptr);
+    /// What views show: see ShownProject. Its positions may be those of an earlier text, so edits use
+    /// validated().
     const rules::VerdictPtr &verdict() const { return m_project->verdict; }
+    /// The latest validation as it is, which lacks items if the text does not parse.
+    const rules::VerdictPtr &latest() const { return m_project->latest; }
+    const ShownProject &shown() const;
+    /// Whether the user is typing a line that has caused errors. Views show those after typingEnded().
+    bool holdsErrors() const;
+    /// Says that the views show an earlier text. Empty if they do not, and while errors are held back.
+    QString retentionNote() const;
     const ViewsPtr &views() const { return m_project->views; }
     config::ConfigurationPtr configuration() const
     {
         return m_project->verdict ? m_project->verdict->loaded.configuration : nullptr;
     }
     bool isCurrent() const { return m_project->isValidated; }
-    /// The validation result of the current text, or null while a newer text is being validated.
+    /// The validation result of the current text, or null while it is being validated or is unfinished.
     rules::VerdictPtr validated();
     /// Like validated(). Without a result, it calls `retry` when there is one, or tells the user why not.
     bool requireValidated(const std::function<void()> &retry);
@@ -103,6 +112,8 @@ public:
     void showStatus(const QString &text);
     /// Opens a location on the Edit page.
     void jump(const csis::Location &where);
+    /// The same for a location that comes from verdict() or configuration().
+    void showSource(const csis::Location &where);
     void showItem(const csis::model::ItemRef &item);
 
     /// The controller sets this, because it reads a file.
@@ -116,6 +127,7 @@ Q_SIGNALS:
     void overlaysChanged();
     void targetChanged();
     void verdictChanged();
+    void typingEnded();
     void unsavedChanged();
     void aboutToCommit();
     void statusShown(const QString &text);

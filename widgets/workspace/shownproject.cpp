@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/workspace/shownproject.h"
+
+#include "core/config/singlefileloader.h"
+#include "core/config/syntaxerrors.h"
+#include "core/lifecycle/moves.h"
+#include "core/model/singlefile.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+namespace {
+
+// Valid YAML can hide entries too, such as a half-typed key that takes over the rest of a list.
+bool losesUntouchedItem(const config::Configuration &before, const config::Configuration &now,
+                        const LineMap &edits)
+{
+    const auto isLost = [&](const model::Item &item) {
+        const SourceRange &range = item.node.range();
+        const model::Storage *home = config::impliedHomeOf(before, item.ref());
+        return item.file != model::impliedFile &&
+               (!now.item(item.ref()) || (home && !now.item(home->ref()))) &&
+               !edits.isEdited(item.file, range.begin.line, range.end.line);
+    };
+    const auto losesOneOf = [&](const auto &...lists) { return (std::ranges::any_of(lists, isLost) || ...); };
+    return before.overlays == now.overlays &&
+           losesOneOf(before.instances, before.storages, before.users, before.images, before.groups);
+}
+
+bool hasSameRecords(const rules::Verdict &one, const rules::Verdict &other)
+{
+    return one.onDisk == other.onDisk || (one.onDisk && other.onDisk && *one.onDisk == *other.onDisk);
+}
+
+review::PendingChanges earlierChanges(const rules::Verdict &earlier, const rules::Verdict &latest)
+{
+    if (hasSameRecords(earlier, latest))
+        return earlier.pending;
+    const config::Configuration &project = *earlier.loaded.configuration;
+    return earlier.loaded.loads
+               ? review::pendingChanges(project, lifecycle::withDeclaredMoves(project, latest.meta))
+               : review::PendingChanges();
+}
+
+} // namespace
+
+LineMap::LineMap(const rules::Verdict &from, const rules::Verdict &to)
+{
+    const auto linesOf = [](const QByteArray &bytes) { return QString::fromUtf8(bytes).split(u'\n'); };
+    for (const auto &[file, document] : from.loaded.documents.asKeyValueRange()) {
+        const QByteArray before = from.tree.files.value(file);
+        if (const QByteArray now = to.tree.files.value(file); now != before)
+            m_hunks.insert(file, diffLines(linesOf(before), linesOf(now)));
+    }
+}
+
+LineMap LineMap::reversed() const
+{
+    LineMap other = *this;
+    for (QList<Hunk> &hunks : other.m_hunks) {
+        for (Hunk &hunk : hunks)
+            hunk = {hunk.newBegin, hunk.newEnd, hunk.oldBegin, hunk.oldEnd};
+    }
+    return other;
+}
+
+bool LineMap::isEdited(const QString &file, int first, int last) const
+{
+    return std::ranges::any_of(
+        m_hunks.value(file), [&](const Hunk &hunk) { return hunk.oldBegin <= last && first < hunk.oldEnd; });
+}
+
+int LineMap::line(const QString &file, int line) const
+{
+    int shift = 0;
+    for (const QList<Hunk> hunks = m_hunks.value(file); const Hunk &hunk : hunks) {
+        if (line < hunk.oldBegin)
+            break;
+        if (line < hunk.oldEnd)
+            return std::max(0, std::min(line + shift, hunk.newEnd - 1));
+        shift = hunk.newEnd - hunk.oldEnd;
+    }
+    return line + shift;
+}
+
+Location LineMap::map(Location where) const
+{
+    for (Position *position : {&where.range.begin, &where.range.end})
+        position->line = line(where.file, position->line);
+    return where;
+}
+
+ShownProject shownProject(const rules::Verdict &latest, const ShownProject &before)
+{
+    const auto verdict = std::make_shared<rules::Verdict>(latest);
+    ShownProject shown{verdict};
+    shown.parses =
+        latest.loaded.configuration && std::ranges::none_of(latest.loaded.diagnostics, config::losesText);
+    shown.loads =
+        shown.parses && std::ranges::none_of(latest.loaded.diagnostics, [](const Diagnostic &problem) {
+            return problem.severity == Severity::Error && problem.id != "secrets.no-identity"_L1;
+        });
+    if (shown.loads || !(before.parses || before.isRetained))
+        return shown;
+
+    const rules::Verdict &earlier = *before.verdict;
+    const LineMap edits(earlier, latest);
+    verdict->pending = earlierChanges(earlier, latest);
+    shown.isRetained = !shown.parses ||
+                       losesUntouchedItem(*earlier.loaded.configuration, *latest.loaded.configuration, edits);
+    if (shown.isRetained) {
+        shown.toText = edits;
+        shown.fromText = edits.reversed();
+        verdict->loaded = earlier.loaded;
+        verdict->tree = earlier.tree;
+        for (Diagnostic &problem : verdict->diagnostics) {
+            problem.where = shown.fromText.map(problem.where);
+            problem.fixes.clear();
+        }
+        return shown;
+    }
+    verdict->pending.items.removeIf([&](const review::Pending &item) {
+        return item.location.file.isEmpty() == (latest.loaded.configuration->item(item.ref()) != nullptr);
+    });
+    for (review::Pending &item : verdict->pending.items) {
+        const Location entry = std::exchange(item.location, latest.loaded.configuration->locate(item.ref()));
+        for (SettingChange &change : item.settings)
+            change.location = change.location == entry ? item.location : edits.map(change.location);
+    }
+    return shown;
+}
+
+} // namespace csis::shell
