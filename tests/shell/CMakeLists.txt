@@ -29,6 +29,8 @@ csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h U
 csis_test(shell_hcl WIDGETS SIMULATED SOURCES tst_hcl.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_screens STANDALONE WIDGETS SIMULATED SOURCES tst_screens.cpp screentext.h userinput.h sheets.h USES csis_tests_studio LABELS slow
   TIMEOUT 900 COST 200)
+csis_test(shell_typing STANDALONE WIDGETS SIMULATED SOURCES tst_typing.cpp yamltypist.h userinput.h sheets.h USES csis_tests_studio LABELS slow
+  TIMEOUT 600)
 csis_test(shell_kept_work WIDGETS SOURCES tst_keptwork.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_random_input STANDALONE WIDGETS SOURCES tst_randominput.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_sharing WIDGETS SOURCES tst_sharing.cpp userinput.h USES csis_tests_studio)
