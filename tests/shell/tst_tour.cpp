@@ -174,8 +174,8 @@ private Q_SLOTS:
 
     void fixAMistake()
     {
-        readmeSays("2. **Fix a mistake.** Change `[data, shared]` to `[dta, shared]`. The word is underlined "
-                   "at once. Press `Ctrl+.`, then `Enter`, to accept the quick fix.");
+        readmeSays("2. **Fix a mistake.** Change `[data, shared]` to `[dta, shared]`. The line shows the "
+                   "problem. Press `Ctrl+.`, then `Enter`, to accept the quick fix.");
         changeWord(u"storages: ["_s, u"data"_s, u"dta"_s);
         QVERIFY(!editor()->diagnosticsAt(editor()->caretLine(), editor()->caretColumn()).isEmpty());
         acceptQuickFix(*m_studio);
