@@ -2676,6 +2676,18 @@
         <source>%1 has no key `%2` at the top level. Move it under `config:`.</source>
         <translation>%1 hat auf oberster Ebene keinen Schlüssel `%2`. Verschieben Sie ihn unter `config:`.</translation>
     </message>
+    <message>
+        <source>`%1` is not needed here. Remove it.</source>
+        <translation>`%1` wird hier nicht gebraucht. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>With `defaults: 1`, every storage is an EBS volume. Remove `type`, or upgrade the defaults.</source>
+        <translation>Mit `defaults: 1` ist jeder Speicher ein EBS-Volume. Entfernen Sie `type`, oder aktualisieren Sie die Standardwerte.</translation>
+    </message>
+    <message>
+        <source>`type` must be ebs, efs or s3.</source>
+        <translation>`type` muss ebs, efs oder s3 sein.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>
@@ -9373,6 +9385,28 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::preview::FoldText</name>
+    <message>
+        <source>… %1 lines</source>
+        <translation>… %1 Zeilen</translation>
+    </message>
+    <message>
+        <source>… %1 built-in entries</source>
+        <translation>… %1 vorgegebene Einträge</translation>
+    </message>
+    <message>
+        <source>… %1 lines that set up the instance</source>
+        <translation>… %1 Zeilen, die die Instanz einrichten</translation>
+    </message>
+</context>
+<context>
+    <name>csis::preview::ListingView</name>
+    <message>
+        <source>Space opens or closes folded lines. Enter shows a line&apos;s source in the YAML.</source>
+        <translation>Die Leertaste klappt Zeilen auf oder zu. Die Eingabetaste zeigt die Quelle einer Zeile im YAML.</translation>
+    </message>
+</context>
+<context>
     <name>csis::preview::PreviewModel</name>
     <message>
         <source>same</source>
@@ -10658,6 +10692,22 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Create it without the data</source>
         <translation>Ohne die Daten anlegen</translation>
     </message>
+    <message>
+        <source>`lifecycle` applies only to EFS and S3. Remove it.</source>
+        <translation>`lifecycle` gilt nur für EFS und S3. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>Use the default zone</source>
+        <translation>Standardzone verwenden</translation>
+    </message>
+    <message>
+        <source>`%1` is empty, so its default may not apply. Write a value, or remove the key to get %2.</source>
+        <translation>`%1` ist leer, daher gilt der Standardwert womöglich nicht. Schreiben Sie einen Wert, oder entfernen Sie den Schlüssel, um %2 zu erhalten.</translation>
+    </message>
+    <message>
+        <source>This shell blocks logins, but does not revoke the key of &apos;%1&apos;. To end the access, write `is_enabled: false`.</source>
+        <translation>Diese Shell verhindert Anmeldungen, widerruft aber nicht den Schlüssel von &apos;%1&apos;. Um den Zugang zu beenden, schreiben Sie `is_enabled: false`.</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -10738,6 +10788,85 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::rules::KeyWording</name>
+    <message>
+        <source>This key is not needed in csis.yaml. Remove it.</source>
+        <translation>Dieser Schlüssel wird in csis.yaml nicht gebraucht. Entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys.</source>
+        <translation>`ignore_tags` erfasst ein Tag, das dieses Projekt setzt. Verwenden Sie ein längeres Präfix oder andere Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Members&apos; policies need this tag. Remove the key, or also write `member_tags: false`.</source>
+        <translation>Die Richtlinien der Mitglieder brauchen dieses Tag. Entfernen Sie den Schlüssel, oder schreiben Sie auch `member_tags: false`.</translation>
+    </message>
+    <message>
+        <source>Each user needs a different `uid` of at least 1024. Write another, or remove the key.</source>
+        <translation>Jeder Benutzer braucht eine eigene `uid` ab 1024. Schreiben Sie eine andere, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>A user&apos;s name starts with a letter or _, and has up to 32 of a to z, digits and . _ -</source>
+        <translation>Ein Benutzername beginnt mit einem Buchstaben oder _ und hat bis zu 32 Zeichen aus a bis z, Ziffern und . _ -</translation>
+    </message>
+    <message>
+        <source>Not all standard images can be baked. Remove `bake_images`, or convert the project to separate files and declare your own.</source>
+        <translation>Nicht alle Standard-Images lassen sich bauen. Entfernen Sie `bake_images`, oder wandeln Sie das Projekt in einzelne Dateien um und deklarieren Sie eigene.</translation>
+    </message>
+    <message>
+        <source>`image` needs a name, such as linux.</source>
+        <translation>`image` braucht einen Namen, etwa linux.</translation>
+    </message>
+    <message>
+        <source>`machine_type` is empty. Write a type such as t3.large, or remove the key.</source>
+        <translation>`machine_type` ist leer. Schreiben Sie einen Typ wie t3.large, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>`mount_point` is empty. Write a path such as /data, or remove the key.</source>
+        <translation>`mount_point` ist leer. Schreiben Sie einen Pfad wie /data, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Each entry needs a name. Begin it with `- name:`.</source>
+        <translation>Jeder Eintrag braucht einen Namen. Beginnen Sie ihn mit `- name:`.</translation>
+    </message>
+    <message>
+        <source>With the project&apos;s own group, these exceed AWS&apos;s default quota of five. Remove one, or raise the quota.</source>
+        <translation>Mit der eigenen Gruppe des Projekts überschreiten diese das AWS-Standardkontingent von fünf. Entfernen Sie eine, oder erhöhen Sie das Kontingent.</translation>
+    </message>
+    <message>
+        <source>A name cannot contain a slash or a backslash.</source>
+        <translation>Ein Name darf weder Schrägstrich noch Backslash enthalten.</translation>
+    </message>
+    <message>
+        <source>This name is empty or reserved. Write another.</source>
+        <translation>Dieser Name ist leer oder reserviert. Schreiben Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`.</source>
+        <translation>`network` braucht die `subnet_id` eines Subnetzes in dieser VPC. Ergänzen Sie sie, oder entfernen Sie `network`.</translation>
+    </message>
+    <message>
+        <source>`security_groups` can have five entries at most.</source>
+        <translation>`security_groups` darf höchstens fünf Einträge haben.</translation>
+    </message>
+    <message>
+        <source>`min_size` has no effect. Set the `size` of the storage instead.</source>
+        <translation>`min_size` hat keine Wirkung. Setzen Sie stattdessen `size` beim Speicher.</translation>
+    </message>
+    <message>
+        <source>The instances need `use_state_backends` to find their storages. Remove the key.</source>
+        <translation>Die Instanzen brauchen `use_state_backends`, um ihre Speicher zu finden. Entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>With this value, no mount target is created for it. Write `attached`, or remove the key.</source>
+        <translation>Mit diesem Wert wird dafür kein Mount-Ziel angelegt. Schreiben Sie `attached`, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>With no `groups`, no instance can attach it. Remove the key.</source>
+        <translation>Ohne `groups` kann keine Instanz ihn einbinden. Entfernen Sie den Schlüssel.</translation>
+    </message>
+</context>
+<context>
     <name>csis::rules::ModuleCopyText</name>
     <message>
         <source>The project&apos;s modules do not support `%1`, which %2 uses. Upgrade them.</source>
@@ -10750,6 +10879,119 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The project&apos;s modules cannot publish the accounts of %1, so a removed user keeps access while it is stopped. Upgrade the modules.</source>
         <translation>Die Module des Projekts können die Konten von %1 nicht veröffentlichen. Daher behält ein entfernter Benutzer den Zugang, solange die Instanz gestoppt ist. Aktualisieren Sie die Module.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::NameHint</name>
+    <message>
+        <source>&apos;%1&apos; cannot be a host name, which has up to 59 letters, digits and inner hyphens.</source>
+        <translation>&apos;%1&apos; kann kein Hostname sein. Erlaubt sind bis zu 59 Buchstaben, Ziffern und Bindestriche im Inneren.</translation>
+    </message>
+    <message>
+        <source>%1 Write %2.</source>
+        <translation>%1 Schreiben Sie %2.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a zone of %2. Write a name such as %2a or %2b.</source>
+        <translation>&apos;%1&apos; ist keine Zone von %2. Schreiben Sie einen Namen wie %2a oder %2b.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a zone of %2. Write %3.</source>
+        <translation>&apos;%1&apos; ist keine Zone von %2. Schreiben Sie %3.</translation>
+    </message>
+    <message>
+        <source>Write %1</source>
+        <translation>%1 schreiben</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::ValueChecker</name>
+    <message>
+        <source>Linux reserves this `uid`. Choose one from 1024 to 60000.</source>
+        <translation>Linux reserviert diese `uid`. Wählen Sie eine von 1024 bis 60000.</translation>
+    </message>
+    <message>
+        <source>The AWS provider rejects this volume type. Write io2.</source>
+        <translation>Der AWS-Provider lehnt diesen Volume-Typ ab. Schreiben Sie io2.</translation>
+    </message>
+    <message>
+        <source>This ID is cut off. Copy all 8 or 17 characters after the hyphen from the AWS console.</source>
+        <translation>Diese ID ist abgeschnitten. Kopieren Sie alle 8 oder 17 Zeichen nach dem Bindestrich aus der AWS-Konsole.</translation>
+    </message>
+    <message>
+        <source>`access` grants directories, not single files. Name the file&apos;s directory, or end a directory&apos;s name with a slash.</source>
+        <translation>`access` gibt Verzeichnisse frei, keine einzelnen Dateien. Nennen Sie das Verzeichnis der Datei, oder beenden Sie einen Verzeichnisnamen mit einem Schrägstrich.</translation>
+    </message>
+    <message>
+        <source>Runs overwrite files in this directory. Name one that holds nothing else, or remove the key.</source>
+        <translation>Läufe überschreiben Dateien in diesem Verzeichnis. Nennen Sie eines, das nichts anderes enthält, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>A run cannot take less than 0 minutes. Write a number such as 30.</source>
+        <translation>Ein Lauf kann nicht weniger als 0 Minuten dauern. Schreiben Sie eine Zahl wie 30.</translation>
+    </message>
+    <message>
+        <source>Nothing can be encrypted for this recipient. Paste a whole public key, which begins with age1.</source>
+        <translation>Für diesen Empfänger lässt sich nichts verschlüsseln. Fügen Sie einen ganzen öffentlichen Schlüssel ein; er beginnt mit age1.</translation>
+    </message>
+    <message>
+        <source>With this value, `%1` lets nothing be applied. Write true or false.</source>
+        <translation>Mit diesem Wert lässt `%1` nichts anwenden. Schreiben Sie true oder false.</translation>
+    </message>
+    <message>
+        <source>The image does not fit on this volume. Write at least %1 GiB.</source>
+        <translation>Das Image passt nicht auf dieses Volume. Schreiben Sie mindestens %1 GiB.</translation>
+    </message>
+    <message>
+        <source>An ephemeral instance is meant to be destroyed in the same run. Remove `protect` or `ephemeral`.</source>
+        <translation>Eine kurzlebige Instanz soll im selben Lauf gelöscht werden. Entfernen Sie `protect` oder `ephemeral`.</translation>
+    </message>
+    <message>
+        <source>`home` is empty, so a replacement loses the home directories. Remove the key, or write `none` if you want that.</source>
+        <translation>`home` ist leer, daher gehen die Home-Verzeichnisse beim Ersetzen verloren. Entfernen Sie den Schlüssel, oder schreiben Sie `none`, wenn Sie das möchten.</translation>
+    </message>
+    <message>
+        <source>A bucket cannot hold the home directories of &apos;%1&apos;. Use `ebs` or `efs`.</source>
+        <translation>Ein Bucket kann die Home-Verzeichnisse von &apos;%1&apos; nicht aufnehmen. Verwenden Sie `ebs` oder `efs`.</translation>
+    </message>
+    <message>
+        <source>`time_zone` is empty. Write a name such as Europe/Berlin or UTC.</source>
+        <translation>`time_zone` ist leer. Schreiben Sie einen Namen wie Europe/Berlin oder UTC.</translation>
+    </message>
+    <message>
+        <source>This stops it the next morning. Add pm for the same day, or am if you mean the morning.</source>
+        <translation>Das stoppt sie am nächsten Morgen. Ergänzen Sie pm für denselben Tag oder am, wenn Sie den Morgen meinen.</translation>
+    </message>
+    <message>
+        <source>`id` is empty, so no tag tells this project&apos;s resources from others. Write a name such as lab.</source>
+        <translation>`id` ist leer, daher unterscheidet kein Tag die Ressourcen dieses Projekts von anderen. Schreiben Sie einen Namen wie lab.</translation>
+    </message>
+    <message>
+        <source>`%1` becomes part of names in AWS, which allow only a to z, digits and hyphens.</source>
+        <translation>`%1` wird Teil von Namen in AWS, die nur a bis z, Ziffern und Bindestriche erlauben.</translation>
+    </message>
+    <message>
+        <source>%1 Write %2.</source>
+        <translation>%1 Schreiben Sie %2.</translation>
+    </message>
+    <message>
+        <source>Write %1</source>
+        <translation>%1 schreiben</translation>
+    </message>
+    <message>
+        <source>The # starts a comment, so the number is not part of the tag. Remove the #.</source>
+        <translation>Das # beginnt einen Kommentar, daher gehört die Zahl nicht zum Tag. Entfernen Sie das #.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::ZoneText</name>
+    <message>
+        <source>&apos;%1&apos; cannot be in %2, because the project&apos;s subnet is in %3. Remove its `availability_zone`.</source>
+        <translation>&apos;%1&apos; kann nicht in %2 liegen, weil das Subnetz des Projekts in %3 liegt. Entfernen Sie dort `availability_zone`.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is in %2, so it cannot attach &apos;%3&apos;, which is in %4. Give both the same `availability_zone`.</source>
+        <translation>&apos;%1&apos; liegt in %2 und kann daher &apos;%3&apos; in %4 nicht einbinden. Geben Sie beiden dieselbe `availability_zone`.</translation>
     </message>
 </context>
 <context>
@@ -14187,6 +14429,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>This page is generated from the schema. Keys marked * are required, and keys marked † cannot be encrypted. A list of one word needs no brackets.</source>
         <translation>Diese Seite wird aus dem Schema erzeugt. Schlüssel mit * sind erforderlich, und Schlüssel mit † lassen sich nicht verschlüsseln. Eine Liste aus einem Wort braucht keine Klammern.</translation>
     </message>
+    <message>
+        <source>%1: `%2` needs a value</source>
+        <translation>%1: `%2` braucht einen Wert</translation>
+    </message>
 </context>
 <context>
     <name>csis::secrets</name>
@@ -16393,6 +16639,26 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>%1 has no HCL, because nothing in the next run uses it.</source>
         <translation>%1 hat kein HCL, weil im nächsten Lauf nichts es verwendet.</translation>
     </message>
+    <message>
+        <source>Its launch script, which runs once as root at the first boot</source>
+        <translation>Ihr Startskript, das beim ersten Start einmal als root läuft</translation>
+    </message>
+    <message>
+        <source>The next apply replaces this instance</source>
+        <translation>Das nächste Anwenden ersetzt diese Instanz</translation>
+    </message>
+    <message>
+        <source>The next apply replaces this storage</source>
+        <translation>Das nächste Anwenden ersetzt diesen Speicher</translation>
+    </message>
+    <message>
+        <source>This line was applied last.</source>
+        <translation>Diese Zeile wurde zuletzt angewendet.</translation>
+    </message>
+    <message>
+        <source>Click to show these lines.</source>
+        <translation>Klicken Sie, um diese Zeilen anzuzeigen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::HelpView</name>
@@ -17399,6 +17665,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Matches</source>
         <translation>Treffer</translation>
     </message>
+    <message>
+        <source>not available now</source>
+        <translation>derzeit nicht verfügbar</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::PlaceList</name>
@@ -17462,6 +17732,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Settings…</source>
         <translation>Einstellungen …</translation>
+    </message>
+    <message>
+        <source>Settings: %1</source>
+        <translation>Einstellungen: %1</translation>
     </message>
 </context>
 <context>
