@@ -51,9 +51,8 @@ HclPanel::HclPanel(Workspace *workspace) : m_workspace(workspace), m_applied(new
     }
     layout->addWidget(m_stack, 1);
     setFocusProxy(m_code);
-    m_pause.setSingleShot(true);
-    m_pause.setInterval(std::chrono::seconds(1));
-    connect(&m_pause, &QTimer::timeout, this, &HclPanel::showStale);
+    connect(workspace, &Workspace::typingEnded, this,
+            [workspace] { workspace->refresher()->mark(u"hcl"_s); });
     connect(m_code, &preview::ListingView::fileLineChosen, this, &HclPanel::showSource);
     connect(m_applied, &AppliedCode::found, this, &HclPanel::refresh);
     connect(workspace, &Workspace::projectChanged, this, [this] { m_item = {}; });
@@ -85,22 +84,10 @@ void HclPanel::refresh()
         addChanges(listing);
         m_code->setListing(listing, file ? linesOf(*item, m_key) : preview::LineRange());
     }
-    if (!isStale) {
-        m_pause.stop();
-        m_isDimmed = false;
-        m_code->setStale(false);
-    } else if (m_isDimmed) {
-        showStale();
-    } else {
-        m_pause.start();
-    }
-}
-
-void HclPanel::showStale()
-{
-    m_isDimmed = true;
-    m_code->setStale(true);
-    m_note->setText(tr("The YAML has errors. This is the last valid HCL."));
+    const bool isDimmed = isStale && !m_workspace->holdsErrors();
+    m_code->setStale(isDimmed);
+    if (isDimmed)
+        m_note->setText(tr("The YAML has errors. This is the last valid HCL."));
 }
 
 void HclPanel::showHeader(const model::Item *item)
@@ -229,7 +216,7 @@ void HclPanel::addChanges(preview::Listing &listing)
 // Of the keys that make a line, the one with the fewest lines is shown, and the selected item's among equals.
 void HclPanel::showSource(int line)
 {
-    const auto project = m_workspace->validated() ? m_workspace->configuration() : nullptr;
+    const auto project = m_workspace->isCurrent() ? m_workspace->configuration() : nullptr;
     if (!project)
         return;
     Location best;
@@ -248,7 +235,9 @@ void HclPanel::showSource(int line)
             bestRank = rank;
         }
     }
-    m_workspace->jump(m_causes.contains(line) ? m_causes.value(line).location : best);
+    // The causes have their positions in the last text without errors.
+    m_workspace->showSource(
+        m_workspace->verdict()->emitted && m_causes.contains(line) ? m_causes.value(line).location : best);
 }
 
 bool HclPanel::eventFilter(QObject * /*watched*/, QEvent *event)

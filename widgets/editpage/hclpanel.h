@@ -30,7 +30,6 @@ protected:
 private:
     void showHeader(const model::Item *item);
     QString headline(const review::Pending &pending) const;
-    void showStale();
     QString reasonForNoCode(const model::Item *item) const;
     preview::LineRange linesOf(const model::Item &item, const QString &key, QStringList words = {}) const;
     void addChanges(preview::Listing &listing);
@@ -48,8 +47,6 @@ private:
     QMultiMap<int, SettingChange> m_causes; ///< by line of the file
     model::ItemRef m_item;                  ///< the last one that was selected
     QString m_key;
-    QTimer m_pause; ///< until then, errors count as unfinished typing
-    bool m_isDimmed = false;
 };
 
 } // namespace csis::shell
