@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/schema/textcontext.h"
 
+#include "core/schema/indentation.h"
 #include "core/schema/shorthand.h"
 #include "core/yaml/lineshape.h"
 
@@ -33,6 +34,7 @@ public:
     }
 
     bool valid() const { return m_line >= 0 && m_line < m_lines.size(); }
+    const QList<QStringView> &lines() const { return m_lines; }
     QStringView text() const { return m_lines[m_line]; }
 
     /// The mapping whose keys stand at `column`, seen from line `from`: its siblings and the way out.
@@ -268,6 +270,17 @@ TextContext contextAt(const Kind &document, QStringView text, int line, int colu
         }
         if (field && &scalarField(*field) != field && context.presentKeys.isEmpty())
             context.field = &scalarField(*field);
+    }
+    if (!startsItem && parsed.key.isEmpty() && line > 0 && yaml::shapeOf(finder.lines().at(line - 1)).dashes.contains(parsed.content)) {
+        // A word below a dash ends the list, so it is a key of the mapping around it.
+        const Indentation place(&document, finder.lines(), line);
+        for (const Indentation::Block &block : place.blocks()) {
+            if (block.isList || block.column > parsed.content || place.isInValue(parsed.content))
+                continue;
+            kind = block.kind;
+            context.presentKeys = block.keys;
+            context.from = context.indent = block.column;
+        }
     }
     context.kind = kind;
     context.where = kind ? TextContext::Where::Key : TextContext::Where::None;

@@ -198,6 +198,8 @@ private Q_SLOTS:
              "\n  - packages:\n      - git\n      - vim\n  - name: b"},
             {"key after a list", "\n  - packages:$", "\n- git\ndocker: true",
              "\n  - packages:\n      - git\n    docker: true"},
+            {"completed key after a list", "\n  - packages:$", "\n- git\ndock\ttrue",
+             "\n  - packages:\n      - git\n    docker: true"},
             {"typed indentation", "$", "\n- name: a\n    docker: true\n  - name: b",
              "\n  - name: a\n    docker: true\n  - name: b"},
             {"empty line", "\n  - name: a$", "\n\nusers:", "\n  - name: a\n\nusers:"},
@@ -484,7 +486,8 @@ private Q_SLOTS:
             }
             for (const QString &file : files)
                 retype(file, seed++,
-                       rounds() > 1 || (example == "quickstart"_L1 && file.startsWith("storages/"_L1)));
+                       qEnvironmentVariableIntValue("CSIS_SEEDS") > 0 ||
+                           (example == "quickstart"_L1 && file.startsWith("storages/"_L1)));
         }
     }
 };

@@ -10,7 +10,7 @@ QList<QTextEdit::ExtraSelection> markLines(const QPlainTextEdit *text, int first
                                            const QString &tooltip)
 {
     QColor tint = look::Look::instance().colour(role);
-    tint.setAlpha(48);
+    tint.setAlpha(32);
     QTextCharFormat format;
     format.setBackground(tint);
     format.setProperty(QTextFormat::FullWidthSelection, true);

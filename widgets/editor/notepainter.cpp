@@ -125,7 +125,8 @@ void paintNotes(QPainter &painter, const QFont &codeFont, const QList<NoteRow> &
             paintProblem(painter, room, row.problem->severity,
                          metrics.elidedText(row.problem->message.simplified(), Qt::ElideRight,
                                             room.width() - (3 * notePadding)));
-        if (box.isNull() && row.hasCursor)
+        if (box.isNull() &&
+            (row.hasCursor || (!cutOff && !hasRoom && row.problem->severity == Severity::Error)))
             cutOff = &row;
     }
     if (cutOff)

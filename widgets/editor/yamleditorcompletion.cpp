@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The list of completions of the editor.
+#include "core/yaml/lineshape.h"
 #include "widgets/editor/assist.h"
 #include "widgets/editor/completionpopup.h"
 #include "widgets/editor/editordocument.h"
@@ -39,7 +40,8 @@ void YamlEditor::complete(bool asked)
     Q_EMIT aboutToComplete();
     const Proposals proposals = m_assist->complete(m_document->path(), m_document->text(), caretLine(), caretColumn());
     m_wordFrom = std::clamp(proposals.from, 0, caretColumn());
-    const QString word = wordBefore(m_wordFrom);
+    // A key that belongs further out also replaces a part of the indentation.
+    const QString word = wordBefore(std::max(m_wordFrom, yaml::shapeOf(wordBefore(0)).indent()));
     // Unasked, a list helps only with something to go by, or where a value is due.
     const bool due = !word.isEmpty() || wordBefore(0).endsWith(u": "_s) || wordBefore(0).endsWith(u"- "_s);
     if (proposals.items.isEmpty() || (!asked && !due)) {

@@ -345,7 +345,7 @@ void EditPage::connectRefresh(ResourceOperations *resources)
         if (m_workspace->latest())
             m_workspace->tabs()->setDiagnostics({m_workspace->latest(), &m_workspace->latest()->diagnostics});
     });
-    add(u"problems"_s, u"problems"_s, [this, listFixes] {
+    addCalm(u"problems"_s, u"problems"_s, [this, listFixes] {
         listFixes->setVerdict(m_workspace->latest());
         m_problems->setDiagnostics(m_workspace->latest() ? m_workspace->latest()->diagnostics
                                                          : QList<Diagnostic>());

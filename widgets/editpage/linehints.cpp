@@ -133,6 +133,11 @@ QString LineHints::consequence(const review::Pending &item, const SettingChange 
 {
     if (!change.obstacle.isEmpty())
         return tr("cannot be applied");
+    if (change.key == "storages"_L1 && !item.detached.isEmpty() && !item.isDeleted())
+        return tr("unmounts %1").arg(item.detached.join(u", "_s));
+    if (change.key == "availability_zone"_L1 && item.kind == "storages"_L1 &&
+        review::RowText::verbOf(item) == review::Verb::Move)
+        return tr("moves with its data");
     switch (change.consequence) {
     case Consequence::Deletion:
         return tr("deletes data");
@@ -150,7 +155,7 @@ QString LineHints::consequence(const review::Pending &item, const SettingChange 
     }
     return review::RowText::line(change).weight == review::ChangeLine::Weight::Irreversible
                ? tr("cannot shrink again")
-               : tr("no restart");
+               : tr("updated in place");
 }
 
 } // namespace csis::shell
