@@ -4175,6 +4175,21 @@
     </message>
 </context>
 <context>
+    <name>csis::editor::AutoIndent</name>
+    <message>
+        <source>join lines</source>
+        <translation>Zeilen verbinden</translation>
+    </message>
+    <message>
+        <source>indent the line</source>
+        <translation>Zeile einrücken</translation>
+    </message>
+    <message>
+        <source>paste</source>
+        <translation>Einfügen</translation>
+    </message>
+</context>
+<context>
     <name>csis::editor::CompletionPopup</name>
     <message>
         <source>Proposals</source>
@@ -4339,6 +4354,13 @@
     <message>
         <source>Lines above were removed since the last save</source>
         <translation>Zeilen darüber wurden seit dem letzten Speichern entfernt</translation>
+    </message>
+</context>
+<context>
+    <name>csis::editor::LineNotes</name>
+    <message>
+        <source>Quick fix: %1</source>
+        <translation>Schnellkorrektur: %1</translation>
     </message>
 </context>
 <context>
@@ -14433,6 +14455,62 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>%1: `%2` needs a value</source>
         <translation>%1: `%2` braucht einen Wert</translation>
     </message>
+    <message>
+        <source>new %1</source>
+        <translation>neu: %1</translation>
+    </message>
+    <message>
+        <source>Adds an entry with these keys. Enter or Tab moves to the next value.</source>
+        <translation>Fügt einen Eintrag mit diesen Schlüsseln hinzu. Die Eingabetaste oder Tab springt zum nächsten Wert.</translation>
+    </message>
+    <message>
+        <source>A space is missing after the colon.</source>
+        <translation>Nach dem Doppelpunkt fehlt ein Leerzeichen.</translation>
+    </message>
+    <message>
+        <source>Add the space</source>
+        <translation>Leerzeichen einfügen</translation>
+    </message>
+    <message>
+        <source>A colon is missing after &apos;%1&apos;.</source>
+        <translation>Nach „%1“ fehlt ein Doppelpunkt.</translation>
+    </message>
+    <message>
+        <source>Add the colon</source>
+        <translation>Doppelpunkt einfügen</translation>
+    </message>
+    <message>
+        <source>The closing %1 is missing.</source>
+        <translation>Am Ende fehlt %1.</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>%1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>A space is missing after the dash.</source>
+        <translation>Nach dem Strich fehlt ein Leerzeichen.</translation>
+    </message>
+    <message>
+        <source>A new entry must begin with a dash.</source>
+        <translation>Ein neuer Eintrag muss mit einem Strich beginnen.</translation>
+    </message>
+    <message>
+        <source>Add the dash</source>
+        <translation>Strich einfügen</translation>
+    </message>
+    <message>
+        <source>This line is indented too far.</source>
+        <translation>Diese Zeile ist zu weit eingerückt.</translation>
+    </message>
+    <message>
+        <source>This line is not indented enough.</source>
+        <translation>Diese Zeile ist nicht weit genug eingerückt.</translation>
+    </message>
+    <message>
+        <source>Fix the indentation</source>
+        <translation>Einrückung korrigieren</translation>
+    </message>
 </context>
 <context>
     <name>csis::secrets</name>
@@ -14919,6 +14997,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>No matching settings.</source>
         <translation>Keine passenden Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Show h&amp;ints at the ends of lines</source>
+        <translation>H&amp;inweise am Zeilenende anzeigen</translation>
+    </message>
+    <message>
+        <source>Prices, schedules and the consequences of changes. Problems are always shown.</source>
+        <translation>Preise, Zeitpläne und die Folgen von Änderungen. Probleme werden immer angezeigt.</translation>
     </message>
 </context>
 <context>
@@ -16464,6 +16550,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>Estimated cost: %1</source>
         <translation>Geschätzte Kosten: %1</translation>
     </message>
+    <message>
+        <source>Nothing was edited. Fix the syntax error in %1 first.</source>
+        <translation>Es wurde nichts geändert. Beheben Sie zuerst den Syntaxfehler in %1.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::FoundBar</name>
@@ -17066,6 +17156,49 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>You can change everything later in the form.</source>
         <translation>Sie können später alles im Formular ändern.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::LineHints</name>
+    <message>
+        <source>cannot be applied</source>
+        <translation>nicht anwendbar</translation>
+    </message>
+    <message>
+        <source>unmounts %1</source>
+        <translation>hängt %1 aus</translation>
+    </message>
+    <message>
+        <source>moves with its data</source>
+        <translation>zieht mit den Daten um</translation>
+    </message>
+    <message>
+        <source>deletes data</source>
+        <translation>löscht Daten</translation>
+    </message>
+    <message>
+        <source>replaces %1</source>
+        <translation>%1 wird ersetzt</translation>
+    </message>
+    <message>
+        <source>lowers protection</source>
+        <translation>verringert den Schutz</translation>
+    </message>
+    <message>
+        <source>restart</source>
+        <translation>Neustart</translation>
+    </message>
+    <message>
+        <source>changes access</source>
+        <translation>ändert den Zugriff</translation>
+    </message>
+    <message>
+        <source>cannot shrink again</source>
+        <translation>lässt sich nicht wieder verkleinern</translation>
+    </message>
+    <message>
+        <source>updated in place</source>
+        <translation>wird direkt geändert</translation>
     </message>
 </context>
 <context>
@@ -18709,6 +18842,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>The file on disk contains the plaintext until you save.</source>
         <translation>Die Datei enthält den Klartext, bis Sie speichern.</translation>
     </message>
+    <message>
+        <source>Nothing was edited. Fix the syntax error in %1 first.</source>
+        <translation>Es wurde nichts geändert. Beheben Sie zuerst den Syntaxfehler in %1.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ShareDialog</name>
@@ -19384,6 +19521,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Fix the errors in the project first.</source>
         <translation>Beheben Sie zuerst die Fehler im Projekt.</translation>
+    </message>
+    <message>
+        <source>Showing the last readable version of the YAML</source>
+        <translation>Angezeigt wird der letzte lesbare YAML-Stand</translation>
     </message>
 </context>
 <context>
