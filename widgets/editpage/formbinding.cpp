@@ -114,10 +114,14 @@ void FormBinding::applyIntent(const forms::Intent &intent)
     const QString file = isImplied ? QString(model::singleFile) : m_form->content().file;
     m_workspace->tabs()->flush();
     const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};
-    if (std::ranges::any_of(yaml::read(source).diagnostics, config::losesText)) {
+    // With a syntax error in any file, the form would go on showing the old value.
+    const QList<Diagnostic> problems =
+        yaml::read(source).diagnostics + m_workspace->latest()->loaded.diagnostics;
+    if (const auto error = std::ranges::find_if(problems, config::losesText); error != problems.end()) {
         m_form->setContent(forms::FormContent(m_form->content()));
-        m_workspace->showMessage(look::MessageBar::Kind::Warning,
-                                 tr("Nothing was edited. Fix the syntax error in %1 first.").arg(file));
+        m_workspace->showMessage(
+            look::MessageBar::Kind::Warning,
+            tr("Nothing was edited. Fix the syntax error in %1 first.").arg(error->where.file));
         return;
     }
     config::ProjectEdit edit(m_workspace->verdict()->loaded, [&](const QString &) { return source.bytes; });
