@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/meta/applied.h"
+#include "core/meta/decodedfiles.h"
 #include "core/meta/fields.h"
 
 using namespace Qt::StringLiterals;
@@ -9,7 +10,8 @@ namespace csis::meta {
 
 AppliedRoots appliedRoots(const MetaState &meta)
 {
-    return decode<AppliedRoots>(meta.files.value(QString(file::applied))[u"roots"_s]);
+    const yaml::Record source = meta.files.value(QString(file::applied));
+    return meta.decoded && meta.decoded->applied.source == source ? meta.decoded->applied.value : decode<AppliedRoots>(source[u"roots"_s]);
 }
 
 QByteArray encodeApplied(const AppliedRoots &roots, const yaml::Record &before)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/commandhint.h"
+#include "core/meta/decodedfiles.h"
 #include "core/meta/fields.h"
 #include "core/meta/records.h"
 #include "core/meta/reread.h"
@@ -53,6 +54,7 @@ void fill(MetaState &state)
         state.instanceState.insert(name, {decode<GenerationCounts>(entry[u"generation"_s]), entry});
     state.stateLocations = recordIn(file::stateLocations);
     state.runs = recordIn(file::runs);
+    state.decoded = std::make_shared<const DecodedFiles>(state);
     dropLapsedRequests(state);
 }
 
@@ -181,6 +183,7 @@ Read withFiles(const MetaState &state, const QMap<QString, QByteArray> &files, c
     result.state.files = state.files;
     result.state.files.insert(changed.state.files);
     result.state.aliasPool = state.aliasPool;
+    result.state.decoded = state.decoded;
     result.state.untouchable = state.untouchable;
     result.state.untouchable.insert(changed.state.untouchable);
     fill(result.state);

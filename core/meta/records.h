@@ -92,6 +92,8 @@ struct InstanceGenerations : GenerationCounts {
     yaml::Record raw;
 };
 
+struct DecodedFiles;
+
 /// Everything under meta-state/, as read. Keys that are not known are kept in the raw records.
 struct MetaState {
     QMap<QString, StorageRecord> storageState;       ///< storage-state.yaml
@@ -108,6 +110,7 @@ struct MetaState {
     /// Files that are not to be written over, with the reason: what cannot be read may still be mended by hand, and what is
     /// of a newer version is not understood here.
     QMap<QString, QString> untouchable;
+    std::shared_ptr<const DecodedFiles> decoded = {}; ///< read it through Resources and appliedRoots()
 };
 
 /// The name of each record file in meta-state/.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/meta/resources.h"
+#include "core/meta/decodedfiles.h"
 #include "core/meta/fields.h"
 
 namespace csis::meta {
@@ -12,13 +13,18 @@ void ResourceRecord::completeRename()
 }
 
 Resources::Resources(const MetaState &meta)
-    : m_original(meta.files.value(QString(file::resources))), m_file(m_original)
+    : m_original(meta.files.value(QString(file::resources))), m_file(m_original), m_decoded(meta.decoded)
 {
 }
 
 ResourceRecord Resources::find(const QString &kind, const QString &name) const
 {
     const yaml::Record &entry = m_file[kind][name];
+    if (m_decoded) {
+        const auto section = m_decoded->resources.value(kind);
+        if (const auto known = section.find(name); known != section.end() && known->source == entry)
+            return known->value;
+    }
     return entry.isMap() ? decode<ResourceRecord>(entry) : ResourceRecord();
 }
 

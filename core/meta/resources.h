@@ -77,6 +77,7 @@ private:
 
     yaml::Record m_original;
     yaml::Record m_file;
+    std::shared_ptr<const DecodedFiles> m_decoded;
 };
 
 } // namespace csis::meta
