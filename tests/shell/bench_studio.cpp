@@ -6,6 +6,7 @@
 #include "app/studio/controller.h"
 #include "tests/shell/loopwatch.h"
 #include "tests/shell/studiotest.h"
+#include "tests/simulation/project.h"
 #include "tests/support/benchmark.h"
 #include "tests/support/program.h"
 #include "tests/tools/synthetic.h"
@@ -156,21 +157,40 @@ private:
 };
 
 /// Runs one session, and keeps the best of each figure.
-void measure(const QString &program, TreeShape shape, int items, Figures &best)
+void measure(const QString &program, const QString &project, Figures &best)
 {
-    const QTemporaryDir project;
-    const auto files = test::syntheticTree(items / 2, items / 2, shape);
-    for (const auto &[path, bytes] : files.asKeyValueRange())
-        QVERIFY(test::writeBytes(project.filePath(path), bytes));
     QProcess session;
-    session.start(program,
-                  {u"--measure"_s, project.path(), QString::number(test::monotonicMilliseconds(), 'f')});
+    session.start(program, {u"--measure"_s, project, QString::number(test::monotonicMilliseconds(), 'f')});
     QVERIFY(session.waitForFinished(280'000) && session.exitStatus() == QProcess::NormalExit);
     while (session.canReadLine()) {
         const QByteArrayList figure = session.readLine().trimmed().split('=');
         best[figure.first()] = std::min(figure.last().toDouble(), best.value(figure.first(), 1e9));
     }
     QVERIFY(best.contains("keystroke, p95"));
+}
+
+void measure(const QString &program, TreeShape shape, int items, Figures &best)
+{
+    const QTemporaryDir project;
+    const auto files = test::syntheticTree(items / 2, items / 2, shape);
+    for (const auto &[path, bytes] : files.asKeyValueRange())
+        QVERIFY(test::writeBytes(project.filePath(path), bytes));
+    measure(program, project.path(), best);
+}
+
+/// Applies 200 items with simulated OpenTofu and AWS. Studio starts with the sandbox, so that gets the
+/// records.
+void deploy(const QString &folder)
+{
+    const test::SimulatedProject project(
+        test::syntheticTree(100, 100, TreeShape::OneFile).value(u"csis.yaml"_s));
+    CSIS_ENDS_WITH(project.command("apply --yes --no-readiness-check"), 0);
+    QVERIFY(project.validate().pending.items.isEmpty());
+    QVERIFY(QDir().rename(project.request.root, folder));
+    QDir deployed(folder);
+    QVERIFY(deployed.mkpath(u".csis/sandbox"_s));
+    for (const QString &name : {u"meta-state"_s, u"generated"_s})
+        QVERIFY(deployed.rename(name, u".csis/sandbox/"_s + name));
 }
 
 } // namespace
@@ -180,6 +200,25 @@ class StudioBenchmark : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void deployedProject()
+    {
+        const QTemporaryDir folder;
+        const QString project = folder.filePath(u"lab"_s);
+        deploy(project);
+        const QString other = test::environment("CSIS_BENCH_BASELINE");
+        Figures ours;
+        Figures baseline;
+        for (int round = 0; round < 3 && !QTest::currentTestFailed(); ++round) {
+            measure(QCoreApplication::applicationFilePath(), project, ours);
+            if (!other.isEmpty())
+                measure(other, project, baseline);
+        }
+        test::reportGoal("a keystroke with 200 deployed items, p95", ours["keystroke, p95"], 16);
+        if (!other.isEmpty())
+            test::checkRatio("that keystroke, to the other commit", ours["keystroke, p95"],
+                             baseline["keystroke, p95"], 1.15);
+    }
+
     void sessions_data()
     {
         QTest::addColumn<TreeShape>("shape");
