@@ -3,9 +3,9 @@
 #include "app/cli/closinglines.h"
 
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "core/base/printable.h"
 #include "core/base/text.h"
+#include "workers/process/hints.h"
 
 using namespace Qt::StringLiterals;
 
@@ -18,7 +18,7 @@ QString commandOfRemedy(const Remedy &remedy, const QStringList &arguments)
     if (remedy.arguments.isEmpty())
         return {};
     if (remedy.kind == Remedy::Kind::Command || remedy.kind == Remedy::Kind::Bootstrap)
-        return commandHint(remedy.arguments);
+        return process::hints().command(remedy.arguments);
     QString line = u"cs-image-system"_s;
     for (const QString &word : arguments + remedy.arguments)
         line += u' ' + shellQuote(word);

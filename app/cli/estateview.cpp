@@ -3,10 +3,10 @@
 #include "app/cli/estateview.h"
 
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/events/codec.h"
 #include "core/gate/valuediff.h"
+#include "workers/process/hints.h"
 
 #include <QRegularExpression>
 
@@ -89,8 +89,8 @@ void showRemedy(const gate::Remedy &remedy, const gate::Block &block, const QStr
     else if (const QString from = block.arguments[u"from"_s]; remedy.kind == Move)
         complain((from == block.address ? tr("If you renamed it, run: %1")
                                         : tr("If you renamed the module, run: %1"))
-                     .arg(commandHint(QStringList{u"stateless"_s, u"mv"_s, from, block.arguments[u"to"_s]} +
-                                      scope)));
+                     .arg(process::hints().command(
+                         QStringList{u"stateless"_s, u"mv"_s, from, block.arguments[u"to"_s]} + scope)));
 }
 
 QString adoptionHint(const events::AdoptionCandidate &candidate)

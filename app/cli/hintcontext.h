@@ -6,7 +6,7 @@
 
 namespace csis::cli {
 
-/// Makes commandHint() add this run's --target, --root-dir and --overlay, here and in child processes. Call
+/// Gives process::hints() this run's --target, --root-dir and --overlay, here and in child processes. Call
 /// it while CSIS_TARGET still has the value of the user's shell.
 void installHintContext(const DeclaredCommands &commands, const DeclaredCommand &running,
                         const GlobalOptions &global);

@@ -3,10 +3,10 @@
 #include "app/cli/summaryview.h"
 
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "core/desk/changesummary.h"
 #include "core/desk/gatetext.h"
 #include "core/desk/reviewtext.h"
+#include "workers/process/hints.h"
 
 #include <algorithm>
 
@@ -87,7 +87,7 @@ QStringList SummaryView::rowLines(const desk::Review &review)
         below.append(row.advice);
         for (const desk::Remedy &remedy : row.remedies) {
             if (remedy.kind == Remedy::Kind::Command)
-                below.append(u"%1: `%2`"_s.arg(remedy.title, commandHint(remedy.arguments)));
+                below.append(u"%1: `%2`"_s.arg(remedy.title, process::hints().command(remedy.arguments)));
         }
         below.removeIf(
             [&](const QString &text) { return text.isEmpty() || m_shownLines.contains(row.title + text); });

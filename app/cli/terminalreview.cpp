@@ -3,11 +3,11 @@
 #include "app/cli/terminalreview.h"
 
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/desk/reviewtext.h"
 #include "core/review/changetext.h"
 #include "workers/desk/reviewfiles.h"
+#include "workers/process/hints.h"
 #include "workers/runs/answers.h"
 
 using namespace Qt::StringLiterals;
@@ -169,8 +169,8 @@ void TerminalReview::take(const events::RunFinished &finished)
     }
     const bool isLimited = events::meaningOf(now.notices) != events::Note::Meaning::Nothing;
     if (now.remaining || (isLimited && now.leavesChanges() && m_builder.started().options.applies())) {
-        const QStringList lines =
-            review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices);
+        const QStringList lines = review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()),
+                                                                 now.notices, now.hints);
         m_view.message(lines.join(u"\n  "_s), lines.size() == 1 ? Color::Green : Color::Yellow);
     }
     // Every block has ended with its own advice.
@@ -221,12 +221,13 @@ void TerminalReview::showNextStep(const QStringList &apply)
     });
     const bool isUndone = events::meaningOf(now.notices) == events::Note::Meaning::NotDone;
     if (!options.plans())
-        m_view.message(
-            tr("The files are generated. To see what would change: %1").arg(commandHint({u"plan"_s})),
-            Color::Bold);
-    else if (options.stopsAtGate() && hasChanges())
-        m_view.message(tr("The gate allows what is planned. To apply it: %1").arg(commandHint(apply)),
+        m_view.message(tr("The files are generated. To see what would change: %1")
+                           .arg(process::mention(Remedies::plan())),
                        Color::Bold);
+    else if (options.stopsAtGate() && hasChanges())
+        m_view.message(
+            tr("The gate allows what is planned. To apply it: %1").arg(process::hints().command(apply)),
+            Color::Bold);
     else if (options.stopsAtGate() && !now.summary.isEmpty())
         m_view.message(tr("There is nothing to apply, but not everything is in effect. See the summary."),
                        Color::Yellow);
@@ -241,10 +242,11 @@ void TerminalReview::showNextStep(const QStringList &apply)
              (!now.remaining || now.remaining->isEmpty()))
         m_view.message(tr("No changes."), Color::Green);
     else if (now.sandbox)
-        m_view.message(
-            tr("The sandbox keeps running. To stop it: %1").arg(commandHint({u"sandbox"_s, u"stop"_s})));
+        m_view.message(tr("The sandbox keeps running. To stop it: %1")
+                           .arg(process::hints().command({u"sandbox"_s, u"stop"_s})));
     else if (created != now.summary.end())
-        m_view.message(tr("To log in: %1").arg(commandHint({u"connect"_s, created->item.name})), Color::Bold);
+        m_view.message(tr("To log in: %1").arg(process::hints().command({u"connect"_s, created->item.name})),
+                       Color::Bold);
 }
 
 } // namespace csis::cli

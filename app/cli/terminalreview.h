@@ -7,6 +7,7 @@
 #include "app/cli/summaryview.h"
 #include "core/desk/approval.h"
 #include "core/desk/reviewbuilder.h"
+#include "workers/process/hints.h"
 
 #include <QSet>
 
@@ -58,7 +59,7 @@ private:
     bool m_isShown;
     TerminalView m_view{m_isLive};
     SummaryView m_summary{m_view, m_isLive};
-    desk::ReviewBuilder m_builder;
+    desk::ReviewBuilder m_builder{process::hints()};
     events::Account m_account;
     QHash<QString, events::Step> m_steps;
     QSet<QString> m_passed; ///< the root modules whose changes have passed the gate, and have not begun

@@ -8,7 +8,6 @@
 #include "app/studio/savedplancontroller.h"
 #include "app/studio/statelesscontroller.h"
 #include "app/studio/statuscontroller.h"
-#include "app/studio/targethints.h"
 #include "app/studio/wizardcontroller.h"
 #include "widgets/editpage/editpage.h"
 #include "widgets/effect/costview.h"
@@ -41,7 +40,6 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     m_window.editPage()->secrets()->setSecrets([this](const QString &marker) { return m_session.openSecret(marker); },
                         [this](const QString &plain) { return m_session.sealSecret(plain); });
     m_runs.setMergeCheck([this] { return m_sharing.isMerging(); });
-    followTargetInHints(m_window.workspace());
     connectSession();
     connectWindow();
     connectDesk();

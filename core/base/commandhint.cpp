@@ -4,55 +4,50 @@
 
 #include "core/base/text.h"
 
-#include <QMutex>
+using namespace Qt::StringLiterals;
 
 namespace csis {
 namespace {
 
-/// Studio changes it while other threads validate.
-struct HintSettings
+QString repeatedOption(QLatin1StringView option, const QStringList &values)
 {
-    QMutex mutex;
-    HintCompleter completer;
-    QString directory;
-    QStringList overlays;
-};
-
-HintSettings &hintSettings()
-{
-    static HintSettings settings;
-    return settings;
+    QString text;
+    for (const QString &value : values)
+        text += u" %1 %2"_s.arg(option, shellQuote(value));
+    return text;
 }
 
 } // namespace
 
-QString commandHint(const QStringList &arguments)
+QString CommandHints::command(QStringList arguments) const
 {
-    HintSettings &settings = hintSettings();
-    const QMutexLocker lock(&settings.mutex);
-    QString line = QStringLiteral("cs-image-system");
-    for (const QString &argument : settings.completer ? settings.completer(arguments) : arguments)
+    const unsigned options =
+        optionsByCommand.value(arguments.mid(0, 2).join(u' '), optionsByCommand.value(arguments.value(0)));
+    if ((options & Target) != 0) {
+        QString chosen = target;
+        if (const qsizetype at = arguments.indexOf("--target"_L1); at >= 0 && at + 1 < arguments.size()) {
+            chosen = arguments.at(at + 1);
+            arguments.remove(at, 2);
+        }
+        if (chosen != shellTarget)
+            arguments << u"--target"_s << chosen;
+    }
+    QString line = u"cs-image-system"_s;
+    for (const QString &argument : std::as_const(arguments))
         line += u' ' + shellQuote(argument);
+    if (arguments.contains("--root-dir"_L1)) // another project
+        return line;
+    if ((options & RootDir) != 0 && !directory.isEmpty())
+        line += repeatedOption("--root-dir"_L1, {directory});
+    if ((options & Overlay) != 0)
+        line += repeatedOption("--overlay"_L1, overlays);
     return line;
 }
 
-void setHintCompleter(HintCompleter completer, const QString &directory, const QStringList &overlays)
+QString CommandHints::withoutPaths(QString message) const
 {
-    HintSettings &settings = hintSettings();
-    const QMutexLocker lock(&settings.mutex);
-    settings.completer = std::move(completer);
-    settings.directory = directory;
-    settings.overlays = overlays;
-}
-
-QString withoutHintDirectory(QString message)
-{
-    HintSettings &settings = hintSettings();
-    const QMutexLocker lock(&settings.mutex);
-    QString overlays;
-    for (const QString &overlay : std::as_const(settings.overlays))
-        overlays += QStringLiteral(" --overlay ") + shellQuote(overlay);
-    return message.remove(overlays).remove(QStringLiteral(" --root-dir ") + shellQuote(settings.directory));
+    return message.remove(repeatedOption("--overlay"_L1, overlays))
+        .remove(repeatedOption("--root-dir"_L1, {directory}));
 }
 
 } // namespace csis

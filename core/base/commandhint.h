@@ -2,26 +2,35 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QStringList>
+#include "core/base/remedy.h"
 
-#include <functional>
+#include <QHash>
 
 namespace csis {
 
-/// A shell-quoted command line for the user to paste, which acts on this run's project and target.
-/// `arguments` start with the command. A `--target` or `--root-dir` among them takes precedence.
-/// The result depends on the user's directory, so never write it to generated files or meta-state.
-QString commandHint(const QStringList &arguments);
+/// How a message refers to something that its reader can do next: in a terminal by a command that works when
+/// it is pasted, and in Studio by the name of the action.
+struct CommandHints
+{
+    enum Option : unsigned { RootDir = 1, Target = 2, Overlay = 4 };
 
-/// Returns the arguments of a hint with the global options that it needs.
-using HintCompleter = std::function<QStringList(QStringList arguments)>;
+    bool isForStudio = false;
+    bool hasProject = false; ///< the running command works on one
+    QString target = {};
+    QString shellTarget = {}; ///< what the user's shell selects by itself; empty if that is not known
+    QString directory = {};   ///< empty if the shell is in the project
+    QStringList overlays = {};
+    QHash<QString, unsigned> optionsByCommand = {}; ///< by the first word of a command, or its first two
 
-/// Without a completer, hints have only their own arguments. `directory` and `overlays` are the paths that it
-/// adds.
-void setHintCompleter(HintCompleter completer, const QString &directory = {},
-                      const QStringList &overlays = {});
-
-/// Removes those paths from a message that goes into the generated files or meta-state.
-QString withoutHintDirectory(QString message);
+    /// The remedy's command line, or its title in Studio.
+    QString mention(const Remedy &remedy) const
+    {
+        return isForStudio ? remedy.title : command(remedy.arguments);
+    }
+    /// A shell-quoted command line. A `--target` or `--root-dir` among the arguments takes precedence.
+    QString command(QStringList arguments) const;
+    /// For a message that is also stored in the generated files or meta-state, which other checkouts read.
+    QString withoutPaths(QString message) const;
+};
 
 } // namespace csis

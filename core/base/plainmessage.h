@@ -9,8 +9,10 @@ namespace csis {
 // Scripts match the wording of some messages, so pipes and JSON keep it. Such a problem also carries a plain
 // sentence, which Studio and terminals show instead.
 
-/// Studio sets this for the commands whose output it shows.
+/// Any value selects the plain sentences. Studio sets `startedByStudio` for the commands whose output it
+/// shows.
 inline constexpr const char *plainMessagesVariable = "CSIS_PLAIN_MESSAGES";
+inline constexpr QLatin1StringView startedByStudio("studio");
 /// Studio sets this to its language, such as "de", so that the commands it starts use it too.
 inline constexpr const char *languageVariable = "CSIS_LANGUAGE";
 

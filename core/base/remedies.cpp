@@ -31,11 +31,11 @@ Remedy Remedies::replace(const QString &instance)
                    instance);
 }
 
-Remedy Remedies::move(const QString &instance)
+Remedy Remedies::move(const QString &instance, const QString &zone)
 {
     return forTask(task::move,
                    Remedy::command(tr("Move %1 to another zone").arg(instance),
-                                   {u"move"_s, instance, u"--zone"_s, u"ZONE"_s}),
+                                   {u"move"_s, instance, u"--zone"_s, zone}),
                    instance);
 }
 
@@ -107,6 +107,107 @@ Remedy Remedies::moveSandboxRecords()
 {
     return forTask(task::moveSandboxRecords,
                    Remedy::command(tr("Move old sandbox records"), {u"sandbox"_s, u"move-records"_s}));
+}
+
+Remedy Remedies::review()
+{
+    return forTask(task::review, Remedy::command(tr("Review"), {u"apply"_s}));
+}
+
+Remedy Remedies::plan()
+{
+    return forTask(task::plan, Remedy::command(tr("Plan"), {u"plan"_s}));
+}
+
+Remedy Remedies::validate()
+{
+    return forTask(task::validate, Remedy::command(tr("Validate again"), {u"validate"_s}));
+}
+
+Remedy Remedies::checkAccount()
+{
+    return forTask(task::checkAccount,
+                   Remedy::command(tr("Check against the account"), {u"validate"_s, u"--account"_s}));
+}
+
+Remedy Remedies::bake()
+{
+    return forTask(task::bake, Remedy::command(tr("Bake images"), {u"bake"_s}));
+}
+
+Remedy Remedies::registerImage()
+{
+    return forTask(
+        task::registerImage,
+        Remedy::command(tr("Register an AMI"), {u"image"_s, u"register"_s, u"NAME"_s, u"--ami"_s, u"AMI"_s}));
+}
+
+Remedy Remedies::upgradeParent(const QString &image)
+{
+    return forTask(task::upgradeParent,
+                   Remedy::command(tr("Move an image to a newer parent"), {u"upgrade"_s, u"image"_s, image}));
+}
+
+Remedy Remedies::upgradeDefaults()
+{
+    return forTask(task::upgradeDefaults,
+                   Remedy::command(tr("Upgrade the implied values"), {u"upgrade-defaults"_s}));
+}
+
+Remedy Remedies::separateFiles()
+{
+    return forTask(task::separateFiles,
+                   Remedy::command(tr("Convert to separate files"), {u"write-defaults"_s}));
+}
+
+Remedy Remedies::newProject()
+{
+    return forTask(task::newProject,
+                   Remedy::command(tr("Make this copy a new project"), {u"project"_s, u"new"_s, u"ID"_s}));
+}
+
+Remedy Remedies::deleteEverything()
+{
+    return forTask(task::deleteEverything, Remedy::command(tr("Delete everything"), {u"destroy"_s}));
+}
+
+Remedy Remedies::undoPreparation()
+{
+    return forTask(task::undoPreparation,
+                   Remedy::command(tr("Undo the account's preparation"), {u"bootstrap"_s, u"--remove"_s}));
+}
+
+Remedy Remedies::restoreSnapshot(const QString &snapshot)
+{
+    return forTask(task::restoreSnapshot,
+                   Remedy::command(tr("Restore a snapshot as a new storage"),
+                                   {u"snapshot"_s, u"restore"_s, snapshot, u"--as"_s, u"NAME"_s}));
+}
+
+Remedy Remedies::deleteSnapshots()
+{
+    return forTask(task::deleteSnapshots,
+                   Remedy::command(tr("Delete snapshots"), {u"snapshot"_s, u"delete"_s, u"ID"_s}));
+}
+
+Remedy Remedies::rollBack()
+{
+    return forTask(task::chooseInState,
+                   Remedy::command(tr("Roll back"), {u"snapshot"_s, u"restore"_s, u"ID"_s, u"--in-place"_s}));
+}
+
+Remedy Remedies::memberPolicy(const QString &user)
+{
+    return forTask(task::show,
+                   Remedy::command(tr("Show a user's AWS policy"), {u"iam-policy"_s, u"--member"_s, user}));
+}
+
+Remedy Remedies::listSnapshots(const QString &item)
+{
+    Remedy list = forTask(task::show, Remedy::command(tr("List the snapshots"), {u"snapshot"_s, u"list"_s}));
+    if (!item.isEmpty())
+        list.arguments.append(item);
+    return list;
 }
 
 bool lacksCredentials(const Error &error)

@@ -21,6 +21,22 @@ inline constexpr QLatin1StringView upgradeModules{"upgrade-modules"};
 inline constexpr QLatin1StringView startSandbox{"start-sandbox"};
 inline constexpr QLatin1StringView resetSandbox{"reset-sandbox"};
 inline constexpr QLatin1StringView moveSandboxRecords{"move-sandbox-records"};
+inline constexpr QLatin1StringView review{"review"};
+inline constexpr QLatin1StringView plan{"plan"};
+inline constexpr QLatin1StringView validate{"validate"};
+inline constexpr QLatin1StringView checkAccount{"check-account"};
+inline constexpr QLatin1StringView bake{"bake"};
+inline constexpr QLatin1StringView registerImage{"register-image"};
+inline constexpr QLatin1StringView upgradeParent{"upgrade-parent"};
+inline constexpr QLatin1StringView upgradeDefaults{"upgrade-defaults"};
+inline constexpr QLatin1StringView separateFiles{"separate-files"};
+inline constexpr QLatin1StringView newProject{"new-project"};
+inline constexpr QLatin1StringView deleteEverything{"delete-everything"};
+inline constexpr QLatin1StringView undoPreparation{"undo-preparation"};
+
+inline constexpr QLatin1StringView restoreSnapshot{"restore-snapshot"};
+inline constexpr QLatin1StringView deleteSnapshots{"delete-snapshots"};
+inline constexpr QLatin1StringView chooseInState{"choose-in-state"};
 inline constexpr QLatin1StringView show{"show"}; ///< it changes nothing, and its output is the point
 } // namespace task
 
@@ -32,7 +48,7 @@ class Remedies
 public:
     static Remedy start(const QString &instance);
     static Remedy replace(const QString &instance);
-    static Remedy move(const QString &instance);
+    static Remedy move(const QString &instance, const QString &zone = QStringLiteral("ZONE"));
     static Remedy upgradeImage(const QString &instance);
     static Remedy bootMessages(const QString &instance);
     /// `kind` is "instances" or "storages".
@@ -46,6 +62,24 @@ public:
     static Remedy startSandbox();
     static Remedy resetSandbox();
     static Remedy moveSandboxRecords();
+    static Remedy review();
+    static Remedy plan();
+    static Remedy validate();
+    static Remedy checkAccount();
+    static Remedy bake();
+    static Remedy registerImage();
+    static Remedy upgradeParent(const QString &image);
+    static Remedy upgradeDefaults();
+    static Remedy separateFiles();
+    static Remedy newProject();
+    static Remedy deleteEverything();
+    static Remedy undoPreparation();
+
+    static Remedy restoreSnapshot(const QString &snapshot);
+    static Remedy deleteSnapshots();
+    static Remedy rollBack();
+    static Remedy memberPolicy(const QString &user);
+    static Remedy listSnapshots(const QString &item = {});
 };
 
 /// Whether the error means that there are no usable AWS credentials.

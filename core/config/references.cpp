@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Makes every reference canonical and reports the ones that name nothing.
-#include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
+#include "core/base/remedies.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -127,7 +127,7 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
                        "default"_s;
         if (kind == "images"_L1 && value.startsWith("ami-"_L1))
             message += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
-                       + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(commandHint({u"write-defaults"_s})) : QString());
+                       + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(m_state.options.hints.mention(Remedies::separateFiles())) : QString());
     }
     QList<Fix> fixes;
     const Location where = at.isMissing() ? Location{item.file, namePlace(item.node)} : item.placeOf(at);

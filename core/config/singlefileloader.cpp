@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/config/singlefileloader.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/config/loadstate.h"
 #include "core/config/say.h"
 #include "core/model/registry.h"
@@ -86,7 +86,7 @@ void reportForeignKey(LoadState &state, const yaml::Node &written, const yaml::N
         state.error(u"project.implied"_s,
                     Say::tr("A single-file project cannot declare `%1`. Remove it, run `%2`, and declare "
                             "it in the files that this creates.")
-                        .arg(key.text(), commandHint({u"write-defaults"_s})),
+                        .arg(key.text(), state.options.hints.mention(Remedies::separateFiles())),
                     where);
         return;
     }

@@ -56,14 +56,15 @@ QString ChangeSummary::irreversiblePart(const SummaryLine &line, bool keepsSnaps
     return grows && line.action == ReviewAction::Update ? tr("The volume cannot shrink again.") : QString();
 }
 
-SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expected &expected)
+SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expected &expected,
+                                       const CommandHints &hints)
 {
     SummaryLine line{.item = planned.item,
                      .root = planned.root,
                      .action = planned.action,
                      .cost = planned.cost,
                      .applied = planned.applied,
-                     .advice = ChangeText::advice(expected)};
+                     .advice = ChangeText::advice(expected, hints)};
     const QList<SettingChange> unlisted =
         planned.action == ReviewAction::Update ? unlistedChanges(planned, expected) : QList<SettingChange>();
     QStringList phrases;
@@ -105,7 +106,7 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
     return line;
 }
 
-SummaryLine ChangeSummary::expectedLine(const Expected &expected)
+SummaryLine ChangeSummary::expectedLine(const Expected &expected, const CommandHints &hints)
 {
     constexpr std::array actions{ReviewAction::Update, ReviewAction::Create, ReviewAction::Replace,
                                  ReviewAction::Destroy, ReviewAction::Forget};
@@ -116,7 +117,7 @@ SummaryLine ChangeSummary::expectedLine(const Expected &expected)
                               .addsUsage = expected.addsUsage,
                               .hasUnknown = expected.hasUnknownPrice},
                      .isPlanned = false,
-                     .advice = ChangeText::advice(expected),
+                     .advice = ChangeText::advice(expected, hints),
                      .isApplicable = review::isApplicable(expected)};
     line.text = line.action == ReviewAction::Create ? ChangeText::creationPhrases(expected).join(u", "_s)
                                                     : ChangeText::phrases(expected).join(u"; "_s);
@@ -163,7 +164,7 @@ void ChangeSummary::addTo(Review &review, const events::Forecast &forecast)
         expectations.insert(one.ref(), one);
     for (const ItemChanges &planned : std::as_const(review.items)) {
         if (std::ranges::contains(review.gates, planned.root, &events::Gate::root))
-            review.summary.append(plannedLine(planned, expectations.value(planned.item)));
+            review.summary.append(plannedLine(planned, expectations.value(planned.item), review.hints));
     }
     for (const Expected &one : forecast.items) {
         const bool isPlanned =
@@ -172,7 +173,7 @@ void ChangeSummary::addTo(Review &review, const events::Forecast &forecast)
         if (isPlanned && (one.action != Expected::Action::Update ||
                           std::ranges::contains(review.items, one.ref(), &ItemChanges::item)))
             continue;
-        SummaryLine &line = review.summary.emplace_back(expectedLine(one));
+        SummaryLine &line = review.summary.emplace_back(expectedLine(one, review.hints));
         line.isPlanned = isPlanned;
         line.isFinal = one.isDeleted() && !one.keepsSnapshot;
         line.applied =

@@ -26,8 +26,9 @@ public:
 private:
     using Expected = events::PendingItem;
 
-    static SummaryLine plannedLine(const ItemChanges &planned, const Expected &expected);
-    static SummaryLine expectedLine(const Expected &expected);
+    static SummaryLine plannedLine(const ItemChanges &planned, const Expected &expected,
+                                   const CommandHints &hints);
+    static SummaryLine expectedLine(const Expected &expected, const CommandHints &hints);
 
     static QString irreversiblePart(const SummaryLine &line, bool keepsSnapshot,
                                     const QList<SettingChange> &settings);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/commandhint.h"
 #include "core/cost/plancost.h"
 #include "core/events/notices.h"
 #include "core/model/item.h"
@@ -187,7 +188,8 @@ struct Review
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
     std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
 
-    bool isUntouched = false;   ///< the run certainly changed nothing
+    bool isUntouched = false; ///< the run certainly changed nothing
+    CommandHints hints = {};
     bool isSingleFile = false;  ///< its user has never seen the names of its root modules
     QList<ChangeRow> rows = {}; ///< of a project or of `bootstrap`; their order never changes during a run
     QStringList commonChanges = {}; ///< those of many rows, which are named only once

@@ -138,7 +138,7 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     block.step = step.id;
     if (m_started.kind == events::RunKind::Project || m_started.kind == events::RunKind::Bootstrap)
         block.heading = failureHeading(step);
-    m_failures += FailureCause::explain(block, withoutColours(output), m_gates);
+    m_failures += FailureCause::explain(block, withoutColours(output), m_gates, m_hints);
 }
 
 // A bake has one review for all its builds, each of which is a side effect with a step of its own.
@@ -478,6 +478,7 @@ Review ReviewBuilder::build() const
                   // An unattended apply can revoke access even though it is blocked.
                   .isUntouched = !m_hasApproval && (m_started.options.asks() || !m_started.options.applies()),
                   .isSingleFile = m_isSingleFile};
+    review.hints = m_hints;
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         addRoot(review, root);
         if (root.asked)

@@ -253,7 +253,7 @@ QString ReviewText::explanation(const Review &review)
         return tr("Nothing was applied.");
     case Applied:
         if (review.remaining && !review.leavesChanges())
-            return review::ChangeText::conclusion(*review.remaining).first();
+            return review::ChangeText::conclusion(*review.remaining, {}, review.hints).first();
         return std::ranges::all_of(review.items, &ItemChanges::applied)
                    ? QString()
                    : tr("Only some of the changes were applied.");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/commandhint.h"
 #include "core/gate/record.h"
 
 namespace csis::events {
@@ -51,6 +52,6 @@ struct GateReport
     bool passed() const { return verdict == gate::Outcome::Passed; }
 };
 
-GateReport reportOf(const gate::Verdict &verdict);
+GateReport reportOf(const gate::Verdict &verdict, const CommandHints &hints = {});
 
 } // namespace csis::events

@@ -2,14 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/commandhint.h"
 #include "core/gate/judge.h"
 
 namespace csis::gate {
 
 /// What would sanction a refused change, in words; empty for one that is not refused.
-QString explain(const Change &change);
+QString explain(const Change &change, const CommandHints &hints = {});
 
 /// The same for every refused change of a verdict, a line each with its address.
-QStringList explain(const Verdict &verdict);
+QStringList explain(const Verdict &verdict, const CommandHints &hints = {});
 
 } // namespace csis::gate

@@ -9,7 +9,7 @@
 #include "core/aws/recordedsettings.h"
 #include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/meta/fields.h"
@@ -478,7 +478,7 @@ QString InstanceUpdates::uidConflict(const aws::InstanceView &view, const Instan
             if (isRenamed && !isRunning && !known.hasReconciler)
                 return tr("Instance '%1' is stopped, and cannot rename '%2' by itself before it has the "
                           "reconciler. Run `%3`, and apply again.")
-                    .arg(view.name, former, commandHint({u"start"_s, view.name}));
+                    .arg(view.name, former, m_scope.configuration.hints.mention(Remedies::start(view.name)));
             // Version 0.3 recorded the uid only in a digest, together with the group and the shell.
             if (!isRenamed && login.name != former && !login.uid.isEmpty() &&
                 wanted[login.name].settings == account.settings)
@@ -528,7 +528,7 @@ InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, Inst
     return known;
 }
 
-QString InstanceUpdates::describe(const PendingUpdate &update)
+QString InstanceUpdates::describe(const PendingUpdate &update, const CommandHints &hints)
 {
     QStringList sentences;
     if (!update.revoked.isEmpty())
@@ -538,7 +538,7 @@ QString InstanceUpdates::describe(const PendingUpdate &update)
     sentences.append(update.isLive ? tr("An apply does this while the instance is running.")
                                    : tr("An apply does this only with `config.live_updates: true` and "
                                         "`session_mechanism: ssm`. Set them, or run `%1`.")
-                                         .arg(commandHint({u"replace"_s, update.instance})));
+                                         .arg(hints.mention(Remedies::replace(update.instance))));
     return sentences.join(u' ');
 }
 

@@ -6,7 +6,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
@@ -147,7 +147,7 @@ private:
                 "apply with --restore-volumes for all such volumes. To create the volume without that"
                 " data, apply with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module,
-                      commandHint({u"undelete"_s, u"storage"_s, item.name})),
+                      m_configuration.hints.mention(Remedies::undelete(u"storages"_s, item.name))),
              {item},
              {gate::Remedy::runAgain(tr("Create it without the data"),
                                      {u"--allow-change"_s, module + u"=recreate"_s}),
@@ -296,7 +296,7 @@ private:
     {
         QString message = cause;
         for (const gate::Remedy &one : commands)
-            message += u"\n  %1: %2"_s.arg(one.title, commandText(m_configuration, one.arguments));
+            message += u"\n  %1: %2"_s.arg(one.title, m_configuration.hints.mention(one));
         m_review.blocks.append({reason, message, {item}, commands, cause});
     }
 
@@ -512,12 +512,6 @@ IntentReview reviewIntent(const config::Configuration &configuration, const meta
     return {{*first}, {}, {}};
 }
 
-QString commandText(const config::Configuration &configuration, const QStringList &arguments)
-{
-    const bool isSandbox = configuration.settings.generationDirectory.startsWith(sandboxFolder);
-    return commandHint(isSandbox ? arguments + QStringList{u"--target"_s, u"sandbox"_s} : arguments);
-}
-
 QStringList instancesMounting(const meta::MetaState &meta, const QString &storage)
 {
     QStringList instances;
@@ -544,7 +538,7 @@ QString obstacleToRestore(const config::Configuration &configuration, const meta
                 continue;
             return IntentReviewer::tr("Storage '%2' would leave the zone without instance '%1'. Run `%3`.")
                 .arg(name, storage.name,
-                     commandHint({u"move"_s, name, u"--zone"_s, storage.availabilityZone}));
+                     configuration.hints.mention(Remedies::move(name, storage.availabilityZone)));
         }
         if (!configuration.instance(name) || meta.pins.pendingReplacements.contains(name))
             return IntentReviewer::tr(

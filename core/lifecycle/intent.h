@@ -8,9 +8,6 @@
 
 namespace csis::lifecycle {
 
-/// A command as the user types it, for the target that `configuration` applies to.
-QString commandText(const config::Configuration &configuration, const QStringList &arguments);
-
 /// A reason why a run must not go ahead with the configuration as it is.
 struct Block
 {

@@ -5,7 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
@@ -43,8 +43,8 @@ public:
             tr("The resources in meta-state belong to project '%1', but `id` is now '%2'.\n"
                "  If this is a copy that should get resources of its own, run `%3`.\n"
                "  If you renamed the project, run `%4`.\n  Otherwise set `id` back to %1.")
-                .arg(id, m_configuration.forEmission().settings.id, commandText(m_configuration, separate),
-                     commandText(m_configuration, rename));
+                .arg(id, m_configuration.forEmission().settings.id, m_configuration.hints.command(separate),
+                     m_configuration.hints.command(rename));
         add(root, {terraform::settingsRef(),
                    u"id"_s,
                    id,
@@ -70,7 +70,7 @@ public:
                                    "region. Set `region` back to %1. To move, copy the directory, run "
                                    "`cs-image-system project new ID` in the copy and apply it in the new "
                                    "region. Then copy your data, and run `%2` here.")
-                                    .arg(region, commandHint({u"destroy"_s}));
+                                    .arg(region, m_configuration.hints.mention(Remedies::deleteEverything()));
         add(root, {runtime->ref(),
                    u"region"_s,
                    region,
@@ -149,7 +149,7 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
         ProjectComparison::tr("This project was shut down with `destroy`. To create its resources again, "
                               "run `%1` if you had used it, and run again with --redeploy. Add "
                               "--restore-volumes to get the data of its volumes back.")
-            .arg(commandHint({u"bootstrap"_s})),
+            .arg(configuration.hints.mention(Remedies::prepareAccount())),
         {},
         {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
          gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),

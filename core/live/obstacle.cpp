@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/live/obstacle.h"
 
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/live/say.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::live {
 
-QString Obstacle::message() const
+QString Obstacle::message(const CommandHints &hints) const
 {
     switch (kind) {
     case Kind::DnsResolution:
@@ -29,7 +29,8 @@ QString Obstacle::message() const
     return tr("Every user of an instance with role %1 can read all secrets in Parameter Store, through "
               "%2. Run `%3` in the checkout that created the role, or replace that policy with "
               "AmazonSSMManagedEC2InstanceDefaultPolicy.")
-        .arg(resource, detail.section(u'/', -1), withoutHintDirectory(commandHint({u"bootstrap"_s})));
+        .arg(resource, detail.section(u'/', -1),
+             hints.withoutPaths(hints.mention(Remedies::prepareAccount())));
 }
 
 } // namespace csis::live

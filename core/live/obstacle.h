@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/commandhint.h"
+
 #include <QString>
 
 namespace csis::live {
@@ -16,7 +18,7 @@ struct Obstacle
     QString detail;   ///< the endpoint's service, or the ARN of the role's policy
 
     /// The cause and the fix.
-    QString message() const;
+    QString message(const CommandHints &hints) const;
 };
 
 } // namespace csis::live

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/live/refusals.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 
 #include <QCoreApplication>
@@ -23,26 +22,26 @@ struct RefusalText
 Advice remediesAfter(const QString &error, const QString &instance)
 {
     if (!error.contains("InsufficientInstanceCapacity"_L1))
-        return {adviceAfter(error, instance)};
+        return {adviceAfter(error, instance, {})};
     return {
         RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few minutes, "
                         "choose another `machine_type`, or move it to another zone. Its storages are kept."),
         {Remedies::move(instance)}};
 }
 
-QString adviceAfter(const QString &error, const QString &instance, bool isLaunched)
+QString adviceAfter(const QString &error, const QString &instance, const CommandHints &hints, bool isLaunched)
 {
     if (error.contains("InsufficientInstanceCapacity"_L1) && !isLaunched)
         return RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few "
                                "minutes, apply another `machine_type`, or run `%1`. Its storages are kept.")
-            .arg(commandHint(Remedies::move(instance).arguments));
+            .arg(hints.mention(Remedies::move(instance)));
     if (error.contains("InsufficientInstanceCapacity"_L1))
         return RefusalText::
             tr("AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` "
                "keeps trying), apply another `machine_type`, or run `%2`. A small type is enough to reach "
                "the files. Its storages are kept.")
-                .arg(commandHint({u"start"_s, instance, u"--wait"_s, u"30m"_s}),
-                     commandHint({u"move"_s, instance, u"--zone"_s, u"ZONE"_s}));
+                .arg(hints.command({u"start"_s, instance, u"--wait"_s, u"30m"_s}),
+                     hints.mention(Remedies::move(instance)));
     if (error.contains("VcpuLimitExceeded"_L1))
         return RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
                                "vCPU quota in Service Quotas. Then try again.");

@@ -31,6 +31,7 @@ struct StateReport {
     QStringList notCompared; ///< what is managed, and only a plan compares
     QMap<QString, QString> machineTypes = {}; ///< as AWS has them, of the instances that have drifted
     bool hasNoAnswer = false;                 ///< every request failed
+    CommandHints hints = {};
 
     bool isHard() const;
     /// True when something is missing, foreign or changed, or could not be asked.

@@ -8,9 +8,9 @@ using namespace Qt::StringLiterals;
 
 namespace csis::operations {
 
-QString DriftText::sentence(const Drift &drift)
+QString DriftText::sentence(const Drift &drift, const CommandHints &hints)
 {
-    const QString advice = rules::missingItemMessage({drift.kind + u's', drift.name}, drift.snapshot);
+    const QString advice = rules::missingItemMessage({drift.kind + u's', drift.name}, drift.snapshot, hints);
     if (advice.isEmpty() || drift.drift != "missing"_L1)
         return tr("Drift of %1 %2: %3").arg(drift.kind, drift.name, drift.detail);
     if (drift.hard)
@@ -25,7 +25,7 @@ QStringList DriftText::duringRun(const StateReport &report)
     QStringList lines;
     for (const Drift &drift : report.drift) {
         if (!drift.hard)
-            lines.append(sentence(drift));
+            lines.append(sentence(drift, report.hints));
     }
     for (const QString &reason : report.unavailable)
         lines.append(tr("Not checked for drift: %1").arg(reason));
@@ -37,7 +37,7 @@ QStringList DriftText::whole(const StateReport &report)
     QStringList lines = duringRun(report);
     for (const Drift &drift : report.drift) {
         if (drift.hard)
-            lines.append(sentence(drift));
+            lines.append(sentence(drift, report.hints));
     }
     if (lines.isEmpty())
         lines.append(tr("The check found no drift."));

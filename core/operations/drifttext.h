@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/commandhint.h"
 #include "core/operations/drift.h"
 
 #include <QCoreApplication>
@@ -18,7 +19,7 @@ public:
     static QStringList duringRun(const StateReport &report);
 
 private:
-    static QString sentence(const Drift &drift);
+    static QString sentence(const Drift &drift, const CommandHints &hints);
 };
 
 } // namespace csis::operations

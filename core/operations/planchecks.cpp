@@ -7,7 +7,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/aws/usagehistory.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/events/notices.h"
 #include "core/gate/datalesstypes.h"
@@ -51,7 +51,7 @@ QList<model::ItemRef> PlanChecks::createdItems() const
     return created;
 }
 
-gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
+gate::Block PlanChecks::duplicateBlock(const Untracked &existing, const CommandHints &hints)
 {
     const QString address = aws::moduleAddress(existing.item);
     const bool isInstance = existing.item.kind == aws::instancesKind;
@@ -62,8 +62,8 @@ gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
                          .arg(existing.id)
         : isVolume ? tr("To replace it after a snapshot, run again with --discard %1. If it holds data, "
                         "run `%2` to keep it.")
-                         .arg(existing.id, commandHint({u"state"_s, u"import"_s}))
-                   : tr("Run `%1` to keep it.").arg(commandHint({u"state"_s, u"import"_s}));
+                         .arg(existing.id, hints.command({u"state"_s, u"import"_s}))
+                   : tr("Run `%1` to keep it.").arg(hints.command({u"state"_s, u"import"_s}));
     gate::Block block = gate::allowableBlock(
         gate::duplicateRule,
         tr("DUPLICATE: %1 already has the tags of %2 '%3' but is in no state, probably after an "
@@ -105,7 +105,7 @@ QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::Remova
             {u"other-resource"_s,
              tr("The plan deletes %1, which meta-state does not record for %2. Pull the latest commit. To "
                 "delete it, run `%3`.")
-                 .arg(id, lifecycle::describeItem(item), lifecycle::commandText(configuration, command)),
+                 .arg(id, lifecycle::describeItem(item), configuration.hints.command(command)),
              change.address,
              {},
              {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}},
@@ -216,7 +216,7 @@ QList<gate::Block> PlanChecks::homeBlocks() const
             tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. "
                "Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.")
                 .arg(instance->name, home->storage, change.address, rule,
-                     commandHint({u"replace"_s, instance->name, u"--cancel"_s})),
+                     configuration.hints.command({u"replace"_s, instance->name, u"--cancel"_s})),
             change.address, rule));
         blocks.last().sentence = tr("The homes of instance %1 are not on %2 yet, so the replacement would "
                                     "lose them. Keep the instance, and apply first.")
@@ -287,7 +287,7 @@ QList<events::Note> PlanChecks::backupNotes() const
                 tr("warning: the backup policy of storage '%1' is in error, so it takes and deletes no "
                    "snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you "
                    "delete them.")
-                    .arg(storage, commandHint({u"status"_s, u"--all"_s})),
+                    .arg(storage, configuration.hints.command({u"status"_s, u"--all"_s})),
                 {.item = {aws::storagesKind, storage}}));
         const auto keptDays = [](const QJsonValue &policy) {
             return policy["policy_details"_L1][0]["schedule"_L1][0]["retain_rule"_L1][0]["interval"_L1]
@@ -299,8 +299,8 @@ QList<events::Note> PlanChecks::backupNotes() const
                 tr("The higher `keep_days` of storage '%1' applies only to new snapshots. `%2` shows when"
                    " the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use "
                    "`%3`.")
-                    .arg(storage, commandHint({u"snapshot"_s, u"list"_s}),
-                         commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--as"_s, u"NAME"_s})),
+                    .arg(storage, configuration.hints.mention(Remedies::listSnapshots()),
+                         configuration.hints.mention(Remedies::restoreSnapshot(u"ID"_s))),
                 {.item = {aws::storagesKind, storage}}));
     }
     return notes;

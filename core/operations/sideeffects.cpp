@@ -6,7 +6,7 @@
 #include "core/aws/instanceviews.h"
 #include "core/aws/storageviews.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/intent.h"
 
 #include <QCoreApplication>
@@ -159,8 +159,8 @@ private:
             change.after["snapshot_id"_L1] != storage->snapshotId)
             return unsafe(tr("The plan replaces %1, but not as storage '%2' requests. Run `%3`, and then "
                              "`%4` again.")
-                              .arg(volume, m_item, commandHint({u"state"_s, u"sync"_s}),
-                                   commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--in-place"_s})));
+                              .arg(volume, m_item, m_configuration.hints.mention(Remedies::sync()),
+                                   m_configuration.hints.mention(Remedies::rollBack())));
         const Result<QStringList> snapshots = m_lookups.snapshotsNamed({});
         if (!snapshots)
             return std::unexpected(snapshots.error());
@@ -168,7 +168,8 @@ private:
             return unsafe(
                 tr("Storage '%1' is not replaced, because snapshot %2 does not exist. Choose one from "
                    "`%3`.")
-                    .arg(m_item, storage->snapshotId, commandHint({u"snapshot"_s, u"list"_s, m_item})));
+                    .arg(m_item, storage->snapshotId,
+                         m_configuration.hints.mention(Remedies::listSnapshots(m_item))));
         const QString holder = lifecycle::instancesMounting(m_meta, m_item).value(0);
         if (aws::changesZone(*storage, m_meta) && !holder.isEmpty()) {
             add(Detach, aws::storagesKind, volume,
@@ -259,7 +260,7 @@ private:
         return unsafe(
             tr("Instance '%1' is not replaced, because AMI %2 is not available and no new instance could "
                "be launched. Give its image an available AMI, then run `%3`.")
-                .arg(m_item, ami, commandHint({u"upgrade"_s, u"instance"_s, m_item})));
+                .arg(m_item, ami, m_configuration.hints.mention(Remedies::upgradeImage(m_item))));
     }
 
     Result<void> emptyBucket()

@@ -3,7 +3,7 @@
 #include "core/review/changetext.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/events/notices.h"
 
 using namespace Qt::StringLiterals;
@@ -131,21 +131,22 @@ QStringList ChangeText::creationPhrases(const PendingItem &item)
     return phrases;
 }
 
-QString ChangeText::advice(const PendingItem &item)
+QString ChangeText::advice(const PendingItem &item, const CommandHints &hints)
 {
     QStringList sentences{item.obstacle};
     for (const SettingChange &change : item.settings)
         sentences.append(change.obstacle);
-    return joinedSentences(sentences << waiting(item));
+    return joinedSentences(sentences << waiting(item, hints));
 }
 
-QString ChangeText::waiting(const PendingItem &item)
+QString ChangeText::waiting(const PendingItem &item, const CommandHints &hints)
 {
     const QString cause = whyWaiting(item);
     return cause.isEmpty()
                ? cause
                : joinedSentences(
-                     {cause, tr("To finish, run `%1` and apply.").arg(commandHint({u"start"_s, item.name}))});
+                     {cause,
+                      tr("To finish, run `%1` and apply.").arg(hints.mention(Remedies::start(item.name)))});
 }
 
 QString ChangeText::whyWaiting(const PendingItem &item)
@@ -163,7 +164,7 @@ QString ChangeText::whyWaiting(const PendingItem &item)
                             : tr("Starting it changes nothing inside it.")});
 }
 
-QString ChangeText::describe(const PendingItem &item)
+QString ChangeText::describe(const PendingItem &item, const CommandHints &hints)
 {
     const QString fate = fateOf(item);
     const QString details =
@@ -171,9 +172,10 @@ QString ChangeText::describe(const PendingItem &item)
     if (fate.isEmpty())
         return joinedSentences(
             {details.isEmpty() ? name(item.ref()) + u':' : u"%1 – %2."_s.arg(name(item.ref()), details),
-             advice(item)});
+             advice(item, hints)});
     return joinedSentences({fate.arg(name(item.ref())),
-                            details.isEmpty() ? details : tr("Changes: %1.").arg(details), advice(item)});
+                            details.isEmpty() ? details : tr("Changes: %1.").arg(details),
+                            advice(item, hints)});
 }
 
 QString ChangeText::unknown(const QStringList &names)
@@ -183,7 +185,8 @@ QString ChangeText::unknown(const QStringList &names)
         .arg(ChangeText::names(names));
 }
 
-QStringList ChangeText::conclusion(const events::Remaining &remaining, const QList<events::Note> &notes)
+QStringList ChangeText::conclusion(const events::Remaining &remaining, const QList<events::Note> &notes,
+                                   const CommandHints &hints)
 {
     using enum events::Note::Meaning;
     const events::Note::Meaning meaning = events::meaningOf(notes);
@@ -192,7 +195,7 @@ QStringList ChangeText::conclusion(const events::Remaining &remaining, const QLi
     QStringList lines{remaining.items.isEmpty() && meaning != NotDone ? tr("Not everything was checked:")
                                                                       : tr("Not everything is in effect:")};
     for (const PendingItem &item : remaining.items)
-        lines.append(describe(item));
+        lines.append(describe(item, hints));
     if (!remaining.unchecked.isEmpty())
         lines.append(unknown(remaining.unchecked));
     for (const events::Note &note : notes) {

@@ -71,7 +71,7 @@ QString ItemComparison::replacementAdvice() const
         return tr("AWS cannot change that, and the gate blocks creating the storage again empty. Undo the "
                   "edit, or declare a new storage and copy the data.");
     return tr("That takes a new instance. Undo the edit, or run `%1` and apply.")
-        .arg(lifecycle::commandText(m_configuration, {u"replace"_s, m_pending.name}));
+        .arg(m_configuration.hints.mention(Remedies::replace(m_pending.name)));
 }
 
 template<typename Call>

@@ -29,7 +29,7 @@ struct PendingChanges
 
     const Pending *find(const model::ItemRef &item) const;
     /// A note for each instance that has something pending inside it.
-    QStringList insideNotes() const;
+    QStringList insideNotes(const CommandHints &hints) const;
 };
 
 /// What the caller knows beyond the project's files.

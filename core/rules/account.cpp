@@ -209,7 +209,7 @@ void checkDns(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
         for (const live::Obstacle &obstacle : facts.networkObstacles.value_or(QList<live::Obstacle>())) {
-            Diagnostic &added = findings.add(runtime.ref(), u"networking.network"_s, obstacle.message());
+            Diagnostic &added = findings.add(runtime.ref(), u"networking.network"_s, obstacle.message(subject.configuration.hints));
             if (obstacle.kind == live::Obstacle::Kind::PrivateDns)
                 added.severity = Severity::Warning;
         }
@@ -220,7 +220,7 @@ void checkRoles(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
         for (const live::Obstacle &obstacle : facts.roleObstacles.value_or(QList<live::Obstacle>()))
-            findings.add(runtime.ref(), u"session_instance_profile"_s, obstacle.message());
+            findings.add(runtime.ref(), u"session_instance_profile"_s, obstacle.message(subject.configuration.hints));
     });
 }
 

@@ -5,7 +5,7 @@
 #include "core/aws/launchscript.h"
 #include "core/aws/membertags.h"
 #include "core/aws/reconciler.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/model/singlefile.h"
@@ -257,7 +257,8 @@ void checkProfileNames(const Subject &subject, Findings &findings)
         check(group, u"iam_role"_s, identity::iamRoleOf(group));
 }
 
-QString basicScriptWarning(const aws::InstanceView &view, aws::BasicScript kind, bool canCompress)
+QString basicScriptWarning(const Subject &subject, const aws::InstanceView &view, aws::BasicScript kind,
+                           bool canCompress)
 {
     qsizetype keys = 0;
     for (const aws::Login &login : view.firstBoot.value_or(aws::FirstBoot()).accounts.logins)
@@ -265,7 +266,7 @@ QString basicScriptWarning(const aws::InstanceView &view, aws::BasicScript kind,
     QString fix = keys > view.userdata.size() ? u"use live updates or declare fewer or shorter SSH keys"_s
                                               : u"use live updates or shorten `userdata`"_s;
     if (!canCompress)
-        fix = u"run `%1`"_s.arg(commandHint({u"upgrade-modules"_s, u"--write"_s}));
+        fix = u"run `%1`"_s.arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
     QString limits;
     if (kind != aws::BasicScript::Complete)
         limits =
@@ -305,7 +306,8 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
             if (!script.program && !view.isKept() &&
                 (canCompress ? script.fits() : !script.needsCompression()))
                 findings
-                    .add(instance->ref(), u"userdata"_s, basicScriptWarning(view, script.basic, canCompress))
+                    .add(instance->ref(), u"userdata"_s,
+                         basicScriptWarning(subject, view, script.basic, canCompress))
                     .severity = Severity::Warning;
             if (!script.needsCompression())
                 continue;
@@ -313,8 +315,9 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
             if (size <= aws::maxUserDataSize && canCompress)
                 continue;
             const QString fix =
-                size <= aws::maxUserDataSize ? u"run `%1`, so that it can be compressed"_s.arg(
-                                                   commandHint({u"upgrade-modules"_s, u"--write"_s}))
+                size <= aws::maxUserDataSize
+                    ? u"run `%1`, so that it can be compressed"_s.arg(
+                          subject.configuration.hints.mention(Remedies::upgradeModules()))
                 : view.fetchesAccounts()
                     ? u"shorten `userdata`"_s
                     : u"shorten `userdata`, or set `config.live_updates: true`, so that the instance fetches its SSH keys"_s;

@@ -3,7 +3,7 @@
 // Keys of instances and users that would not have the effect that they promise.
 #include "core/aws/efsoptions.h"
 #include "core/aws/instanceroot.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/cost/instancetypes.h"
 #include "core/meta/resources.h"
 #include "core/model/distributions.h"
@@ -124,7 +124,8 @@ void checkAdminKeys(const Subject &subject, Findings &findings)
                     user.ref(), u"admin"_s,
                     (version == 1
                          ? u"user '%1': `admin` has no effect with `defaults: 1`, where everyone has sudo; run `%2`"_s
-                               .arg(user.name, commandHint({u"upgrade-defaults"_s}))
+                               .arg(user.name,
+                                    subject.configuration.hints.mention(Remedies::upgradeDefaults()))
                          : u"user '%1': `admin` has no effect in a project with separate files; list administrators under a group's `admins`"_s
                                .arg(user.name)))
                 .severity = Severity::Warning;
@@ -191,7 +192,8 @@ void checkGpuDrivers(const Subject &subject, Findings &findings)
             return;
         const QString fix = configuration.defaultsVersion >= 2 ? u"set `image: gpu`"_s
                             : configuration.defaultsVersion == 1
-                                ? u"run `%1` and set `image: gpu`"_s.arg(commandHint({u"upgrade-defaults"_s}))
+                                ? u"run `%1` and set `image: gpu`"_s.arg(
+                                      subject.configuration.hints.mention(Remedies::upgradeDefaults()))
                                 : u"use `stock_image: {distribution: gpu}`"_s;
         findings.add(view.ref(), u"machine_type"_s,
                      u"instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4"_s.arg(

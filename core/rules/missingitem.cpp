@@ -3,7 +3,6 @@
 #include "core/rules/missingitem.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 
 #include <QCoreApplication>
@@ -12,15 +11,15 @@ using namespace Qt::StringLiterals;
 
 namespace csis::rules {
 
-QString missingItemMessage(const model::ItemRef &item, const QString &snapshot)
+QString missingItemMessage(const model::ItemRef &item, const QString &snapshot, const CommandHints &hints)
 {
     if (item.kind == aws::instancesKind)
         return QCoreApplication::translate(
                    "csis::rules",
                    "Instance '%1' was not found in this account and region. If it was terminated, `%2` "
                    "launches it again with its storages, and `%3` removes it. Then apply.")
-            .arg(item.name, commandHint({u"replace"_s, item.name}),
-                 commandHint({u"remove"_s, u"instance"_s, item.name}));
+            .arg(item.name, hints.mention(Remedies::replace(item.name)),
+                 hints.mention(Remedies::remove(u"instances"_s, item.name)));
     if (item.kind != aws::storagesKind)
         return {};
     const QString recreate = aws::moduleAddress(item) + u"=recreate"_s;
@@ -30,12 +29,14 @@ QString missingItemMessage(const model::ItemRef &item, const QString &snapshot)
     if (!snapshot.isEmpty())
         sentences.append(
             QCoreApplication::translate("csis::rules", "`%1` restores it from its newest snapshot, %2.")
-                .arg(commandHint({u"undelete"_s, u"storage"_s, item.name}), snapshot));
+                .arg(hints.mention(Remedies::undelete(u"storages"_s, item.name)), snapshot));
     sentences.append(
         QCoreApplication::translate(
             "csis::rules", "If you do not need its data, `%1` creates an empty one, and `%2` removes it.")
-            .arg(commandHint({u"apply"_s, u"--allow-change"_s, recreate}),
-                 commandHint({u"remove"_s, u"storage"_s, item.name})));
+            .arg(hints.mention(
+                     Remedy::command(QCoreApplication::translate("csis::rules", "Create it without the data"),
+                                     {u"apply"_s, u"--allow-change"_s, recreate})),
+                 hints.mention(Remedies::remove(u"storages"_s, item.name))));
     return sentences.join(u' ');
 }
 

@@ -4,7 +4,6 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/pythonmodules.h"
 #include "core/aws/settingstable.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
@@ -43,8 +42,8 @@ void warnOfOldModules(Diagnostic &problem, const QString &sentence)
 
 // Without `otherFix`, newer modules help.
 template<typename Call>
-void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Setting<Call>> &rows,
-                   const Call &call, QStringView otherFix = {})
+void reportEmitted(const Subject &subject, Findings &findings, QStringView noun,
+                   const QList<aws::Setting<Call>> &rows, const Call &call, QStringView otherFix = {})
 {
     QStringList keys;
     for (const aws::Setting<Call> &row : rows) {
@@ -53,8 +52,9 @@ void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Settin
     }
     const Remedy upgrade = Remedies::upgradeModules();
     for (const QString &key : std::as_const(keys)) {
-        const QString fix =
-            otherFix.isEmpty() ? u"run `%1`"_s.arg(commandHint(upgrade.arguments)) : otherFix.toString();
+        const QString fix = otherFix.isEmpty()
+                                ? u"run `%1`"_s.arg(subject.configuration.hints.mention(upgrade))
+                                : otherFix.toString();
         Diagnostic &problem = findings.add(
             call.item.ref(), key,
             u"%1 '%2': the project's modules do not support `%3`; %4"_s.arg(noun, call.item.name, key, fix));
@@ -84,11 +84,11 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
             if (!aws::isLive(root, view))
                 continue;
             if (aws::isPythonEfsModule(subject.moduleVariables.value(u"aws_storage_"_s + traits.capability)))
-                reportEmitted(findings, u"storage", rows, {root, view},
+                reportEmitted(subject, findings, u"storage", rows, {root, view},
                               u"remove the key, because the Python program's EFS module cannot be upgraded "
                               u"while it is in use");
             else
-                reportEmitted(findings, u"storage", rows, {root, view});
+                reportEmitted(subject, findings, u"storage", rows, {root, view});
         }
     }
     const auto rows = unsupportedRows(subject, u"aws_instance"_s, aws::instanceSettings());
@@ -97,7 +97,8 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
     const QString unencrypted =
         u"the project's modules are from an earlier version and create unencrypted root volumes; run `%1`,"
         " which replaces nothing, and then `%2` to check the instance roles"_s.arg(
-            commandHint({u"upgrade-modules"_s, u"--write"_s}), commandHint({u"validate"_s, u"--account"_s}));
+            subject.configuration.hints.mention(Remedies::upgradeModules()),
+            subject.configuration.hints.mention(Remedies::checkAccount()));
     // Encryption has no variable. The module got it together with this one.
     if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
         warnOfOldModules(findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted),
@@ -111,13 +112,13 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
         aws::InstanceViews views(scope, *runtime);
         for (const model::Instance *instance : owner.instances) {
             const aws::InstanceView view = views.of(*instance);
-            reportEmitted(findings, u"instance", rows, {root, view});
+            reportEmitted(subject, findings, u"instance", rows, {root, view});
             if (view.isLive && view.firstBoot && !view.publishesAccounts)
                 warnOfOldModules(
                     findings.add(
                         view.ref(), u"image"_s,
                         u"instance '%1': the project's modules cannot publish its accounts, so they are not managed while it is stopped, and a removed user keeps access until an apply reaches it; run `%2`"_s
-                            .arg(view.name, commandHint({u"upgrade-modules"_s, u"--write"_s}))),
+                            .arg(view.name, subject.configuration.hints.mention(Remedies::upgradeModules()))),
                     ModuleCopyText::tr("The project's modules cannot publish the accounts of %1, so a "
                                        "removed user keeps access while it is stopped. Upgrade the modules.")
                         .arg(view.name));

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The list of pending changes, as problems.
-#include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/lifecycle/projectchanges.h"
@@ -63,7 +62,7 @@ void checkImmutable(const Subject &subject, Findings &findings)
             found,
             u"Instance '%1' is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `%3`"_s
                     .arg(item.name, edits.isEmpty() ? parameters : edits,
-                         commandHint({u"replace"_s, item.name})) +
+                         subject.configuration.hints.mention(Remedies::replace(item.name))) +
                 advice + u'.');
         found.advice = {ChangeText::tr("Instance '%1' is already launched, so these settings cannot change: "
                                        "%2. Undo the edit, or replace the instance")
@@ -84,11 +83,11 @@ void checkInside(const Subject &subject, Findings &findings)
         const bool isHarmless = item.inside.isLive && item.inside.revoked.isEmpty();
         if (item.inside.isEmpty() || (isHarmless && subject.isForStudio))
             continue;
-        QString message = lifecycle::InstanceUpdates::describe(item.inside);
+        QString message = lifecycle::InstanceUpdates::describe(item.inside, subject.configuration.hints);
         if (const QString edits = settingsText(item, std::mem_fn(&SettingChange::isInside)); !edits.isEmpty())
             message += u' ' + ChangeText::tr("Changes: %1.").arg(edits);
         if (item.waitsForStart())
-            message += u' ' + ChangeText::waiting(item);
+            message += u' ' + ChangeText::waiting(item, subject.configuration.hints);
         Diagnostic &found = findings.add(item.ref(), u"name"_s, message);
         found.arguments = {{u"instance"_s, item.name}};
         // Otherwise the message names no command.
@@ -146,7 +145,8 @@ void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
             continue;
         if (!areBlocked && review::consequenceOf(item) < Consequence::LostProtection)
             continue;
-        Diagnostic &found = findings.add(item.ref(), u"name"_s, ChangeText::describe(item));
+        Diagnostic &found =
+            findings.add(item.ref(), u"name"_s, ChangeText::describe(item, subject.configuration.hints));
         if (!item.settings.isEmpty())
             found.where = std::ranges::max(item.settings, {}, &SettingChange::consequence).location;
         else if (whole.location.file.isEmpty())

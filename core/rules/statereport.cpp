@@ -57,7 +57,7 @@ void judgeReport(const Subject &subject, Findings &findings)
             continue;
         }
         Diagnostic &problem = findings.add(item, u"name"_s, message);
-        if (const QString plain = missingItemMessage({kind + u's', name}, entry[u"snapshot"_s].toString()); !plain.isEmpty()) {
+        if (const QString plain = missingItemMessage({kind + u's', name}, entry[u"snapshot"_s].toString(), subject.configuration.hints); !plain.isEmpty()) {
             setPlainMessage(problem, plain);
             problem.advice = missingItemAdvice({kind + u's', name}, entry[u"snapshot"_s].toString());
         }

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Where roots keep their states and what they ask of the tool.
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
+#include "core/base/remedies.h"
 #include "core/identity/identity.h"
 #include "core/packer/collector.h"
 #include "core/rules/areas.h"
@@ -228,8 +228,8 @@ void judgeMoves(const Subject &subject, Findings &findings)
         found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
         setPlainMessage(found, u"The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
                                "state, run `%5`. If this is a copy of another project, run `%6` instead."_s
-                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, commandHint(QStringList{u"apply"_s} + options),
-                                        commandHint({u"project"_s, u"new"_s, u"ID"_s})));
+                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, subject.configuration.hints.command(QStringList{u"apply"_s} + options),
+                                        subject.configuration.hints.mention(Remedies::newProject())));
     }
 }
 

@@ -4,7 +4,7 @@
 #include "core/aws/efsoptions.h"
 #include "core/aws/firstboot.h"
 #include "core/aws/place.h"
-#include "core/base/commandhint.h"
+#include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/lifecycle/bakeplan.h"
@@ -35,14 +35,13 @@ void checkImageSources(const Subject &subject, Findings &findings)
                 aws::newestBuild(subject.meta, image.name, runtime) ||
                 aws::stockImageOf(subject.configuration, image, runtime))
                 continue;
-            findings.add(
-                image.ref(), u"name"_s,
-                u"image '%1' has no AMI on runtime '%2'; %3"_s.arg(
-                    image.name, runtime,
-                    subject.configuration.settings.config.bakeImages
-                        ? u"run `%1`"_s.arg(commandHint({u"bake"_s}))
-                        : u"add `stock_image:`, run `%1`, or set `bake_images: true`"_s.arg(
-                              commandHint({u"image"_s, u"register"_s, u"NAME"_s, u"--ami"_s, u"AMI"_s}))));
+            findings.add(image.ref(), u"name"_s,
+                         u"image '%1' has no AMI on runtime '%2'; %3"_s.arg(
+                             image.name, runtime,
+                             subject.configuration.settings.config.bakeImages
+                                 ? u"run `%1`"_s.arg(subject.configuration.hints.mention(Remedies::bake()))
+                                 : u"add `stock_image:`, run `%1`, or set `bake_images: true`"_s.arg(
+                                       subject.configuration.hints.mention(Remedies::registerImage()))));
         }
     }
 }
@@ -66,7 +65,8 @@ void checkBakes(const Subject &subject, Findings &findings)
             findings.add(
                 series.image->ref(), u"modifications"_s,
                 u"image '%1' is not baked on runtime '%2', so its instances boot the stock image without these modifications; run `%3`"_s
-                    .arg(series.image->name, series.runtime->name, commandHint({u"bake"_s})));
+                    .arg(series.image->name, series.runtime->name,
+                         subject.configuration.hints.mention(Remedies::bake())));
     }
 }
 

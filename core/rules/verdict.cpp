@@ -44,14 +44,14 @@ struct Judge::Memory {
     QMap<QString, QString> texts; ///< by marker, that they were read with
     std::optional<meta::Read> records; ///< of recordFiles
 
-    const meta::Read &read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &opened)
+    const meta::Read &read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &opened, const CommandHints &hints)
     {
         const QString folder = u"meta-state/"_s;
         QMap<QString, QByteArray> now;
         for (auto it = files.lowerBound(folder); it != files.cend() && it.key().startsWith(folder); ++it)
             now.insert(now.cend(), it.key(), it.value());
         if (!records || now != recordFiles || opened != texts) {
-            records = meta::read(now, opened);
+            records = meta::read(now, opened, hints);
             texts = opened;
             recordFiles = now;
         }
@@ -70,7 +70,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
     verdict.digest = verdict.loaded.configuration->digest;
     verdict.diagnostics = verdict.loaded.diagnostics;
     const auto &opened = verdict.loaded.configuration->opened;
-    const meta::Read &records = m_memory->read(tree.files, opened ? opened->texts : QMap<QString, QString>());
+    const meta::Read &records = m_memory->read(tree.files, opened ? opened->texts : QMap<QString, QString>(), options.hints);
     verdict.meta = records.state;
     verdict.diagnostics += records.diagnostics;
 

@@ -5,8 +5,8 @@
 #include "core/aws/stockimage.h"
 #include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
-#include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
+#include "core/base/remedies.h"
 #include "core/meta/resources.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -125,24 +125,23 @@ void checkVolumes(const Subject &subject, Findings &findings)
         for (const model::Storage *storage : owner.storages) {
             const aws::VolumeSettings volume = aws::volumeSettingsOf(*builder, *storage);
             if (!storage->snapshotId.isEmpty() && !snapshotId.match(storage->snapshotId).hasMatch())
-                findings.add(
-                    storage->ref(), u"snapshot_id"_s,
-                    u"storage '%1': '%2' is not a snapshot ID; `%3` shows them"_s.arg(
-                        storage->name, storage->snapshotId, commandHint({u"snapshot"_s, u"list"_s})));
+                findings.add(storage->ref(), u"snapshot_id"_s,
+                             u"storage '%1': '%2' is not a snapshot ID; `%3` shows them"_s.arg(
+                                 storage->name, storage->snapshotId,
+                                 subject.configuration.hints.mention(Remedies::listSnapshots())));
             if (!storage->replacesVolume.isEmpty() &&
                 (storage->snapshotId.isEmpty() || !storage->replacesVolume.startsWith("vol-"_L1)))
                 findings.add(
                     storage->ref(), u"replaces_volume"_s,
                     u"storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; remove it, or let `%2` write both"_s
-                        .arg(storage->name,
-                             commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--in-place"_s})));
+                        .arg(storage->name, subject.configuration.hints.mention(Remedies::rollBack())));
             if (secrets::isMarker(volume.type))
                 continue;
             if (isTooNewForModules(subject, volume.type))
-                findings.add(
-                    storage->ref(), u"volume_type"_s,
-                    u"storage '%1': the project's modules do not support %2; run `%3`"_s.arg(
-                        storage->name, volume.type, commandHint({u"upgrade-modules"_s, u"--write"_s})));
+                findings.add(storage->ref(), u"volume_type"_s,
+                             u"storage '%1': the project's modules do not support %2; run `%3`"_s.arg(
+                                 storage->name, volume.type,
+                                 subject.configuration.hints.mention(Remedies::upgradeModules())));
             if (storage->size || !storage->volumeType.isEmpty())
                 checkTypeAndSize(findings, *storage, u"volume_type"_s, volume);
             if ((volume.iops || volume.throughput) && volumeLimits().contains(volume.effectiveType()))
@@ -203,8 +202,8 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
             findings.add(
                 storage->ref(), u"snapshot_id"_s,
                 u"storage '%1' exists already, so `snapshot_id` has no effect; `%2` restores it as another storage, and --in-place as this one"_s
-                    .arg(name, commandHint({u"snapshot"_s, u"restore"_s, storage->snapshotId, u"--as"_s,
-                                            u"NAME"_s})));
+                    .arg(name, subject.configuration.hints.mention(
+                                   Remedies::restoreSnapshot(storage->snapshotId))));
     }
 }
 

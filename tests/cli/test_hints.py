@@ -34,11 +34,11 @@ class Declarations(ProjectTest):
         return self.cli("commands", *(f"--check={word}" for word in words), code=None).text
 
     def test_every_hint_is_a_valid_command(self):
-        call = r"(?:commandHint|commandText|Remedy::command)\([^{};?]*\{([^{};]+)\}"
+        call = r"(?:hints(?:\(\))?\s*\.|Remedy::)command\([^{};?]*\{([^{};]+)\}"
         hints = set()
         for _, text in sources():
             lists = re.findall(call, text)
-            for variable in re.findall(r"command(?:Hint\(|Text\(\w+, )(\w+)\)", text):
+            for variable in re.findall(r"\.command\((\w+)\)", text):
                 lists += re.findall(rf"QStringList {variable}\{{([^{{}}]*)\}}", text)
             for words in map(words_of, lists):
                 verbs = ["remove", "undelete"] if words[:2] == ["x", "instance"] else words[:1]

@@ -25,7 +25,8 @@ inline QString summaryOf(const desk::Review &review)
 /// How an apply ended, or else all that it printed.
 inline QString conclusionOf(const SimulatedRun &run)
 {
-    return run.review.remaining ? review::ChangeText::conclusion(*run.review.remaining).join(u'\n') : run.err;
+    return run.review.remaining ? review::ChangeText::conclusion(*run.review.remaining, {}, {}).join(u'\n')
+                                : run.err;
 }
 
 inline const QString inEffect = QStringLiteral("Everything is in effect.");

@@ -130,7 +130,22 @@ void ResourceOperations::perform(const Remedy &remedy)
                                                 {task::upgradeModules, u"command.upgrade-modules"_s},
                                                 {task::startSandbox, u"sandbox.start"_s},
                                                 {task::resetSandbox, u"sandbox.reset"_s},
-                                                {task::moveSandboxRecords, u"sandbox.move-records"_s}};
+                                                {task::moveSandboxRecords, u"sandbox.move-records"_s},
+                                                {task::review, u"run.apply"_s},
+                                                {task::plan, u"run.plan"_s},
+                                                {task::validate, u"tools.validate"_s},
+                                                {task::checkAccount, u"tools.account"_s},
+                                                {task::bake, u"run.bake"_s},
+                                                {task::registerImage, u"command.image-register"_s},
+                                                {task::upgradeParent, u"command.upgrade-image"_s},
+                                                {task::upgradeDefaults, u"command.upgrade-defaults"_s},
+                                                {task::separateFiles, u"command.write-defaults"_s},
+                                                {task::newProject, u"command.project-new"_s},
+                                                {task::deleteEverything, u"command.destroy"_s},
+                                                {task::undoPreparation, u"command.bootstrap-remove"_s},
+                                                {task::restoreSnapshot, u"command.snapshot-restore"_s},
+                                                {task::deleteSnapshots, u"command.snapshot-delete"_s},
+                                                {task::chooseInState, u"view.state"_s}};
     if (operations.contains(remedy.task))
         start(operations[remedy.task], {remedy.itemKind, remedy.itemName});
     else if (actions.contains(remedy.task))

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/bake/bake.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/lifecycle/bakerecord.h"
@@ -15,6 +14,7 @@
 #include "workers/files/system.h"
 #include "workers/process/aside.h"
 #include "workers/process/filelock.h"
+#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/rootrun.h"
@@ -416,7 +416,7 @@ private:
             behind.isEmpty()
                 ? tr("The next apply launches new instances from the newest builds.")
                 : tr("Still on an older AMI: %1. Use `%2`, then apply.")
-                      .arg(behind.join(", "_L1), commandHint({u"upgrade"_s, u"instance"_s, u"NAME"_s}));
+                      .arg(behind.join(", "_L1), process::mention(Remedies::upgradeImage(u"NAME"_s)));
         return (site().isSimulated() ? tr("Bake complete (simulated). %1") : tr("Bake complete. %1"))
             .arg(next);
     }
@@ -458,8 +458,9 @@ QStringList bakeObstacles(const BakeRequest &request, const LoadedTree &tree)
     for (const Diagnostic &finding :
          validateTree(tree, true, QProcessEnvironment::systemEnvironment()).found) {
         if (finding.severity == Severity::Error)
-            obstacles.append(tr("%1: %2 (see `%3`)")
-                                 .arg(finding.where.file, finding.message, commandHint({u"validate"_s})));
+            obstacles.append(
+                tr("%1: %2 (see `%3`)")
+                    .arg(finding.where.file, finding.message, process::mention(Remedies::validate())));
     }
     return obstacles;
 }

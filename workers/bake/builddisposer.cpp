@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/bake/builddisposer.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/operations/releaseplan.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -115,8 +115,9 @@ Result<operations::BuildUses> BuildDisposer::readBackends(const std::stop_token 
         if (backend->root().lifecycle != "instance-image"_L1)
             continue;
         if (hasBackendErrors(m_tree, m_environment))
-            return unreadable(builder,
-                              tr("its settings are invalid; run `%1`").arg(commandHint({u"validate"_s})));
+            return unreadable(
+                builder,
+                tr("its settings are invalid; run `%1`").arg(process::mention(Remedies::validate())));
         const Result<lifecycle::BackendView> view = backend->read(stop);
         if (!view)
             return unreadable(builder, view.error().message);

@@ -4,9 +4,9 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/aws/projecttag.h"
-#include "core/base/commandhint.h"
 #include "core/model/singlefile.h"
 #include "workers/cloud/say.h"
+#include "workers/process/hints.h"
 
 #include <QUrl>
 
@@ -126,7 +126,7 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
         kept.s3RouteTables = managed.s3RouteTables;
         kept.notes.append(tr("The endpoints are kept, because another project has instances in %1. `%2` "
                              "removes them anyway.")
-                              .arg(*vpc, commandHint({u"bootstrap"_s, u"--remove"_s})));
+                              .arg(*vpc, process::mention(Remedies::undoPreparation())));
         return {};
     }
     kept.notes.append(

@@ -3,13 +3,13 @@
 #include "workers/cloud/readinesscheck.h"
 
 #include "core/aws/projecttag.h"
-#include "core/base/commandhint.h"
 #include "core/cost/instancetypes.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/budget.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/say.h"
+#include "workers/process/hints.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -96,7 +96,7 @@ private:
                 add(ShortfallKind::StateBucket,
                     tr("The state bucket %1 does not exist. For a new project, run `%2`. "
                        "Otherwise check its name and the account.")
-                        .arg(bucket, commandHint({u"bootstrap"_s})),
+                        .arg(bucket, process::mention(Remedies::prepareAccount())),
                     false,
                     tr("The state bucket %1 does not exist. If this project is not new, check its name and "
                        "the account.")
@@ -117,7 +117,7 @@ private:
                     !names.isEmpty())
                     add(ShortfallKind::Role,
                         tr("These roles do not exist: %1. Run `%2`.")
-                            .arg(names.join(u", "_s), commandHint({u"bootstrap"_s})),
+                            .arg(names.join(u", "_s), process::mention(Remedies::prepareAccount())),
                         false, tr("These roles do not exist yet: %1.").arg(names.join(u", "_s)));
             });
     }
@@ -198,7 +198,7 @@ private:
                 add(ShortfallKind::RouteToSsm,
                     tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run"
                        " `%3` to create endpoints, or set `internet: true`.")
-                        .arg(namesOf(false), m_needs.subnet, commandHint({u"bootstrap"_s})),
+                        .arg(namesOf(false), m_needs.subnet, process::mention(Remedies::prepareAccount())),
                     m_isDeployed,
                     tr("Nobody could log in to %1, because their subnet has no route to Systems Manager. "
                        "Preparing the account creates endpoints for that. Or set `internet: true`.")
@@ -332,7 +332,7 @@ QList<live::Shortfall> budgetShortfalls(const AwsClient &client, const aws::Boot
         return {};
     return {{ShortfallKind::Budget,
              tr("AWS does not have this `monthly_budget` and `budget_email` yet. Run `%1`.")
-                 .arg(commandHint({u"bootstrap"_s})),
+                 .arg(process::mention(Remedies::prepareAccount())),
              true,
              {tr("AWS does not have this `monthly_budget` and `budget_email` yet.")}}};
 }
@@ -342,7 +342,7 @@ live::Shortfall missingAccountId()
     return {ShortfallKind::AccountId,
             tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it,"
                " or run `%1`, which does.")
-                .arg(commandHint({u"bootstrap"_s})),
+                .arg(process::mention(Remedies::prepareAccount())),
             false,
             {tr("The project's buckets are named after its account. Preparing the account adds its ID to "
                 "csis.yaml.")}};

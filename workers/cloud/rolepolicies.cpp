@@ -5,10 +5,10 @@
 #include "core/aws/projecttag.h"
 #include "core/aws/roledocuments.h"
 #include "core/aws/serviceroles.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/live/awstables.h"
 #include "workers/cloud/say.h"
+#include "workers/process/hints.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -186,7 +186,7 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
                         found.append({live::Shortfall::Kind::ForeignRole,
                                       tr("`access` does not change the role %1, which `bootstrap` did not "
                                          "create. Give its owner the output of `%2`.")
-                                          .arg(name, commandHint({u"iam-policy"_s, u"--roles"_s})),
+                                          .arg(name, process::mention(Remedies::rolePolicies())),
                                       true,
                                       {tr("`access` does not change the role %1, which this project did not "
                                           "create. Give its owner the policy.")
@@ -203,21 +203,24 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
         if (!compared && role.lacking.isEmpty())
             return std::unexpected(compared.error());
         if (!role.lacking.isEmpty())
-            found.append({live::Shortfall::Kind::Role,
-                          tr("The role %1 lacks %2. Run `%3`.")
-                              .arg(name, role.lacking.join(u", "_s), commandHint({u"bootstrap"_s})),
-                          false,
-                          {tr("The role %1 lacks %2.").arg(name, role.lacking.join(u", "_s))}});
+            found.append(
+                {live::Shortfall::Kind::Role,
+                 tr("The role %1 lacks %2. Run `%3`.")
+                     .arg(name, role.lacking.join(u", "_s), process::mention(Remedies::prepareAccount())),
+                 false,
+                 {tr("The role %1 lacks %2.").arg(name, role.lacking.join(u", "_s))}});
         if (!role.outdated.isEmpty())
-            found.append({live::Shortfall::Kind::RoleSettings,
-                          tr("The role %1 does not match %2. Run `%3`.")
-                              .arg(name, role.outdated.join(u", "_s), commandHint({u"bootstrap"_s})),
-                          false,
-                          {tr("The role %1 does not match %2.").arg(name, role.outdated.join(u", "_s))}});
+            found.append(
+                {live::Shortfall::Kind::RoleSettings,
+                 tr("The role %1 does not match %2. Run `%3`.")
+                     .arg(name, role.outdated.join(u", "_s), process::mention(Remedies::prepareAccount())),
+                 false,
+                 {tr("The role %1 does not match %2.").arg(name, role.outdated.join(u", "_s))}});
         if (!role.surplus.isEmpty())
             found.append({live::Shortfall::Kind::Role,
                           tr("The role %1 still has access to s3://%2. Run `%3` to take it away.")
-                              .arg(name, role.surplus.join(u", s3://"_s), commandHint({u"bootstrap"_s})),
+                              .arg(name, role.surplus.join(u", s3://"_s),
+                                   process::mention(Remedies::prepareAccount())),
                           true,
                           {tr("The role %1 still has access to s3://%2.")
                                .arg(name, role.surplus.join(u", s3://"_s))}});

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/reviewfiles.h"
 
-#include "core/base/commandhint.h"
 #include "core/events/codec.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/desk/runarchive.h"
+#include "workers/process/hints.h"
 #include "workers/runs/runfolder.h"
 
 #include <QCoreApplication>
@@ -59,7 +59,7 @@ Result<ReviewBuilder> readRun(const QString &project, const QString &id)
     if (ids.isEmpty())
         return failure(u"review.no-runs"_s,
                        QCoreApplication::translate("csis::desk", "%1 has no runs. Run `%2` first.")
-                           .arg(project, commandHint({u"plan"_s})));
+                           .arg(project, process::mention(Remedies::plan())));
     if (!id.isEmpty() && !ids.contains(id))
         return failure(
             u"review.unknown-run"_s,
@@ -71,7 +71,7 @@ Result<ReviewBuilder> readRun(const QString &project, const QString &id)
         return failure(u"review.unreadable"_s, QCoreApplication::translate("csis::desk", "Cannot read %1: %2")
                                                    .arg(file.fileName(), file.errorString()));
 
-    ReviewBuilder builder;
+    ReviewBuilder builder{process::hints()};
     events::Decoder decoder;
     while (!file.atEnd()) {
         for (const events::Event &event : decoder.feed(file.readLine().trimmed() + '\n')) {

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/connect.h"
 
-#include "core/base/commandhint.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/process/foreground.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <QDir>
@@ -72,7 +72,7 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
     if (found->machine.state != "running"_L1)
         return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `%4`")
                            .arg(request.instance, found->machine.id, found->machine.state,
-                                commandHint({u"start"_s, request.instance})));
+                                process::mention(Remedies::start(request.instance))));
     const process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
     if (request.printOnly)
         return {0, {command.line()}, {}};

@@ -6,7 +6,6 @@
 #include "core/aws/bootstraproot.h"
 #include "core/aws/place.h"
 #include "core/aws/removalrecords.h"
-#include "core/base/commandhint.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
 #include "workers/files/system.h"
@@ -14,6 +13,7 @@
 #include "workers/instances/scheduledwork.h"
 #include "workers/instances/snapshots.h"
 #include "workers/instances/statequery.h"
+#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -92,7 +92,7 @@ private:
             row.state = u"missing"_s;
             report(tr("Storage '%1' was applied but does not exist. If another checkout removed it, pull or "
                       "run `%2`.")
-                       .arg(wanted.name, commandHint({u"state"_s, u"sync"_s})));
+                       .arg(wanted.name, process::mention(Remedies::sync())));
             return;
         }
         row.state = wanted.archived ? u"archived"_s : resource->state;

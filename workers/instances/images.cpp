@@ -3,12 +3,12 @@
 #include "workers/instances/images.h"
 
 #include "core/aws/instanceroot.h"
-#include "core/base/commandhint.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/model/instancekeys.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 
@@ -245,13 +245,13 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
             if (pin.isEmpty())
                 return failure(u"replace.unpinned"_s,
                                tr("Instance '%1' is not pinned to an AMI. Use `%2`.")
-                                   .arg(name, commandHint({u"upgrade"_s, u"instance"_s, name})));
+                                   .arg(name, process::mention(Remedies::upgradeImage(name))));
             if (cancel && tree.meta.launchParams.value(instance->name).build != pin)
-                return failure(
-                    u"replace.upgrading"_s,
-                    tr("Instance '%1' is being upgraded. To undo that, use `%2`.")
-                        .arg(name, commandHint({u"upgrade"_s, u"instance"_s, name, u"--to"_s,
-                                                tree.meta.launchParams.value(instance->name).build})));
+                return failure(u"replace.upgrading"_s,
+                               tr("Instance '%1' is being upgraded. To undo that, use `%2`.")
+                                   .arg(name, process::hints().command(
+                                                  {u"upgrade"_s, u"instance"_s, name, u"--to"_s,
+                                                   tree.meta.launchParams.value(instance->name).build})));
             if (cancel)
                 pins.pendingReplacements.remove(instance->name);
             else

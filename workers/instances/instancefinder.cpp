@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/instancefinder.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/suggest.h"
+#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -47,14 +47,14 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
             .transform([&](const live::Machine &machine) { return FoundInstance{access, machine}; })
             .transform_error([&](Error error) {
                 error.message += u". "_s + tr("If another checkout replaced it, pull or run `%1`.")
-                                               .arg(commandHint({u"state"_s, u"sync"_s}));
+                                               .arg(process::mention(Remedies::sync()));
                 if (error.id == "machine.absent"_L1) {
                     error.advice = {tr("AWS does not have instance %1. A colleague may have replaced it, or "
                                        "it was terminated.")
                                         .arg(instance->name),
                                     {Remedies::sync(), Remedies::replace(instance->name)}};
                     error.message += u' ' + tr("If it was terminated, run `%1` and apply.")
-                                                .arg(commandHint({u"replace"_s, instance->name}));
+                                                .arg(process::mention(Remedies::replace(instance->name)));
                 }
                 return named(error);
             });
@@ -69,7 +69,8 @@ QString InstanceFinder::notLaunchedText(const QString &name)
     if (m_inSandbox->contains(name))
         return tr("instance '%1' has not been launched in AWS, only in the sandbox; use --target sandbox")
             .arg(name);
-    return tr("instance '%1' has not been launched; run `%2` first").arg(name, commandHint({u"apply"_s}));
+    return tr("instance '%1' has not been launched; run `%2` first")
+        .arg(name, process::mention(Remedies::review()));
 }
 
 QString InstanceFinder::declaredName(const QString &name) const

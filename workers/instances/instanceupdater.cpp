@@ -4,10 +4,10 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
 #include "core/gate/datalesstypes.h"
 #include "core/operations/liveupdate.h"
 
+#include "workers/process/hints.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -240,8 +240,8 @@ Result<void> InstanceUpdater::finish(const Job &job)
         if (job.isFirstBoot())
             return failure(u"live.failed"_s,
                            tr("%1. It stays unconfirmed; see `%2` and `%3`.")
-                                   .arg(cause.trimmed(), commandHint({u"console-log"_s, job.name}),
-                                        commandHint({u"validate"_s, u"--account"_s})) +
+                                   .arg(cause.trimmed(), process::mention(Remedies::bootMessages(job.name)),
+                                        process::mention(Remedies::checkAccount())) +
                                (job.hasBoundary
                                     ? u' ' + tr("The permissions boundary must allow Systems Manager too.")
                                     : QString()));
@@ -260,8 +260,8 @@ Result<void> InstanceUpdater::finish(const Job &job)
         return failure(u"live.failed"_s,
                        tr("its userdata failed (%1). It runs only once; see `%2`, and use `%3` to"
                           " run it again.")
-                           .arg(report.userdata, commandHint({u"console-log"_s, job.name}),
-                                commandHint({u"replace"_s, job.name})));
+                           .arg(report.userdata, process::mention(Remedies::bootMessages(job.name)),
+                                process::mention(Remedies::replace(job.name))));
     if (!job.isFirstBoot())
         m_progress((report.simulated ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
                        .arg(job.name));
@@ -279,7 +279,7 @@ QString mistakenVolumeMessage(const QString &instance, const QString &storage)
 {
     return tr("Instance '%1' is stopped, and could mistake the restored storage '%2' for its original "
               "when it boots. Run `%3`, and apply again.")
-        .arg(instance, storage, commandHint({u"start"_s, instance}));
+        .arg(instance, storage, process::mention(Remedies::start(instance)));
 }
 
 Result<void> recordContents(LoadedTree &tree, const QString &name, const meta::InstanceContents &contents)

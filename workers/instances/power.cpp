@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/power.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/live/refusals.h"
 #include "core/review/pendingchanges.h"
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 #include <QDeadlineTimer>
@@ -45,7 +45,8 @@ Result<void> start(const FoundInstance &found, const cloud::Progress &progress)
 {
     return cloud::startInstance(found.access.client, found.machine.id, progress)
         .transform_error([&found](Error error) {
-            if (const QString advice = live::adviceAfter(error.message, found.access.instance->name);
+            if (const QString advice =
+                    live::adviceAfter(error.message, found.access.instance->name, process::hints());
                 !advice.isEmpty()) {
                 error.advice = live::remediesAfter(error.message, found.access.instance->name);
                 error.advice.sentence.prepend(error.message + u'\n');
@@ -204,7 +205,7 @@ CommandAnswer changePower(const PowerRequest &request)
         if (request.action == PowerRequest::Action::Reboot && found->machine.state != "running"_L1)
             refuse(tr("Instance %1 is %2, so it cannot reboot. Use `%3`.")
                        .arg(labelOf(*found), found->machine.state,
-                            commandHint({u"start"_s, found->access.instance->name})),
+                            process::mention(Remedies::start(found->access.instance->name))),
                    {tr("%1 is not running, so it cannot restart.").arg(name),
                     {Remedies::start(found->access.instance->name)}});
         else if (found->machine.state == goal)

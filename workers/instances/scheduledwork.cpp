@@ -4,12 +4,12 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
-#include "core/base/commandhint.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/resources.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/bootstrapsurvey.h"
+#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -59,8 +59,8 @@ Result<void> addMissingRoles(QStringList &problems, const cloud::AwsClient &clie
         if (!*exists)
             problems.append(tr("The role %1 does not exist, so the backups or schedules of %2 do not run."
                                " Run `%3`, and then `%4`.")
-                                .arg(role, items.join(u", "_s), commandHint({u"bootstrap"_s}),
-                                     commandHint({u"apply"_s})));
+                                .arg(role, items.join(u", "_s), process::mention(Remedies::prepareAccount()),
+                                     process::mention(Remedies::review())));
     }
     return {};
 }
@@ -73,10 +73,10 @@ Result<void> addFailedPolicies(QStringList &problems, const cloud::AwsClient &cl
     return cloud::failedBackupPolicies(client).transform([&](const QList<cloud::BackupPolicy> &failed) {
         for (const auto &[id, target, cause] : failed) {
             if (work.storageByTag.contains(target))
-                problems.append(
-                    tr("The backup policy %1 of storage '%2' is in error (%3), so it takes and"
-                       " deletes no snapshots. Fix the cause, and run `%4` to enable it again.")
-                        .arg(id, work.storageByTag.value(target), cause, commandHint({u"apply"_s})));
+                problems.append(tr("The backup policy %1 of storage '%2' is in error (%3), so it takes and"
+                                   " deletes no snapshots. Fix the cause, and run `%4` to enable it again.")
+                                    .arg(id, work.storageByTag.value(target), cause,
+                                         process::mention(Remedies::review())));
         }
     });
 }

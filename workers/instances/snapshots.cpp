@@ -6,7 +6,6 @@
 #include "core/aws/projecttag.h"
 #include "core/aws/storageviews.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/intent.h"
@@ -16,6 +15,7 @@
 #include "core/yaml/edits.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
@@ -250,7 +250,7 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
         return refusal(tr("Storage '%1' is %2, so it has no volume.").arg(storage, state));
     if (volume.isEmpty())
         return refusal(tr("Meta-state has no volume ID for storage '%1'. Run `%2` to record it.")
-                           .arg(storage, commandHint({u"apply"_s})),
+                           .arg(storage, process::mention(Remedies::review())),
                        {tr("The volume of %1 is not recorded yet. Apply first.").arg(storage)});
 
     const Result<cloud::AwsClient> client = clientOfBuilder(*tree, *builder);
@@ -281,10 +281,11 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
     const model::Storage *original =
         source ? tree->configuration->forEmission().storage(source->storage) : nullptr;
     if (original && original->snapshotId != snapshot && isVolumeLost(*tree, source->storage).value_or(false))
-        return refusal(tr("The volume of storage '%1' no longer exists. To restore it, run `%2`.")
-                           .arg(source->storage, commandHint({u"undelete"_s, u"storage"_s, source->storage,
-                                                              u"--snapshot"_s, snapshot})),
-                       adviceOnLostVolume(*source));
+        return refusal(
+            tr("The volume of storage '%1' no longer exists. To restore it, run `%2`.")
+                .arg(source->storage, process::hints().command({u"undelete"_s, u"storage"_s, source->storage,
+                                                                u"--snapshot"_s, snapshot})),
+            adviceOnLostVolume(*source));
     if (const QString state = tree->meta.storageState.value(safeName(name)).state;
         tree->configuration->storage(safeName(name)) || (!state.isEmpty() && state != "destroyed"_L1))
         return refusal(tr("Storage '%1' exists already. Choose another name, or use --in-place.").arg(name),
@@ -333,10 +334,11 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
     requested.snapshotId = snapshot;
     requested.replacesVolume = meta::Resources(tree->meta).find(aws::storagesKind, source->storage).id;
     if (!storage || !aws::isRestoredInPlace(requested, tree->meta))
-        return refusal(tr("Storage '%1' has no active volume to replace. Use `%2`, or --as NAME.")
-                           .arg(source->storage, commandHint({u"undelete"_s, u"storage"_s, source->storage,
-                                                              u"--snapshot"_s, snapshot})),
-                       adviceOnLostVolume(*source));
+        return refusal(
+            tr("Storage '%1' has no active volume to replace. Use `%2`, or --as NAME.")
+                .arg(source->storage, process::hints().command({u"undelete"_s, u"storage"_s, source->storage,
+                                                                u"--snapshot"_s, snapshot})),
+            adviceOnLostVolume(*source));
     if (const QString obstacle = lifecycle::obstacleToRestore(*tree->configuration, tree->meta, *storage);
         !obstacle.isEmpty())
         return refusal(obstacle);
@@ -373,7 +375,7 @@ CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids
             std::ranges::find(*all, id, [](const StorageSnapshot &one) { return one.snapshot.id; });
         if (found == all->end())
             return refusal(tr("%1 is not among the snapshots that `%2` shows. Nothing was deleted.")
-                               .arg(id, commandHint({u"snapshot"_s, u"list"_s})));
+                               .arg(id, process::mention(Remedies::listSnapshots())));
         if (const QString reason = reasonToKeepSnapshot(*tree, *found); !reason.isEmpty())
             return refusal(reason);
         // Another checkout may have archived the volume.
@@ -381,7 +383,7 @@ CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids
         if (isLost.value_or(true))
             return refusal(isLost ? tr("The volume of storage '%1' no longer exists, so %2 may be its only "
                                        "copy. Run `%3`, or restore or remove the storage first.")
-                                        .arg(found->storage, id, commandHint({u"state"_s, u"sync"_s}))
+                                        .arg(found->storage, id, process::mention(Remedies::sync()))
                                   : isLost.error().message);
         chosen.append(*found);
         labels.append(u"%1 (%2%3, %4)"_s.arg(id, found->storage, found->instance,

@@ -5,7 +5,6 @@
 #include "core/aws/memberaccess.h"
 #include "core/aws/memberkit.h"
 #include "core/aws/place.h"
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/suggest.h"
 #include "workers/files/atomic.h"
@@ -13,6 +12,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/connect.h"
 #include "workers/instances/instancefinder.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <QDir>
@@ -222,7 +222,7 @@ private:
         return QStringList{
             tr("Wrote to %1: %2").arg(folder.path(), names.join(u", "_s)),
             tr("Send the directory to the member, and attach the policy from `%1` to their IAM user or role.")
-                .arg(commandHint({u"iam-policy"_s, u"--member"_s, m_request.member.value_or(QString())}))};
+                .arg(process::mention(Remedies::memberPolicy(m_request.member.value_or(QString()))))};
     }
 
     const SshConfigRequest &m_request;

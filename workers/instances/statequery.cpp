@@ -312,7 +312,7 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     if (wantsPlainMessages() && lasting)
         answer.err.clear();
     const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
-    answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
+    answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes(tree->configuration->hints);
     if (json)
         *json = QJsonDocument::fromJson(report->encode()).object();
     if (report->hasNoAnswer)

@@ -4,7 +4,6 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/config/impliedvalues.h"
@@ -15,6 +14,7 @@
 #include "core/operations/recordedentry.h"
 #include "workers/files/system.h"
 #include "workers/instances/snapshots.h"
+#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/project/removedentries.h"
 #include "workers/runs/planinputs.h"
@@ -119,7 +119,7 @@ Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString 
                 u"undelete.refused"_s,
                 tr("The last volume of storage '%1' has no final snapshot. If `%2` shows "
                    "another, pass it with --snapshot.")
-                    .arg(name, commandHint({u"snapshot"_s, u"list"_s, name})),
+                    .arg(name, process::mention(Remedies::listSnapshots(name))),
                 {tr("The last volume of storage %1 has no final snapshot. Name another of its snapshots.")
                      .arg(name)});
         });
@@ -164,8 +164,8 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
             return refusal(
                 isLost ? tr("Storage '%1' exists. To get earlier data back, use `%2` and `%3`, or --as "
                             "NAME instead of --in-place.")
-                             .arg(name, commandHint({u"snapshot"_s, u"list"_s}),
-                                  commandHint({u"snapshot"_s, u"restore"_s, u"ID"_s, u"--in-place"_s}))
+                             .arg(name, process::mention(Remedies::listSnapshots()),
+                                  process::mention(Remedies::rollBack()))
                        : isLost.error().message,
                 isLost ? Advice{tr("Storage %1 exists. To get earlier data back, roll it back or restore a "
                                    "snapshot.")
@@ -222,7 +222,7 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
             meta::Resources(tree->meta).find(item.kind, item.name).retained
                 ? tr("Restored '%1' in %2. The next apply imports its resource.").arg(item.name, files)
                 : tr("Restored '%1' in %2. Run `%3` to check that nothing changes.")
-                      .arg(item.name, files, commandHint({u"plan"_s}));
+                      .arg(item.name, files, process::mention(Remedies::plan()));
         if (!saved->isEmpty())
             return {0, restorer.notes << done, {}};
     }
@@ -231,7 +231,7 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
     return refusal(
         tr("No removal of instance '%1' is pending. If it was terminated, declare it again; "
            "`%2` shows the snapshots of its root volume.")
-            .arg(item.name, commandHint({u"snapshot"_s, u"list"_s, item.name})),
+            .arg(item.name, process::mention(Remedies::listSnapshots(item.name))),
         {tr("No removal of instance %1 is pending. If it was terminated, add it again.").arg(item.name)},
         u"name"_s);
 }

@@ -3,7 +3,6 @@
 #include "workers/instances/unmount.h"
 
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
 #include "core/gate/receipts.h"
 #include "core/operations/unmount.h"
 #include "core/secrets/markers.h"
@@ -12,6 +11,7 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/instances/instanceupdater.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 
@@ -111,7 +111,7 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     if (!access)
         return refusal(access.error().message);
     const auto failed = [&](const QString &why) {
-        const QString confirm = commandHint({u"unmount"_s, u"storage"_s, u"--confirm"_s, u"--instance"_s, request.instance, u"--storage"_s, request.storage,
+        const QString confirm = process::hints().command({u"unmount"_s, u"storage"_s, u"--confirm"_s, u"--instance"_s, request.instance, u"--storage"_s, request.storage,
                                              u"--mount-point"_s, request.mountPoint, u"--workdir"_s, QDir(request.workdir).absolutePath()});
         return refusal(tr("unmount of %1 on %2 failed: %3; if it is already unmounted, run `%4`").arg(request.mountPoint, request.instance, why, confirm));
     };

@@ -8,6 +8,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/images.h"
 #include "workers/instances/instanceupdater.h"
+#include "workers/process/hints.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -172,7 +173,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     for (const QString &line : heard->outcome.hasReport && !verification.simulated ? report.lines() : QStringList())
         answer.out.append(instance.name + u": "_s + line);
     if (!pending.revoked.isEmpty())
-        answer.err.append(lifecycle::InstanceUpdates::describe(pending));
+        answer.err.append(lifecycle::InstanceUpdates::describe(pending, process::hints()));
     if (!verification.ok()) {
         answer.err.append(u"instance %1 failed verification: %2"_s.arg(instance.name, verification.faults()));
         answer.exit = request.recordOnly ? 0 : 1;

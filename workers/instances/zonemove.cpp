@@ -5,7 +5,6 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
@@ -18,6 +17,7 @@
 #include "workers/instances/images.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/instances/snapshots.h"
+#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/say.h"
 #include "workers/tools/providers.h"
@@ -57,7 +57,7 @@ public:
                               "start it before that. To take this back, run `%3` with the zone that it is"
                               " in.")
                         .arg(m_instance.name, m_request.zone,
-                             commandHint({u"move"_s, m_instance.name, u"--zone"_s, u"ZONE"_s}));
+                             process::mention(Remedies::move(m_instance.name)));
                 });
             if (m_request.zone == (m_instance.availabilityZone.isEmpty() ? aws::viewOf(m_runtime).zone
                                                                          : m_instance.availabilityZone))
@@ -286,7 +286,7 @@ Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const Loaded
                            tr("AWS no longer lists instance %1, which may have run since the snapshot of "
                               "'%2'. Run `%3` again, so that no data stays behind.")
                                .arg(snapshot->tags.value(stoppedInstanceTag), storage.name,
-                                    commandHint({u"move"_s, u"NAME"_s, u"--zone"_s, u"ZONE"_s})));
+                                    process::mention(Remedies::move(u"NAME"_s))));
         if (machine == machines->end() ||
             ((machine->state == "stopped"_L1 || !machine->stands()) && snapshot != snapshots->end() &&
              time(machine->started) <= time(snapshot->settings.value(u"started"_s))))
@@ -295,7 +295,7 @@ Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const Loaded
                        tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
                           " behind. Run `%3` again.")
                            .arg(holder, storage.name,
-                                commandHint({u"move"_s, holder, u"--zone"_s, storage.availabilityZone})));
+                                process::mention(Remedies::move(holder, storage.availabilityZone))));
     }
     return {};
 }

@@ -31,6 +31,7 @@ Session::Outcome Session::Job::judge()
     load.overlays = overlays;
     load.environment = &environment;
     load.started = started;
+    load.hints.isForStudio = true;
     load.opener = keys ? &keys->opener : nullptr;
     lifecycle::RunOptions run;
     run.lifecycles = lifecycles;

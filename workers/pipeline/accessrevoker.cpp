@@ -4,7 +4,6 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
-#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/review/changetext.h"
@@ -13,6 +12,7 @@
 #include "workers/pipeline/applyrecorder.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/say.h"
 #include "workers/team/accesshistory.h"
@@ -197,7 +197,7 @@ void AccessRevoker::dropUnknownGrants()
         if (loss.grants.removeIf([&](const meta::Grant &grant) { return unknown.contains(grant); }) > 0)
             reportKept(kept, tr("no commit of this checkout has that access, so pull, or confirm it by "
                                 "running `%1` without --yes")
-                                 .arg(commandHint({u"apply"_s})));
+                                 .arg(process::mention(Remedies::review())));
     }
     m_losses.removeIf([](const AccessLoss &loss) { return loss.grants.isEmpty(); });
 }

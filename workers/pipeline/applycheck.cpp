@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/applycheck.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/gate/applycheck.h"
 #include "core/gate/guards.h"
@@ -13,6 +12,7 @@
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
 #include "workers/pipeline/sideeffects.h"
+#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/runs/tree.h"
@@ -77,7 +77,7 @@ std::optional<QString> planIsStale()
     // An encrypted plan does not show its serial, but the gate compared the guards with the state.
     if (!planned && record.guards.isEmpty())
         return tr("apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `%1`.")
-                  .arg(commandHint({u"apply"_s}));
+                  .arg(process::mention(Remedies::review()));
     const gate::Guards guards = gate::readGuards(contentsOf(record.guards)).value_or(gate::Guards());
     if (planned ? planned->lineage == now->lineage && planned->serial == now->serial : guards.revision == now->revision)
         return std::nullopt;

@@ -3,13 +3,13 @@
 #include "workers/pipeline/applyrecorder.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/commandhint.h"
 #include "core/gate/planfile.h"
 #include "core/lifecycle/catchup.h"
 #include "core/meta/applied.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
 #include "workers/instances/instanceupdater.h"
+#include "workers/process/hints.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -211,7 +211,7 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
     if (m_backend.isOvertaken()) {
         QFile::remove(m_folder + applyMarker);
         return failure(u"run.stale"_s, tr("another checkout applied it in the meantime. Run `%1`.")
-                                           .arg(commandHint({u"state"_s, u"sync"_s})));
+                                           .arg(process::mention(Remedies::sync())));
     }
     const lifecycle::AppliedRun applied = describe(outcome);
     if (Result<void> recorded = recordLocally(applied); !recorded)

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/generation.h"
-#include "core/base/commandhint.h"
 #include "workers/pipeline/preflight.h"
 
 #include "core/lifecycle/bakeplan.h"
@@ -11,6 +10,7 @@
 #include "workers/files/emissionwriter.h"
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/initstamp.h"
+#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/tools/tool.h"
@@ -85,7 +85,7 @@ StageResult Generation::prepare()
                 lifecycle::dueBuilds(*m_run.tree.configuration, m_run.tree.meta, options).keys();
             !due.isEmpty())
             return m_run.fail(tr("base-image does not bake, and these builds are due: %1. Run `%2` first.")
-                                  .arg(due.join(u", "_s), commandHint({u"bake"_s})));
+                                  .arg(due.join(u", "_s), process::mention(Remedies::bake())));
     }
     listSteps();
     return StageResult::Done;

@@ -4,13 +4,13 @@
 
 #include "core/aws/serviceroles.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
 #include "core/lifecycle/instanceupdates.h"
 #include "workers/cloud/accountparameters.h"
 #include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/statequery.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
@@ -131,7 +131,7 @@ StageResult takeOverLeftovers(RunContext &run)
         if (isAdopted && (!isInstance || request.discarded.contains(found.id)))
             return run.report(tr("--adopt is for an instance that --discard does not name. To keep a "
                                  "storage, run `%1`.")
-                                  .arg(commandHint({u"state"_s, u"import"_s})));
+                                  .arg(process::hints().command({u"state"_s, u"import"_s})));
         if ((!isInstance && !found.id.startsWith("vol-"_L1)) || run.leftovers.contains(found.item) ||
             (named.removeAll(found.id) == 0 && !agreesToTakeOver(run, found)))
             continue;

@@ -5,7 +5,6 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/gate/receipts.h"
@@ -19,6 +18,7 @@
 #include "workers/cloud/rolepolicies.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>
@@ -133,7 +133,7 @@ QString reasonToStart(const RunContext &context, const lifecycle::Root &root, co
             !QFile::exists(context.path(root.folder + u'/' + receipt)))
             return tr("Instance '%1' is stopped, and would still try to mount '%2' when it boots. Run "
                       "`%3`, and apply again.")
-                .arg(step.item, step.storage, commandHint({u"start"_s, step.item}));
+                .arg(step.item, step.storage, process::mention(Remedies::start(step.item)));
     }
     return {};
 }

@@ -3,7 +3,6 @@
 #include "workers/pipeline/projectroot.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/tofustate.h"
@@ -23,6 +22,7 @@
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
+#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
@@ -150,7 +150,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             tr("These instances have an unencrypted root volume: %1. `%2` launches a new instance with an"
                " encrypted one; the files on the old one are lost.")
                 .arg(names.join(u", "_s),
-                     commandHint({u"replace"_s, names.size() == 1 ? names.first() : u"NAME"_s})),
+                     process::mention(Remedies::replace(names.size() == 1 ? names.first() : u"NAME"_s))),
             {.arguments = {{u"instances"_s, names.join(u", "_s)}},
              .advice = {{}, {Remedies::replace(names.first())}}});
     for (const events::Note &note : checks().backupNotes())
@@ -233,7 +233,7 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
         if (failed != pending.end())
             m_context.progress.failures.insert(
                 module, {.id = u"apply.failed"_s,
-                         .message = tr("That failed: %1").arg(error.text(failed->name)),
+                         .message = tr("That failed: %1").arg(error.text(failed->name, process::hints())),
                          .advice = error.advice(failed->name)});
     }
     const QString item = m_pass.itemOf(step);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/projectrun.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
@@ -20,6 +19,7 @@
 #include "workers/pipeline/rootscheduler.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/runreport.h"
+#include "workers/process/hints.h"
 #include "workers/project/singlefileproject.h"
 #include "workers/runs/commit.h"
 #include "workers/runs/sandboxrecords.h"
@@ -202,7 +202,7 @@ StageResult ProjectRun::connectTarget()
         m_run.note(Notice::OldSandboxRecords,
                    tr("warning: meta-state has records that sandbox runs of an older version "
                       "wrote. Move them with `%1`.")
-                       .arg(commandHint({u"sandbox"_s, u"move-records"_s})),
+                       .arg(process::mention(Remedies::moveSandboxRecords())),
                    {.advice = {{}, {Remedies::moveSandboxRecords()}}});
     // This emission only names the root modules. The one that is written follows the recovery.
     if (m_request.plans())

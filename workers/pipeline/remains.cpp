@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/remains.h"
-#include "core/base/commandhint.h"
 #include "workers/files/system.h"
 
 #include "core/aws/bootstraproot.h"
@@ -15,6 +14,7 @@
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/leftovers.h"
 #include "workers/cloud/pricelist.h"
+#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -105,7 +105,7 @@ Remains findRemains(const LoadedTree &tree)
             if (resource.id.startsWith("snap-"_L1))
                 remains.notes.append(tr("Snapshots do not expire; `%1` deletes one. Their cost is an upper "
                                         "limit, because AWS bills only the blocks in use.")
-                                         .arg(commandHint({u"snapshot"_s, u"delete"_s, u"ID"_s})));
+                                         .arg(process::mention(Remedies::deleteSnapshots())));
         }
         if (!found.resources.isEmpty())
             remains.notes.append(cost::CostText::source(prices, runtime->region));

@@ -3,7 +3,6 @@
 #include "workers/pipeline/removalreview.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/cost/costtext.h"
 #include "core/lifecycle/revocations.h"
@@ -11,6 +10,7 @@
 #include "workers/cloud/pricelist.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>
@@ -170,7 +170,7 @@ StageResult RemovalReview::confirmShutdown()
             m_run.note(Notice::InstanceRetained,
                        tr("Instance '%1' is no longer managed, so it stays, with its storages and what "
                           "`bootstrap` created. To include it, first run `%2` and apply.")
-                           .arg(name, commandHint({u"undelete"_s, u"instance"_s, name})),
+                           .arg(name, process::mention(Remedies::undelete(u"instances"_s, name))),
                        {.item = {aws::instancesKind, name},
                         .advice = {{}, {Remedies::undelete(aws::instancesKind, name)}}});
     }

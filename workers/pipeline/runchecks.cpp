@@ -4,7 +4,6 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/serviceroles.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
@@ -19,6 +18,7 @@
 #include "workers/pipeline/applyrecorder.h"
 #include "workers/pipeline/lockrelease.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/team/metastatesync.h"
 
@@ -122,7 +122,7 @@ StageResult checkBackends(RunContext &context)
                                     "meta-state, which changes no resource.");
         update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
                                 "`%1`, which changes no resource.")
-                                 .arg(commandHint({u"state"_s, u"sync"_s})));
+                                 .arg(process::mention(Remedies::sync())));
         context.isBehind = true;
         return context.block({u"behind"_s,
                               update.blocks.join(u'\n'),
@@ -247,7 +247,7 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
     }
     QList<gate::Block> blocks;
     for (const operations::Untracked &one : *untracked)
-        blocks.append(operations::PlanChecks::duplicateBlock(one));
+        blocks.append(operations::PlanChecks::duplicateBlock(one, process::hints()));
     return blocks;
 }
 
@@ -279,15 +279,16 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
     for (const gate::ResourceChange &change : std::as_const(users)) {
         if (change.creates() || change.action == gate::PlanAction::Update)
             return {{u"missing-role"_s,
-                     message.arg(change.address, role, commandHint({u"bootstrap"_s})),
+                     message.arg(change.address, role, process::mention(Remedies::prepareAccount())),
                      change.address,
                      {},
                      {Remedies::prepareAccount()},
                      tr("Backups or schedules need the role %1, which does not exist yet.").arg(role)}};
     }
-    inputs.session.warn(Notice::RoleMissing,
-                        message.arg(users.first().address, role, commandHint({u"bootstrap"_s})),
-                        {.arguments = {{u"role"_s, role}}, .advice = {{}, {Remedies::prepareAccount()}}});
+    inputs.session.warn(
+        Notice::RoleMissing,
+        message.arg(users.first().address, role, process::mention(Remedies::prepareAccount())),
+        {.arguments = {{u"role"_s, role}}, .advice = {{}, {Remedies::prepareAccount()}}});
     return {};
 }
 

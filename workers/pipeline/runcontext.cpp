@@ -4,7 +4,6 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/stockimage.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/moves.h"
@@ -14,6 +13,7 @@
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/materialize.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 
@@ -156,7 +156,7 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
              tr("cannot confirm the AWS account of runtime '%1': %2").arg(runtime, account.error().message) +
                  u'\n' +
                  tr("To sign in, run `%1`. Without an account, add --target sandbox.")
-                     .arg(commandHint(signIn.arguments)),
+                     .arg(process::mention(signIn)),
              {.arguments = {{u"cause"_s, account.error().message}}, .advice = {{}, {signIn}}});
         // Otherwise the provider may still find credentials that this program cannot, such as an instance
         // role.

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/runreport.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/plainmessage.h"
 #include "core/lifecycle/recording.h"
 #include "workers/files/atomic.h"
 #include "workers/files/publicfiles.h"
+#include "workers/process/hints.h"
 #include "workers/runs/commit.h"
 #include "workers/runs/say.h"
 
@@ -17,7 +17,7 @@ namespace {
 
 QString summaryError(const RunContext &run)
 {
-    return run.error.isEmpty() ? QString() : withoutHintDirectory(runErrorPrefix + run.error);
+    return run.error.isEmpty() ? QString() : process::hints().withoutPaths(runErrorPrefix + run.error);
 }
 
 } // namespace
@@ -49,7 +49,7 @@ void writeSummary(RunContext &run, bool ok)
     run.summary.error = summaryError(run);
     run.summary.ok = ok;
     for (QString &message : run.summary.validationErrors)
-        message = withoutHintDirectory(message);
+        message = process::hints().withoutPaths(message);
     const QByteArray text = lifecycle::encodeSummary(run.summary);
     if (const auto written = run.folder->write(u"summary.json"_s, text); !written)
         run.console.say(written.error().message);

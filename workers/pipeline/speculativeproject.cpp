@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/speculativeproject.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/steps.h"
 #include "workers/runs/target.h"
@@ -48,7 +48,7 @@ Result<LoadedTree> SpeculativeProject::open(RunRequest &request, const LoadedTre
         return failure(u"copy.outside"_s,
                        tr("A speculative plan needs a `generation_directory` inside the project. "
                           "Change that setting, or run `%1`.")
-                           .arg(commandHint({u"plan"_s})));
+                           .arg(process::mention(Remedies::plan())));
     Result<ProjectCopy> made = ProjectCopy::create(*original.configuration);
     if (!made)
         return std::unexpected(made.error());

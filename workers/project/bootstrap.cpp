@@ -4,7 +4,6 @@
 
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/config/projectedit.h"
@@ -25,6 +24,7 @@
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
+#include "workers/process/hints.h"
 #include "workers/project/bootstraprootrun.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
@@ -109,7 +109,7 @@ public:
             if (*changes && unchecked.isEmpty())
                 return m_request.precedesApply
                            ? tr("The account is ready.")
-                           : tr("The account is ready. Next: %1").arg(commandHint({u"apply"_s}));
+                           : tr("The account is ready. Next: %1").arg(process::mention(Remedies::review()));
             return (*changes ? tr("The plan was applied.") : nothingMissing) + unchecked;
         });
     }
@@ -244,7 +244,7 @@ private:
             return std::unexpected(obstacles.error());
         QStringList messages;
         for (const live::Obstacle &obstacle : *obstacles)
-            messages.append(obstacle.message());
+            messages.append(obstacle.message(process::hints()));
         if (std::ranges::contains(*obstacles, live::Obstacle::Kind::PrivateDns, &live::Obstacle::kind))
             messages.append(tr("If your own DNS points to the endpoints, use --no-endpoints."));
         if (!messages.isEmpty())
@@ -295,7 +295,7 @@ private:
                 isReplaced ? tr("Role %1 can read all of Parameter Store. This plan limits it to /csis/%1/, "
                                 "so move the parameters that its instances need there first.")
                                  .arg(role.resource)
-                           : role.message());
+                           : role.message(process::hints()));
         }
     }
 

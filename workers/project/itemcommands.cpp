@@ -3,7 +3,6 @@
 #include "workers/project/itemcommands.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/commandhint.h"
 #include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
 #include "core/config/singlefileloader.h"
@@ -13,6 +12,7 @@
 #include "core/meta/resources.h"
 #include "core/model/itemname.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/project/removedentries.h"
 #include "workers/runs/say.h"
@@ -91,7 +91,7 @@ Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef
         return failure(u"item.name"_s,
                        tr("An instance or a storage had the name '%1', so nothing was changed. To remove the "
                           "user, run `%2`.")
-                           .arg(wanted.name, commandHint({u"remove"_s, u"user"_s, user->name})));
+                           .arg(wanted.name, process::mention(Remedies::remove(u"users"_s, user->name))));
     return user->ref();
 }
 
@@ -149,7 +149,7 @@ CommandAnswer removeUser(const LoadedTree &tree, const model::ItemRef &user, con
     return {0,
             {tr("Removed user '%1' in %2.").arg(user.name, files->join(u", "_s)),
              tr("They keep their access until you run `%1`. Their files are kept.")
-                 .arg(commandHint({u"apply"_s}))},
+                 .arg(process::mention(Remedies::review()))},
             {}};
 }
 
@@ -164,7 +164,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     if (!requests)
         return refusal(requests.error().message);
     const bool isDeployed = !requests->isEmpty();
-    const QString undelete = commandHint({u"undelete"_s, item.kind.chopped(1), item.name});
+    const QString undelete = process::mention(Remedies::undelete(item.kind, item.name));
     if (!isDeployed && !tree->configuration->item(item) &&
         meta::Resources(tree->meta).find(item.kind, item.name).retained)
         return refusal(
@@ -173,7 +173,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     if (!isDeployed && removal.keep)
         return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout"
                           " applied it, run `%2` first.")
-                           .arg(lifecycle::describeItem(item), commandHint({u"state"_s, u"sync"_s})));
+                           .arg(lifecycle::describeItem(item), process::mention(Remedies::sync())));
     // What is decided for the account holds for the sandbox, but not the other way round.
     if (tree->target == Target::Cloud) {
         LoadedTree sandbox = *tree;
@@ -196,7 +196,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     if (requests->isEmpty())
         answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `%1`"
                              " and then this command again.")
-                              .arg(commandHint({u"state"_s, u"sync"_s})));
+                              .arg(process::mention(Remedies::sync())));
     else
         answer.out.append(tr("Until then, `%1` takes this back.").arg(undelete));
     return answer;

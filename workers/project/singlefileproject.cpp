@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/project/singlefileproject.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/config/projectsplitter.h"
 #include "core/config/singlefileloader.h"
@@ -12,6 +11,7 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
+#include "workers/process/hints.h"
 #include "workers/project/projectcopy.h"
 #include "workers/runs/say.h"
 
@@ -117,10 +117,10 @@ Result<void> copyImpliedModules(const config::Configuration &configuration, bool
             u"modules.missing"_s,
             tr("tfmodules/ is missing, but this project has run before. Restore the directory, or use "
                "this version's modules with `%1`.")
-                .arg(commandHint({u"upgrade-modules"_s, u"--write"_s})));
+                .arg(process::mention(Remedies::upgradeModules())));
     if (isDryRun)
         return failure(u"modules.missing"_s, tr("A dry run does not create tfmodules/. Create it with `%1`.")
-                                                 .arg(commandHint({u"upgrade-modules"_s, u"--write"_s})));
+                                                 .arg(process::mention(Remedies::upgradeModules())));
     // The directory appears whole or not at all.
     const QTemporaryDir draft(project.filePath(u".tfmodules-XXXXXX"_s));
     const QString copy = draft.filePath(impliedModuleFolder);

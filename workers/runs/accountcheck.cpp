@@ -3,10 +3,10 @@
 #include "workers/runs/accountcheck.h"
 
 #include "core/aws/place.h"
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/meta/applied.h"
 #include "workers/cloud/accounts.h"
+#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
@@ -28,7 +28,7 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
             cause + u' ' +
             (tree.target == Target::Sandbox
                  ? tr("Restore account_id, or start over with `%1`.")
-                       .arg(commandHint({u"sandbox"_s, u"reset"_s}))
+                       .arg(process::mention(Remedies::resetSandbox()))
                  : tr("Sign in to the right account, or correct the runtime's profile_name or account_id."));
         const auto hidden = [&](const QString &text) { return opened ? opened->conceal(text) : text; };
         return failureWith(

@@ -11,6 +11,7 @@
 #include "core/gate/storedvalue.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
+#include "workers/process/hints.h"
 #include "workers/providers/reuse.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -176,12 +177,12 @@ private:
         m_record.noops = plan.noops;
         gate::Verdict verdict = gate::judge(std::move(plan), m_record.whitelist);
         if (m_guards)
-            gate::applyGuards(verdict, *m_guards, m_state);
+            gate::applyGuards(verdict, *m_guards, m_state, process::hints());
         m_record.verdict = gate::outcomeName(verdict.outcome);
         m_record.rule = verdict.rule;
-        GateAnswer answer{verdict.passed() ? 0 : 3, verdict.notes, verdict.errors(), gate::explain(verdict), {}};
+        GateAnswer answer{verdict.passed() ? 0 : 3, verdict.notes, verdict.errors(), gate::explain(verdict, process::hints()), {}};
         if (m_request.wantsReport)
-            answer.report = events::reportOf(verdict);
+            answer.report = events::reportOf(verdict, process::hints());
         return answer;
     }
 

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/recordchanges.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/lifecycle/moves.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/sandboxrecords.h"
 #include "workers/runs/say.h"
@@ -70,7 +70,7 @@ Result<meta::MetaState> recordsForRelease(const LoadedTree &tree)
         return records;
     if (findSandboxRecords(tree.configuration->root).sandbox.contains(meta::file::imageTests))
         return failure(u"release.refused"_s, tr("release refused: meta-state has image tests that the sandbox simulated. Run `%1` first.")
-                                        .arg(commandHint({u"sandbox"_s, u"move-records"_s})));
+                                        .arg(process::mention(Remedies::moveSandboxRecords())));
     yaml::Record::Map builds = records.files.value(meta::file::imageTests)[u"builds"_s].map();
     std::erase_if(builds, [](const auto &build) { return build.second[u"simulated"_s].boolean(); });
     records.files[meta::file::imageTests].set(u"builds"_s, builds);

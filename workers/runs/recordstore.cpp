@@ -5,6 +5,7 @@
 #include "core/secrets/publicsafe.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
+#include "workers/process/hints.h"
 #include "workers/runs/runfolder.h"
 #include "workers/runs/say.h"
 #include "workers/runs/tree.h"
@@ -47,7 +48,7 @@ RecordStore::Written RecordStore::write(const QString &name, const QByteArray &b
     }
     if (written.before == bytes)
         return written;
-    if (const meta::Read known = meta::read({{written.file, written.before}}); known.state.untouchable.contains(name)) {
+    if (const meta::Read known = meta::read({{written.file, written.before}}, {}, process::hints()); known.state.untouchable.contains(name)) {
         written.refused = tr("%1 was not changed: %2").arg(written.file, known.state.untouchable.value(name));
         return written;
     }

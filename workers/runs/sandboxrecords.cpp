@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/sandboxrecords.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/meta/applied.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
@@ -98,7 +98,7 @@ CommandAnswer moveSandboxRecords(const QString &root)
     if (states.size() < split.roots.size())
         answer.out.append(tr("States outside a local backend were not moved. Check them for sandbox "
                              "resources before a real run, and run `%1`.")
-                              .arg(commandHint({u"sandbox"_s, u"reset"_s})));
+                              .arg(process::mention(Remedies::resetSandbox())));
     return answer;
 }
 

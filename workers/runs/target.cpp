@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/target.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/sandboxed.h"
 #include "core/live/executables.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/process/command.h"
+#include "workers/process/hints.h"
 #include "workers/runs/runfolder.h"
 #include "workers/sandbox/sandbox.h"
 #include "workers/tools/providers.h"
@@ -71,7 +71,7 @@ Result<QProcessEnvironment> environmentForTarget(const LoadedTree &tree, const Q
     const sandbox::Sandbox sandbox(tree.configuration->root);
     const std::optional<sandbox::Running> running = sandbox.status();
     if (!running)
-        return failureWith(u"sandbox.none"_s, tr("the sandbox is not running; start it with `%1`").arg(commandHint({u"sandbox"_s, u"start"_s})), {tr("The sandbox is not running."), {Remedies::startSandbox()}});
+        return failureWith(u"sandbox.none"_s, tr("the sandbox is not running; start it with `%1`").arg(process::mention(Remedies::startSandbox())), {tr("The sandbox is not running."), {Remedies::startSandbox()}});
     return sandbox.environment(environment, *tree.configuration, *running);
 }
 

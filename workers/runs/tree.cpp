@@ -7,6 +7,7 @@
 #include "core/rules/finish.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/tools/tool.h"
 
 #include <QDir>
@@ -59,11 +60,12 @@ LoadedTree loadFiles(const config::SourceTree &source, const TreeOptions &option
     load.undeclare = options.undeclare;
     load.environment = &environment;
     load.started = started;
+    load.hints = process::hints();
     secrets::Opener opener(environment, disk);
     load.opener = &opener;
     config::Loader loader;
     config::Loaded loaded = loader.load(source, load);
-    meta::Read records = meta::read(source.files, textsOf(loaded.configuration));
+    meta::Read records = meta::read(source.files, textsOf(loaded.configuration), load.hints);
 
     LoadedTree tree;
     tree.configuration = loaded.configuration;
@@ -119,7 +121,7 @@ meta::Read readRecords(const QString &project, const config::ConfigurationPtr &c
         if (const Result<QByteArray> storages = disk.read(QDir(project).absoluteFilePath(u"meta-state/storage-state.yaml"_s)))
             files.insert(u"meta-state/"_s + config::cloudStorageState, *storages);
     }
-    meta::Read read = meta::read(files, textsOf(configuration));
+    meta::Read read = meta::read(files, textsOf(configuration), process::hints());
     read.diagnostics += unreadable;
     return read;
 }

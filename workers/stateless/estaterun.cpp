@@ -8,6 +8,7 @@
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/rootrun.h"
 #include "workers/stateless/estaterecords.h"
@@ -121,7 +122,7 @@ private:
 
     void readGateResult(const process::Outcome &) override
     {
-        m_gate = {events::reportOf(m_plan.verdict)};
+        m_gate = {events::reportOf(m_plan.verdict, process::hints())};
         m_gate.unchanged = !m_plan.estate.hasChanges();
         m_terms = m_plan.terms;
     }

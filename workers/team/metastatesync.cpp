@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/team/metastatesync.h"
 
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/meta/applied.h"
 #include "core/meta/reread.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/project/projectcopy.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
@@ -102,7 +102,7 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
         return failure(u"records.shared"_s,
                        tr("its state is missing, older than the last apply, or of another lineage. Check "
                           "the backend settings, and run `%1` for details.")
-                           .arg(commandHint({u"plan"_s})));
+                           .arg(process::mention(Remedies::plan())));
     }
     if (position == Position::RolledBack && !m_isRequested) {
         blocks.append(tr("The backend of '%1' has an older copy of meta-state than this checkout: it was "
@@ -177,8 +177,8 @@ BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions 
     if (!target)
         return failed(target.error().message);
     if (hasBackendErrors(*copied, target->environment))
-        return failed(
-            tr("The backend settings have errors. Run `%1` to see them.").arg(commandHint({u"validate"_s})));
+        return failed(tr("The backend settings have errors. Run `%1` to see them.")
+                          .arg(process::mention(Remedies::validate())));
     MetaStateUpdate update(SharedBackend::ofProject(*copied, {target->environment, {}, 0}),
                            GitHistory({options.root}));
     update.compute(*copied, runId(now), true);
@@ -201,8 +201,8 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     if (!target)
         return refusal(target.error().message);
     if (hasBackendErrors(*tree, target->environment))
-        return refusal(
-            tr("The backend settings have errors. Run `%1` to see them.").arg(commandHint({u"validate"_s})));
+        return refusal(tr("The backend settings have errors. Run `%1` to see them.")
+                           .arg(process::mention(Remedies::validate())));
     const auto backends = SharedBackend::ofProject(*tree, {target->environment, {}, lockTimeoutSeconds});
     if (backends.isEmpty())
         return refusal(tr("No builder has a backend that stores meta-state. A stateless backend needs a "

@@ -3,13 +3,13 @@
 // Whether what lies under generated/ is what the configuration makes now. Writes nothing and starts nothing.
 #include "app/cli/command.h"
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "core/base/linediff.h"
 #include "core/lifecycle/ondisk.h"
 #include "core/rules/rules.h"
 #include "core/secrets/identities.h"
 #include "workers/files/storedfiles.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/events.h"
 #include "workers/runs/tree.h"
 
@@ -95,7 +95,7 @@ public:
         if (faults.isEmpty())
             faults = blocking(rules::validate({configuration, tree->meta, true, tree->stateReport, {}}));
         if (!faults.isEmpty())
-            return cannotTell(global, faults + QStringList{tr("the configuration has errors; run `%1`").arg(commandHint({u"validate"_s}))});
+            return cannotTell(global, faults + QStringList{tr("the configuration has errors; run `%1`").arg(process::mention(Remedies::validate()))});
 
         lifecycle::RunOptions options;
         options.lifecycles = lifecycle::allLifecycles();
@@ -115,7 +115,7 @@ public:
         if (!stored.unreadable.isEmpty())
             return cannotTell(global, stored.unreadable.values());
         if (stored.files.isEmpty())
-            return cannotTell(global, {tr("%1/ is empty; run `%2`").arg(folder, commandHint({u"generate"_s}))});
+            return cannotTell(global, {tr("%1/ is empty; run `%2`").arg(folder, process::hints().command({u"generate"_s}))});
         const QList<ComparedFile> behind = lifecycle::driftBelow(folder, emission, stored.files);
         if (global.json) {
             QJsonArray list;
@@ -133,7 +133,7 @@ public:
         for (const ComparedFile &file : behind)
             complain(u"config-drift: %1 %2"_s.arg(stateWord(file.state), file.path));
         complain(u"config-drift: "_s + tr("%1 file(s) under %2/ are out of date; run `%3`")
-                                        .arg(QString::number(behind.size()), folder, commandHint({u"generate"_s})));
+                                        .arg(QString::number(behind.size()), folder, process::hints().command({u"generate"_s})));
         return behindCode;
     }
 };

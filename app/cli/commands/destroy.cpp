@@ -5,9 +5,9 @@
 #include "app/cli/runconsole.h"
 #include "app/cli/table.h"
 #include "app/cli/terminalreview.h"
-#include "core/base/commandhint.h"
 #include "core/cost/costtext.h"
 #include "workers/pipeline/shutdown.h"
+#include "workers/process/hints.h"
 
 #include <QJsonArray>
 
@@ -85,7 +85,7 @@ public:
         else
             lines.append(result ? tr("The project is shut down.")
                                 : tr("The project is NOT shut down. Run `%1` again to continue.")
-                                      .arg(commandHint(again)));
+                                      .arg(process::hints().command(again)));
         if (global.json)
             printJson(QJsonObject{{u"exit"_s, code},
                                   {u"error"_s, result ? QJsonValue() : result.error().message},

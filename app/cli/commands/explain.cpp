@@ -3,13 +3,13 @@
 #include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "app/cli/table.h"
-#include "core/base/commandhint.h"
 #include "core/base/names.h"
 #include "core/model/itemname.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/explain.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/tree.h"
 
 using namespace Qt::StringLiterals;
@@ -142,7 +142,7 @@ void listEntries(const config::Configuration &configuration, bool asJson)
     if (asJson)
         printJson(list);
     else
-        printLine(tableLines(rows).join(u'\n') + u"\n\n"_s + tr("Run `%1` to see the values of one.").arg(commandHint({u"explain"_s, u"ENTRY"_s})));
+        printLine(tableLines(rows).join(u'\n') + u"\n\n"_s + tr("Run `%1` to see the values of one.").arg(process::hints().command({u"explain"_s, u"ENTRY"_s})));
 }
 
 class ExplainCommand : public Command
@@ -164,7 +164,7 @@ public:
         const Result<runs::LoadedTree> tree =
             runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (!tree || !tree->configuration) {
-            complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `%1`").arg(commandHint({u"validate"_s})) : tree.error().message));
+            complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `%1`").arg(process::mention(Remedies::validate())) : tree.error().message));
             return 1;
         }
         if (m_item.isNull()) {

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "core/base/text.h"
 #include "core/rules/publickeys.h"
 #include "workers/cloud/discovery.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/treetemplate.h"
+#include "workers/process/hints.h"
 
 #include <unistd.h>
 
@@ -87,11 +87,11 @@ public:
 private:
     QString nextStep(const QString &destination) const
     {
-        const QString command = m_profile.isEmpty() ? commandHint({u"apply"_s, u"--target"_s, u"sandbox"_s})
-                                                    : commandHint({u"bootstrap"_s, u"--target"_s, u"cloud"_s});
+        const QString command = m_profile.isEmpty() ? process::hints().command({u"apply"_s, u"--target"_s, u"sandbox"_s})
+                                                    : process::hints().command({u"bootstrap"_s, u"--target"_s, u"cloud"_s});
         if (destination == absolutePath({}))
-            return withoutHintDirectory(command);
-        return u"cd %1 && %2"_s.arg(shellQuote(m_destination.startsWith(u'-') ? destination : m_destination), withoutHintDirectory(command));
+            return process::hints().withoutPaths(command);
+        return u"cd %1 && %2"_s.arg(shellQuote(m_destination.startsWith(u'-') ? destination : m_destination), process::hints().withoutPaths(command));
     }
 
     Result<live::StarterValues> readValues(const QString &destination) const

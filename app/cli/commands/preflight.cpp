@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/command.h"
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "workers/desk/preflight.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/tree.h"
 #include "workers/tools/providers.h"
 
@@ -37,7 +37,7 @@ public:
         const Result<runs::LoadedTree> tree =
             runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (!tree || !tree->configuration) {
-            complain(u"preflight: "_s + (tree ? tr("cannot read the project; run `%1`").arg(commandHint({u"validate"_s})) : tree.error().message));
+            complain(u"preflight: "_s + (tree ? tr("cannot read the project; run `%1`").arg(process::mention(Remedies::validate())) : tree.error().message));
             return notReady;
         }
         const desk::Preflight found = desk::preflight(root, *tree->configuration, tools::toolEnvironment(),

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/commandhint.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/sandbox/sandbox.h"
 
 #include "app/cli/commands/answers.h"
@@ -48,7 +48,7 @@ Result<runs::LoadedTree> soundTree(const GlobalOptions &global)
         runs::loadTree({treeRoot(global), overlayPaths(global), global.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
     if (tree && !tree->loads)
         return failure(u"sandbox.tree"_s, tr("cannot load the project; run `%1`")
-                                        .arg(commandHint({u"validate"_s, u"--target"_s, u"sandbox"_s})));
+                                        .arg(process::hints().command({u"validate"_s, u"--target"_s, u"sandbox"_s})));
     return tree;
 }
 
@@ -71,7 +71,7 @@ int environment(const GlobalOptions &global, csis::sandbox::Sandbox &sandbox)
 {
     const std::optional<csis::sandbox::Running> running = sandbox.status();
     if (!running)
-        return fail({{}, tr("not running; run `%1` first").arg(commandHint({u"sandbox"_s, u"start"_s}))});
+        return fail({{}, tr("not running; run `%1` first").arg(process::mention(Remedies::startSandbox()))});
     const Result<runs::LoadedTree> tree = soundTree(global);
     if (!tree)
         return fail(tree.error());

@@ -5,7 +5,6 @@
 #include "app/cli/estateview.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/usagecheck.h"
-#include "core/base/commandhint.h"
 #include "core/events/codec.h"
 #include "core/stateless/onboarding.h"
 #include "core/stateless/refusal.h"
@@ -13,6 +12,7 @@
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/target.h"
 #include "workers/sandbox/sandbox.h"
 #include "workers/stateless/estateplanner.h"
@@ -123,7 +123,7 @@ Result<QProcessEnvironment> statelessEnvironment(const GlobalOptions &global)
     if ((!tree || !tree->loads) && runs::defaultTarget() == runs::Target::Sandbox && qEnvironmentVariable("AWS_ENDPOINT_URL").startsWith("http://127.0.0.1:"_L1))
         return sandbox::withoutRedirects(tools::toolEnvironment());
     if (!tree || !tree->loads)
-        return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `%1` to see them.").arg(commandHint({u"validate"_s})) : tree.error().message);
+        return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `%1` to see them.").arg(process::mention(Remedies::validate())) : tree.error().message);
     const Result<runs::TargetEnvironment> target = runs::prepareTarget(root, runs::Target::Sandbox, *tree, true);
     if (!target)
         return std::unexpected(target.error());
@@ -366,7 +366,7 @@ int onboard(const StatelessOptions &arguments)
         return giveUp(found.error());
     if (hasErrors(found->inspection.findings))
         return giveUp({u"stateless.lint"_s, tr("This root module cannot run in stateless mode yet. Run `%1` to see why.")
-                                                .arg(commandHint(QStringList{u"stateless"_s, u"check"_s} + scopeArguments(arguments)))});
+                                                .arg(process::hints().command(QStringList{u"stateless"_s, u"check"_s} + scopeArguments(arguments)))});
     stateless::EstateSettings settings = *request;
     // A directory name such as "prod" is rarely unique in an account.
     const QString suggested = found->estates.isEmpty() ? stateless::estateNameFor(found->source.root.section(u'/', -3)) : QString();
@@ -468,7 +468,7 @@ int checkSource(const StatelessOptions &arguments)
         printLine(advice);
     else if (sound && !undecided.isEmpty())
         printLine(tr("No errors, %1 undecided. Run `%2` to decide.").arg(undecided.size())
-                      .arg(commandHint(QStringList{u"stateless"_s, u"plan"_s} + scopeArguments(arguments))));
+                      .arg(process::hints().command(QStringList{u"stateless"_s, u"plan"_s} + scopeArguments(arguments))));
     else
         printLine(sound ? tr("This root module can run in stateless mode.") : tr("This root module cannot run in stateless mode."));
     return sound && (undecided.isEmpty() || !request->strict) ? 0 : exitFailed;

@@ -3,10 +3,10 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "core/aws/place.h"
-#include "core/base/commandhint.h"
 #include "workers/files/materialize.h"
 #include "workers/files/system.h"
 #include "workers/pipeline/applycheck.h"
+#include "workers/process/hints.h"
 #include "workers/process/signals.h"
 #include "workers/runs/target.h"
 #include "workers/stateless/builderroot.h"
@@ -90,9 +90,8 @@ private:
     Result<void> perform(const runs::LoadedTree &tree)
     {
         if (!tree.loads)
-            return failure(
-                u"stateless.root"_s,
-                tr("The configuration has errors. Run `%1` to see them.").arg(commandHint({u"validate"_s})));
+            return failure(u"stateless.root"_s, tr("The configuration has errors. Run `%1` to see them.")
+                                                    .arg(process::mention(Remedies::validate())));
         const Result<QString> folder = workingCopy(tree);
         if (!folder)
             return std::unexpected(folder.error());

@@ -3,13 +3,13 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/table.h"
-#include "core/base/commandhint.h"
 #include "core/review/changetext.h"
 #include "workers/files/system.h"
 #include "workers/instances/deploymentquery.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/instances/power.h"
 #include "workers/pipeline/remains.h"
+#include "workers/process/hints.h"
 
 using namespace Qt::StringLiterals;
 
@@ -60,7 +60,8 @@ QStringList changeLines(const events::Remaining &changes)
 {
     return changes.isEmpty()
                ? QStringList()
-               : QStringList{QString(), review::ChangeText::conclusion(changes).join(u"\n  "_s)};
+               : QStringList{QString(),
+                             review::ChangeText::conclusion(changes, {}, process::hints()).join(u"\n  "_s)};
 }
 
 QStringList deploymentLines(const operations::DeploymentStatus &status)
@@ -78,7 +79,7 @@ QStringList deploymentLines(const operations::DeploymentStatus &status)
         lines << tr("Role %1, declared for: %2").arg(arn, addresses.join(u", "_s));
     if (!status.appliedElsewhere.isEmpty())
         lines << tr("Applied from another checkout (pull, or run `%1`):")
-                     .arg(commandHint({u"state"_s, u"sync"_s}));
+                     .arg(process::mention(Remedies::sync()));
     for (const QString &change : status.appliedElsewhere)
         lines << u"  "_s + change;
     lines << status.warnings << tr("Read at %1.").arg(status.read.toString(Qt::ISODate));
@@ -142,7 +143,7 @@ public:
             std::ranges::any_of(tree->meta.launchParams, [](const auto &one) { return one.launched; });
         if (global.target == runs::Target::Cloud && !hasLaunched && !runs::launchedInSandbox(*tree).isEmpty())
             complain(tr("No instance is launched in AWS. To see those in the sandbox, run `%1`.")
-                         .arg(commandHint({u"status"_s, u"--target"_s, u"sandbox"_s})));
+                         .arg(process::hints().command({u"status"_s, u"--target"_s, u"sandbox"_s})));
         return code;
     }
 

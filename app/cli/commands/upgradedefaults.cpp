@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-#include "core/base/commandhint.h"
 #include "core/config/defaultsupgrade.h"
 #include "core/model/singlefile.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 
 using namespace Qt::StringLiterals;
@@ -60,7 +60,7 @@ private:
                 "endpoints"),
              tr("  `home: none`       moves its homes to a volume with backups; run `bootstrap` first"),
              tr("Idle stop and file systems also need `%1`.")
-                 .arg(commandHint({u"upgrade-modules"_s, u"--write"_s}))},
+                 .arg(process::mention(Remedies::upgradeModules()))},
             {}};
     }
 };

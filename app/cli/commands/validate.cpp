@@ -3,7 +3,6 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/problemtext.h"
-#include "core/base/commandhint.h"
 #include "core/events/codec.h"
 #include "app/cli/usagecheck.h"
 #include "core/rules/fixes.h"
@@ -12,6 +11,7 @@
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
+#include "workers/process/hints.h"
 #include "workers/runs/events.h"
 #include "workers/runs/tree.h"
 #include "workers/sandbox/sandbox.h"
@@ -31,7 +31,7 @@ Result<QProcessEnvironment> accountEnvironment(const GlobalOptions &global, cons
     const csis::sandbox::Sandbox sandbox(treeRoot(global));
     const auto running = sandbox.status();
     if (!running)
-        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `%1`").arg(commandHint({u"sandbox"_s, u"start"_s})));
+        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `%1`").arg(process::mention(Remedies::startSandbox())));
     return sandbox.environment(own, *tree.configuration, *running);
 }
 
