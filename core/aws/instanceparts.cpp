@@ -3,6 +3,7 @@
 #include "core/aws/instanceparts.h"
 
 #include "core/aws/declaration.h"
+#include "core/base/settingchange.h"
 #include "core/secrets/markers.h"
 
 using namespace Qt::StringLiterals;
@@ -74,6 +75,24 @@ QMap<QString, QString> keptParts(const Scope &scope, const InstanceView &instanc
                                             : id);
     }
     return parts;
+}
+
+QStringList mountsThatAddGroups(const Scope &scope, const InstanceRootView &root,
+                                const InstanceView &instance, const meta::ResourceRecord &record)
+{
+    const QStringList applied =
+        entriesOfListValue(record.settings.value(u"networking.addl_security_groups"_s));
+    if (!std::ranges::all_of(root.runtime.additionalGroups,
+                             [&](const QString &id) { return applied.contains(id); }))
+        return {};
+    QStringList storages;
+    for (const MountView &mount : instance.mounts) {
+        if (mount.joinsSecurityGroup &&
+            !std::ranges::contains(scope.meta.launchParams.value(instance.name).mounts, mount.storage,
+                                   &meta::LaunchMount::storage))
+            storages.append(mount.storage);
+    }
+    return storages;
 }
 
 } // namespace csis::aws

@@ -19,4 +19,9 @@ QList<terraform::Sanction> droppedParts(const Scope &scope, const InstanceView &
 QMap<QString, QString> keptParts(const Scope &scope, const InstanceView &instance,
                                  const meta::ResourceRecord &record);
 
+/// The newly mounted file systems whose security groups the instance joins. Empty if it could also gain
+/// another group.
+QStringList mountsThatAddGroups(const Scope &scope, const InstanceRootView &root,
+                                const InstanceView &instance, const meta::ResourceRecord &record);
+
 } // namespace csis::aws

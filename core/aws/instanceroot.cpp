@@ -218,14 +218,8 @@ void addInPlaceChanges(terraform::GatedRoot &gated, terraform::RootResult &resul
         add(terraform::EffectKind::ReleaseAddresses, u"internet"_s);
     if (instance.docker)
         result.allowed.append({instance.module(), u"metadata-hops"_s, u"the containers of instance %1 use its role"_s.arg(instance.name)});
-    // If it has the declared groups already, the only one that it can gain is that of the file system.
-    const QStringList applied = entriesOfListValue(record.settings.value(u"networking.addl_security_groups"_s));
-    const bool keepsGroups = std::ranges::all_of(root.runtime.additionalGroups, [&](const QString &id) { return applied.contains(id); });
-    for (const MountView &mount : instance.mounts) {
-        if (mount.joinsSecurityGroup && keepsGroups
-            && !std::ranges::contains(scope.meta.launchParams.value(instance.name).mounts, mount.storage, &meta::LaunchMount::storage))
-            result.allowed.append({instance.module(), u"security-groups"_s, u"instance %1 mounts %2"_s.arg(instance.name, mount.storage)});
-    }
+    for (const QString &storage : mountsThatAddGroups(scope, root, instance, record))
+        result.allowed.append({instance.module(), u"security-groups"_s, u"instance %1 mounts %2"_s.arg(instance.name, storage)});
 }
 
 void replace(terraform::GatedRoot &gated, terraform::RootResult &result, const Scope &scope, const InstanceView &instance)

@@ -76,7 +76,7 @@ bool followsFromItem(const QString &path, const events::PendingItem &listed)
     if (path.startsWith("aws_ssm_parameter.accounts"_L1))
         return changesMounts || !listed.updates.isEmpty();
     if (path.startsWith("aws_instance.this.vpc_security_group_ids"_L1))
-        return changesMounts;
+        return listed.joinsGroups || !listed.detached.isEmpty(); // a gained group is also an exposure
     if (path.startsWith(u"tags."_s + aws::memberTagPrefix))
         return !listed.access.isEmpty() || listed.setting(u"uid");
     if (path == "aws_instance.this.instance_initiated_shutdown_behavior"_L1)
@@ -131,7 +131,7 @@ bool isImpliedExposure(const QString &rule, const events::PendingItem &listed)
 {
     const SettingChange *docker = listed.setting(u"docker");
     return (rule == "metadata-hops"_L1 && docker && docker->after == flagValue(true)) ||
-           (rule == "security-groups"_L1 && !listed.attached.isEmpty());
+           (rule == "security-groups"_L1 && listed.joinsGroups);
 }
 
 QString keyOfAttribute(const ResourceChange &change, const QString &path)

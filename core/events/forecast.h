@@ -39,6 +39,7 @@ struct PendingItem
     bool hasUnknownPrice = false;
     Advice advice = {};        ///< for `obstacle`
     QStringList restated = {}; ///< those of `updates` that only repeat one of `settings`
+    bool joinsGroups = false;  ///< those of the file systems in `attached`, and no other security group
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }

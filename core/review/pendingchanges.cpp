@@ -3,6 +3,7 @@
 #include "core/review/pendingchanges.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/instanceparts.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/storagetype.h"
 #include "core/aws/volumemoves.h"
@@ -187,6 +188,8 @@ private:
                 !item.attached.contains(mount.storage))
                 item.attached.append(mount.storage);
         }
+        item.joinsGroups =
+            !aws::mountsThatAddGroups(m_scope, call.root, view, comparison.recorded().record()).isEmpty();
         bool isKnown = true;
         if (durable) {
             comparison.compareTable(aws::instanceSettings(), call);

@@ -6,6 +6,7 @@
 #include "core/desk/failurecause.h"
 #include "core/desk/gatereview.h"
 #include "core/desk/reviewbuilder.h"
+#include "core/desk/unlistedchanges.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
@@ -155,6 +156,27 @@ private Q_SLOTS:
         };
         QVERIFY(isCovered({}));
         QVERIFY(!isCovered(u"us-east-1c"_s));
+    }
+
+    void onlyAFileSystemImpliesASecurityGroup()
+    {
+        events::PendingItem listed{
+            .root = u"machines"_s, .kind = u"instances"_s, .name = u"web"_s, .attached = {u"data"_s}};
+        desk::ItemChanges planned{.item = listed.ref(),
+                                  .root = listed.root,
+                                  .action = desk::ReviewAction::Update,
+                                  .resources = {{.address = u"module.instance_web.aws_instance.this"_s,
+                                                 .attributes = {{u"vpc_security_group_ids[1]"_s,
+                                                                 gate::Attribute::Kind::Added,
+                                                                 {},
+                                                                 u"sg-2"_s}},
+                                                 .type = u"aws_instance"_s}}};
+        planned.isExposed = true;
+        planned.exposures = {u"security-groups"_s};
+        QVERIFY(!desk::isExpected({listed}, planned));
+        QCOMPARE(desk::unlistedChanges(planned, listed).size(), 1);
+        listed.joinsGroups = true;
+        QVERIFY(desk::isExpected({listed}, planned));
     }
 
     void aRowNamesWhatOnlyThePlanHas()
