@@ -115,8 +115,9 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     const events::Step step = m_steps.value(finished.step);
     const QString output = m_errorOutput.take(finished.step);
     const int exitCode = finished.exit.value_or(0);
-    if (finished.skipped || (step.parent.isEmpty() && step.command.isEmpty()) ||
-        exitCode == gateBlockedExitCode)
+    const bool isReportedAsBlock = exitCode == gateBlockedExitCode &&
+                                   (finished.advice.isEmpty() || step.kind == events::StepKind::ListEffects);
+    if (finished.skipped || (step.parent.isEmpty() && step.command.isEmpty()) || isReportedAsBlock)
         return;
     if (exitCode == 0 && m_started.kind == events::RunKind::Bake) {
         finishBakeStep(finished.step);
@@ -135,6 +136,8 @@ void ReviewBuilder::take(const events::StepFinished &finished)
                               "yourself and confirm that.")};
         block.remedies.append(GateReview::unmountRemedy(step.item, step.storage));
     }
+    if (!finished.advice.isEmpty())
+        addAdvice(block, {}, finished.advice);
     block.step = step.id;
     if (m_started.kind == events::RunKind::Project || m_started.kind == events::RunKind::Bootstrap)
         block.heading = failureHeading(step);

@@ -102,6 +102,7 @@ struct StepFinished
     std::optional<qint64> duration = {};
     QString reason = {};
     std::optional<QString> skipped = {}; ///< why the step did not run
+    Advice advice = {};                  ///< the error of a side effect
 };
 
 struct Output

@@ -178,7 +178,7 @@ CSIS_FIELDS(Step, always("id", &T::id), always("title", &T::title), always("kind
 CSIS_FIELDS(StepsPlanned, always("steps", &T::steps));
 CSIS_FIELDS(StepStarted, always("step", &T::step));
 CSIS_FIELDS(StepFinished, always("step", &T::step), ifSet("exit", &T::exit), ifSet("duration", &T::duration),
-            ifSet("reason", &T::reason), ifSet("skipped", &T::skipped));
+            ifSet("reason", &T::reason), ifSet("skipped", &T::skipped), ifSet("advice", &T::advice));
 CSIS_FIELDS(Output, always("step", &T::step), always("stream", &T::stream), always("text", &T::text));
 CSIS_FIELDS(Progress, always("step", &T::step), always("done", &T::done), always("total", &T::total),
             always("what", &T::what));

@@ -87,9 +87,9 @@ public:
     const QList<events::SideEffect> &effects() const { return m_effects; }
 
 private:
-    static std::unexpected<Error> unsafe(const QString &message)
+    static std::unexpected<Error> unsafe(const QString &message, const Advice &advice = {})
     {
-        return failure(u"side-effect.unsafe"_s, message);
+        return failureWith(u"side-effect.unsafe"_s, message, advice);
     }
 
     static QString deletedId(const gate::ResourceChange &change)
@@ -160,7 +160,8 @@ private:
             return unsafe(tr("The plan replaces %1, but not as storage '%2' requests. Run `%3`, and then "
                              "`%4` again.")
                               .arg(volume, m_item, m_configuration.hints.mention(Remedies::sync()),
-                                   m_configuration.hints.mention(Remedies::rollBack())));
+                                   m_configuration.hints.mention(Remedies::rollBack())),
+                          {{}, {Remedies::sync(), Remedies::rollBack()}});
         const Result<QStringList> snapshots = m_lookups.snapshotsNamed({});
         if (!snapshots)
             return std::unexpected(snapshots.error());
@@ -169,7 +170,8 @@ private:
                 tr("Storage '%1' is not replaced, because snapshot %2 does not exist. Choose one from "
                    "`%3`.")
                     .arg(m_item, storage->snapshotId,
-                         m_configuration.hints.mention(Remedies::listSnapshots(m_item))));
+                         m_configuration.hints.mention(Remedies::listSnapshots(m_item))),
+                {{}, {Remedies::listSnapshots(m_item)}});
         const QString holder = lifecycle::instancesMounting(m_meta, m_item).value(0);
         if (aws::changesZone(*storage, m_meta) && !holder.isEmpty()) {
             add(Detach, aws::storagesKind, volume,
@@ -260,7 +262,8 @@ private:
         return unsafe(
             tr("Instance '%1' is not replaced, because AMI %2 is not available and no new instance could "
                "be launched. Give its image an available AMI, then run `%3`.")
-                .arg(m_item, ami, m_configuration.hints.mention(Remedies::upgradeImage(m_item))));
+                .arg(m_item, ami, m_configuration.hints.mention(Remedies::upgradeImage(m_item))),
+            {{}, {Remedies::upgradeImage(m_item)}});
     }
 
     Result<void> emptyBucket()

@@ -135,7 +135,8 @@ Result<QList<events::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan
         for (const QString &name : change.attaches) {
             if (const model::Storage *storage = m_configuration->storage(name);
                 storage && aws::couldMistakeAtBoot(*m_configuration, *storage, m_tree.meta, instance.name))
-                return failure(u"side-effect.unsafe"_s, mistakenVolumeMessage(instance.name, name));
+                return failureWith(u"side-effect.unsafe"_s, mistakenVolumeMessage(instance.name, name),
+                                   {{}, {Remedies::start(instance.name)}});
         }
     }
     const LaunchScripts scripts = readLaunchScripts(*m_configuration, m_tree.meta, running, m_environment);
@@ -151,7 +152,8 @@ Result<QList<events::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan
             continue;
         if (const QString conflict = updates.uidConflict(*view, *known, running.contains(name));
             !conflict.isEmpty())
-            return failure(u"side-effect.unsafe"_s, conflict);
+            return failureWith(u"side-effect.unsafe"_s, conflict,
+                               {{}, running.contains(name) ? QList<Remedy>() : QList{Remedies::start(name)}});
         const PlannedInstance change = planned.value(view->module());
         known->fileSystems.removeIf([&](const auto &entry) { return change.attaches.contains(entry.key()); });
         known->report.confirmed &= !change.changesAccounts;
@@ -168,7 +170,9 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
 {
     constexpr int parallelUpdates = 8;
     QStringList problems;
+    QList<Remedy> remedies;
     const auto report = [&](const QString &name, const Error &error) {
+        remedies += adviceOf(error).remedies;
         problems.append(
             tr("Instance %1 (%2) is not up to date: %3").arg(name, instances.value(name), error.message));
     };
@@ -196,7 +200,8 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
     }
     if (problems.isEmpty())
         return {};
-    return failure(u"live.failed"_s, problems.join(u'\n') + u'\n' + tr("Fix the cause, and apply again."));
+    return failureWith(u"live.failed"_s, problems.join(u'\n') + u'\n' + tr("Fix the cause, and apply again."),
+                       {{}, remedies});
 }
 
 Result<InstanceUpdater::Job> InstanceUpdater::prepare(const cloud::AwsClient &client, const QString &name,
@@ -238,13 +243,14 @@ Result<void> InstanceUpdater::finish(const Job &job)
                                                       u' ' + answer->err.simplified().right(500))
                    : answer.error().message;
         if (job.isFirstBoot())
-            return failure(u"live.failed"_s,
-                           tr("%1. It stays unconfirmed; see `%2` and `%3`.")
-                                   .arg(cause.trimmed(), process::mention(Remedies::bootMessages(job.name)),
-                                        process::mention(Remedies::checkAccount())) +
-                               (job.hasBoundary
-                                    ? u' ' + tr("The permissions boundary must allow Systems Manager too.")
-                                    : QString()));
+            return failureWith(
+                u"live.failed"_s,
+                tr("%1. It stays unconfirmed; see `%2` and `%3`.")
+                        .arg(cause.trimmed(), process::mention(Remedies::bootMessages(job.name)),
+                             process::mention(Remedies::checkAccount())) +
+                    (job.hasBoundary ? u' ' + tr("The permissions boundary must allow Systems Manager too.")
+                                     : QString()),
+                {{}, {Remedies::bootMessages(job.name), Remedies::checkAccount()}});
         if (job.revokesAccess || !job.isUnreachable())
             return failure(u"live.failed"_s, cause);
         m_progress(tr("Instance %1 stays pending: %2").arg(job.name, cause));
@@ -257,11 +263,12 @@ Result<void> InstanceUpdater::finish(const Job &job)
                        (report.problems.isEmpty() ? job.outcome.awaited : report.problems).join(u'\n'));
     // No update can change that, so only the apply that learns of it fails.
     if (report.hasUserdataFailed() && !job.known.report.hasUserdataFailed())
-        return failure(u"live.failed"_s,
-                       tr("its userdata failed (%1). It runs only once; see `%2`, and use `%3` to"
-                          " run it again.")
-                           .arg(report.userdata, process::mention(Remedies::bootMessages(job.name)),
-                                process::mention(Remedies::replace(job.name))));
+        return failureWith(u"live.failed"_s,
+                           tr("its userdata failed (%1). It runs only once; see `%2`, and use `%3` to"
+                              " run it again.")
+                               .arg(report.userdata, process::mention(Remedies::bootMessages(job.name)),
+                                    process::mention(Remedies::replace(job.name))),
+                           {{}, {Remedies::bootMessages(job.name), Remedies::replace(job.name)}});
     if (!job.isFirstBoot())
         m_progress((report.simulated ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
                        .arg(job.name));

@@ -282,20 +282,25 @@ Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const Loaded
         const auto time = [](const QString &text) { return QDateTime::fromString(text, Qt::ISODate); };
         if (machine == machines->end() && snapshot != snapshots->end() &&
             snapshot->tags.contains(stoppedInstanceTag))
-            return failure(u"side-effect.unsafe"_s,
-                           tr("AWS no longer lists instance %1, which may have run since the snapshot of "
-                              "'%2'. Run `%3` again, so that no data stays behind.")
-                               .arg(snapshot->tags.value(stoppedInstanceTag), storage.name,
-                                    process::mention(Remedies::move(u"NAME"_s))));
+            return failureWith(u"side-effect.unsafe"_s,
+                               tr("AWS no longer lists instance %1, which may have run since the snapshot of "
+                                  "'%2'. Run `%3` again, so that no data stays behind.")
+                                   .arg(snapshot->tags.value(stoppedInstanceTag), storage.name,
+                                        process::mention(Remedies::move(u"NAME"_s))),
+                               {tr("AWS no longer lists the instance of %1, which may have run since the "
+                                   "snapshot. Move it again, so that no data stays behind.")
+                                    .arg(storage.name),
+                                {}});
         if (machine == machines->end() ||
             ((machine->state == "stopped"_L1 || !machine->stands()) && snapshot != snapshots->end() &&
              time(machine->started) <= time(snapshot->settings.value(u"started"_s))))
             continue;
-        return failure(u"side-effect.unsafe"_s,
-                       tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
-                          " behind. Run `%3` again.")
-                           .arg(holder, storage.name,
-                                process::mention(Remedies::move(holder, storage.availabilityZone))));
+        return failureWith(u"side-effect.unsafe"_s,
+                           tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
+                              " behind. Run `%3` again.")
+                               .arg(holder, storage.name,
+                                    process::mention(Remedies::move(holder, storage.availabilityZone))),
+                           {{}, {Remedies::move(holder, storage.availabilityZone)}});
     }
     return {};
 }

@@ -356,6 +356,8 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
         m_gate.verdict = status() == Status::Refused ? gate::Outcome::Refused : gate::Outcome::NotEvaluated;
         m_gate.rule = u"side-effect"_s;
         m_gate.blocks = {{m_gate.rule, log.trimmed().section(u'\n', 1)}};
+        m_gate.blocks.first().sentence = outcome.advice.sentence;
+        m_gate.blocks.first().remedies = outcome.advice.remedies;
     }
     m_gate.unchanged = m_gate.unchanged && m_gate.passed() && m_gate.sideEffects.isEmpty();
 }

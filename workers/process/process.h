@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/remedy.h"
 #include "workers/process/command.h"
 
 #include <QObject>
@@ -21,6 +22,7 @@ struct Outcome {
     int signal = 0;   ///< of Crashed and Stopped: the signal that ended it, 0 when none did
     QString message;  ///< why it failed to start
     qint64 milliseconds = 0;
+    Advice advice = {}; ///< see runs::StepAdvice
 
     bool ok() const { return kind == Kind::Exited && exitCode == 0; }
 };

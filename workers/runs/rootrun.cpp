@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/rootrun.h"
 
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/events/codec.h"
 #include "core/gate/reviewedplans.h"
@@ -143,10 +144,10 @@ std::optional<PlannedStep> RootRun::beginStep(StepKind kind)
     if (nextKind() != kind)
         return std::nullopt;
     PlannedStep step = m_steps.steps[m_next];
-    const auto abort = [&](const QString &reason) {
+    const auto abort = [&](const QString &reason, const Advice &advice = {}) {
         m_session.runner->skip(step, reason);
         if (!m_session.stopped())
-            m_session.report(reason);
+            m_session.report(Error{.message = reason, .advice = advice});
         setStatus(Status::Failed);
         return std::nullopt;
     };
@@ -171,7 +172,7 @@ std::optional<PlannedStep> RootRun::beginStep(StepKind kind)
     if (kind == StepKind::Apply && (!m_gate.passed() || m_digest.isEmpty() || planDigest() != m_digest))
         return abort(tr("%1 is not applied: its plan changed after it passed the gate").arg(name()));
     if (const Result<void> ready = beforeStep(step); !ready)
-        return abort(ready.error().message);
+        return abort(ready.error().message, adviceOf(ready.error()));
     return step;
 }
 

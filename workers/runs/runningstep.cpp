@@ -11,7 +11,7 @@ namespace csis::runs {
 RunningStep::RunningStep(PlannedStep step, Events &events, Console console,
                          const std::shared_ptr<const secrets::Opened> &opened, bool buffered)
     : m_step(std::move(step)), m_events(events), m_console(std::move(console)), m_out(opened), m_err(opened),
-      m_progress(m_step.root), m_buffered(buffered)
+      m_advice(opened), m_progress(m_step.root), m_buffered(buffered)
 {
     connect(&m_quiet, &QTimer::timeout, this, &RunningStep::reportSilence);
     connect(&m_process, &process::Process::finished, this, &RunningStep::finish);
@@ -50,6 +50,7 @@ void RunningStep::start(const QString &logPath, int quietMs, providers::Provider
         m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
     else if (m_step.isKilledOnStop)
         m_process.setPatience(process::noPatience, process::noPatience);
+    m_advice.offerTo(m_step.process);
     m_process.start(reusingProvider(reuse));
 }
 
@@ -142,6 +143,7 @@ void RunningStep::finish(process::Outcome outcome)
     if (!reason.isEmpty())
         m_log.write(reason.toUtf8() + '\n');
     m_log.close();
+    outcome.advice = m_advice.read();
     Q_EMIT finished(outcome, reason);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/events/applyprogress.h"
+#include "workers/runs/stepadvice.h"
 #include "workers/runs/steps.h"
 
 #include <QElapsedTimer>
@@ -40,6 +41,7 @@ private:
     Console m_console;
     Concealer m_out;
     Concealer m_err;
+    StepAdvice m_advice;
     events::ApplyProgress m_progress;
     bool m_buffered;
     QString m_buffer;

@@ -42,7 +42,7 @@ QList<process::Outcome> StepRunner::runAll(const QList<PlannedStep> &steps)
         connect(this, &StepRunner::stopRequested, &running, &RunningStep::stop);
         connect(&running, &RunningStep::finished, &loop, [&, i](const process::Outcome &outcome, const QString &reason) {
             outcomes[i] = outcome;
-            end(steps[i], outcome.exitCode, outcome.milliseconds, reason);
+            end(steps[i], outcome.exitCode, outcome.milliseconds, reason, outcome.advice);
             --active;
             loop.quit();
         });
@@ -67,9 +67,9 @@ void StepRunner::begin(const PlannedStep &step)
     m_events.send(events::StepStarted{step.id});
 }
 
-void StepRunner::end(const PlannedStep &step, int exit, qint64 milliseconds, const QString &reason)
+void StepRunner::end(const PlannedStep &step, int exit, qint64 milliseconds, const QString &reason, const Advice &advice)
 {
-    m_events.send(events::StepFinished{step.id, exit, milliseconds, reason});
+    m_events.send(events::StepFinished{step.id, exit, milliseconds, reason, {}, advice});
 }
 
 void StepRunner::stop()

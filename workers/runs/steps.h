@@ -53,7 +53,7 @@ public:
     void skip(const PlannedStep &step, const QString &reason);
     /// For what the run does by itself.
     void begin(const PlannedStep &step);
-    void end(const PlannedStep &step, int exit, qint64 milliseconds, const QString &reason = {});
+    void end(const PlannedStep &step, int exit, qint64 milliseconds, const QString &reason = {}, const Advice &advice = {});
 
     /// Ends the command that runs, one degree less politely each time; nothing is started any more.
     void stop();

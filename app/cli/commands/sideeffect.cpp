@@ -3,6 +3,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "workers/pipeline/sideeffects.h"
+#include "workers/runs/stepadvice.h"
 
 using namespace Qt::StringLiterals;
 
@@ -70,6 +71,7 @@ public:
         if (done)
             return 0;
         complain(done.error().message);
+        runs::StepAdvice::leave(done.error());
         return done.error().id == "side-effect.unsafe"_L1 || done.error().id == "side-effect.ungated"_L1 ? 3
                                                                                                          : 1;
     }
