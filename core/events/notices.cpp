@@ -57,6 +57,13 @@ constexpr auto noticeRows = [] {
         {.kind = BackendUnread, .id = "backend.unread", .meaning = Nothing},
         {.kind = MetaStateUpdated, .id = "meta-state.updated", .meaning = Nothing},
         {.kind = NotRecorded, .id = "meta-state.not-recorded", .meaning = NotDone, .isResult = true},
+        {.kind = Uncommitted,
+         .id = "configuration.uncommitted",
+         .meaning = Nothing,
+         .isResult = true,
+         .sentence = QT_TRANSLATE_NOOP(
+             "csis::events::Notice",
+             "Your edits are not committed yet. Share them, or your colleagues will lack them.")},
         {.kind = HistoryUnread, .id = "history.unread", .meaning = Nothing},
         {.kind = NoLease,
          .id = "lease.none",

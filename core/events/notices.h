@@ -23,6 +23,7 @@ enum class Notice {
     BackendUnread,
     MetaStateUpdated,
     NotRecorded,
+    Uncommitted,
     HistoryUnread,
     NoLease,
     LeftoverTaken,

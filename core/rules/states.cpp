@@ -230,6 +230,9 @@ void judgeMoves(const Subject &subject, Findings &findings)
                                "state, run `%5`. If this is a copy of another project, run `%6` instead."_s
                                    .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, subject.configuration.hints.command(QStringList{u"apply"_s} + options),
                                         subject.configuration.hints.mention(Remedies::newProject())));
+        found.advice = {QCoreApplication::translate("csis::rules", "The project's state is not where it is now configured, so a plan would create "
+                                                                   "everything again. Migrate the state with the quick fix, unless this is a copy of another project."),
+                        {Remedies::newProject()}};
     }
 }
 

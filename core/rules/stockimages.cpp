@@ -35,13 +35,17 @@ void checkImageSources(const Subject &subject, Findings &findings)
                 aws::newestBuild(subject.meta, image.name, runtime) ||
                 aws::stockImageOf(subject.configuration, image, runtime))
                 continue;
-            findings.add(image.ref(), u"name"_s,
-                         u"image '%1' has no AMI on runtime '%2'; %3"_s.arg(
-                             image.name, runtime,
-                             subject.configuration.settings.config.bakeImages
-                                 ? u"run `%1`"_s.arg(subject.configuration.hints.mention(Remedies::bake()))
-                                 : u"add `stock_image:`, run `%1`, or set `bake_images: true`"_s.arg(
-                                       subject.configuration.hints.mention(Remedies::registerImage()))));
+            findings
+                .add(image.ref(), u"name"_s,
+                     u"image '%1' has no AMI on runtime '%2'; %3"_s.arg(
+                         image.name, runtime,
+                         subject.configuration.settings.config.bakeImages
+                             ? u"run `%1`"_s.arg(subject.configuration.hints.mention(Remedies::bake()))
+                             : u"add `stock_image:`, run `%1`, or set `bake_images: true`"_s.arg(
+                                   subject.configuration.hints.mention(Remedies::registerImage()))))
+                .advice = {{},
+                           {subject.configuration.settings.config.bakeImages ? Remedies::bake()
+                                                                             : Remedies::registerImage()}};
         }
     }
 }
@@ -62,11 +66,13 @@ void checkBakes(const Subject &subject, Findings &findings)
         const meta::BuildRecord *newest =
             aws::newestBuild(subject.meta, series.image->name, series.runtime->name);
         if (!newest || aws::originOf(*newest) == "stock"_L1)
-            findings.add(
-                series.image->ref(), u"modifications"_s,
-                u"image '%1' is not baked on runtime '%2', so its instances boot the stock image without these modifications; run `%3`"_s
-                    .arg(series.image->name, series.runtime->name,
-                         subject.configuration.hints.mention(Remedies::bake())));
+            findings
+                .add(
+                    series.image->ref(), u"modifications"_s,
+                    u"image '%1' is not baked on runtime '%2', so its instances boot the stock image without these modifications; run `%3`"_s
+                        .arg(series.image->name, series.runtime->name,
+                             subject.configuration.hints.mention(Remedies::bake())))
+                .advice = {{}, {Remedies::bake()}};
     }
 }
 

@@ -125,23 +125,38 @@ void checkVolumes(const Subject &subject, Findings &findings)
         for (const model::Storage *storage : owner.storages) {
             const aws::VolumeSettings volume = aws::volumeSettingsOf(*builder, *storage);
             if (!storage->snapshotId.isEmpty() && !snapshotId.match(storage->snapshotId).hasMatch())
-                findings.add(storage->ref(), u"snapshot_id"_s,
-                             u"storage '%1': '%2' is not a snapshot ID; `%3` shows them"_s.arg(
-                                 storage->name, storage->snapshotId,
-                                 subject.configuration.hints.mention(Remedies::listSnapshots())));
+                findings
+                    .add(storage->ref(), u"snapshot_id"_s,
+                         u"storage '%1': '%2' is not a snapshot ID; `%3` shows them"_s.arg(
+                             storage->name, storage->snapshotId,
+                             subject.configuration.hints.mention(Remedies::listSnapshots())))
+                    .advice = {QCoreApplication::translate("csis::rules", "%1 is not the ID of a snapshot.")
+                                   .arg(storage->snapshotId),
+                               {Remedies::listSnapshots()}};
             if (!storage->replacesVolume.isEmpty() &&
                 (storage->snapshotId.isEmpty() || !storage->replacesVolume.startsWith("vol-"_L1)))
-                findings.add(
-                    storage->ref(), u"replaces_volume"_s,
-                    u"storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; remove it, or let `%2` write both"_s
-                        .arg(storage->name, subject.configuration.hints.mention(Remedies::rollBack())));
+                findings
+                    .add(
+                        storage->ref(), u"replaces_volume"_s,
+                        u"storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; remove it, or let `%2` write both"_s
+                            .arg(storage->name, subject.configuration.hints.mention(Remedies::rollBack())))
+                    .advice = {QCoreApplication::translate(
+                                   "csis::rules", "`replaces_volume` needs a volume ID and `snapshot_id`. "
+                                                  "Remove it, or roll %1 back in State, which writes both.")
+                                   .arg(storage->name),
+                               {Remedies::rollBack()}};
             if (secrets::isMarker(volume.type))
                 continue;
             if (isTooNewForModules(subject, volume.type))
-                findings.add(storage->ref(), u"volume_type"_s,
-                             u"storage '%1': the project's modules do not support %2; run `%3`"_s.arg(
-                                 storage->name, volume.type,
-                                 subject.configuration.hints.mention(Remedies::upgradeModules())));
+                findings
+                    .add(storage->ref(), u"volume_type"_s,
+                         u"storage '%1': the project's modules do not support %2; run `%3`"_s.arg(
+                             storage->name, volume.type,
+                             subject.configuration.hints.mention(Remedies::upgradeModules())))
+                    .advice = {QCoreApplication::translate(
+                                   "csis::rules", "The project's modules do not support %1. Upgrade them.")
+                                   .arg(volume.type),
+                               {Remedies::upgradeModules()}};
             if (storage->size || !storage->volumeType.isEmpty())
                 checkTypeAndSize(findings, *storage, u"volume_type"_s, volume);
             if ((volume.iops || volume.throughput) && volumeLimits().contains(volume.effectiveType()))
@@ -199,11 +214,17 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
             record.state == "destroyed"_L1 ? nullptr : subject.configuration.storage(name);
         if (storage && !storage->snapshotId.isEmpty() && !aws::isRestoredInPlace(*storage, subject.meta) &&
             storage->snapshotId != record.facts.value(u"snapshot_id"_s))
-            findings.add(
-                storage->ref(), u"snapshot_id"_s,
-                u"storage '%1' exists already, so `snapshot_id` has no effect; `%2` restores it as another storage, and --in-place as this one"_s
-                    .arg(name, subject.configuration.hints.mention(
-                                   Remedies::restoreSnapshot(storage->snapshotId))));
+            findings
+                .add(
+                    storage->ref(), u"snapshot_id"_s,
+                    u"storage '%1' exists already, so `snapshot_id` has no effect; `%2` restores it as another storage, and --in-place as this one"_s
+                        .arg(name, subject.configuration.hints.mention(
+                                       Remedies::restoreSnapshot(storage->snapshotId))))
+                .advice = {QCoreApplication::translate(
+                               "csis::rules", "Storage %1 exists already, so `snapshot_id` has no effect. "
+                                              "Restore the snapshot as a new storage, or roll this one back.")
+                               .arg(name),
+                           {Remedies::restoreSnapshot(storage->snapshotId), Remedies::rollBack()}};
     }
 }
 

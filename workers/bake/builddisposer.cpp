@@ -200,7 +200,7 @@ CommandAnswer disposeImages(const TreeOptions &options, const operations::Dispos
         return *failed;
     auto plan = operations::planDisposal(*tree->configuration, tree->meta, disposal);
     if (!plan)
-        return refusal(plan.error().message);
+        return refusal(plan.error());
     const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
     if (!environment)
         return refusal(u"dispose: "_s + environment.error().message);
@@ -208,7 +208,7 @@ CommandAnswer disposeImages(const TreeOptions &options, const operations::Dispos
     if (!dryRun)
         plan = disposer.plan(disposal);
     if (!plan)
-        return refusal(plan.error().message);
+        return refusal(plan.error());
 
     CommandAnswer answer;
     for (const operations::Disposable &build : std::as_const(plan->builds)) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/credentials.h"
 
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/secrets/markers.h"
 #include "workers/cloud/awscli.h"
@@ -190,7 +191,7 @@ private:
     Result<live::AwsKeys> ofSso(const live::SignIn &way) const
     {
         const auto renew = [&](const QString &what) {
-            return failure(u"aws.session"_s, tr("the session of profile '%1' %2; run aws sso login --profile %1").arg(way.profile, what));
+            return failureWith(u"aws.session"_s, tr("the session of profile '%1' %2; run aws sso login --profile %1").arg(way.profile, what), {tr("Your AWS session for the profile %1 has ended.").arg(way.profile), {Remedies::signIn(way.profile)}});
         };
         const Result<std::optional<QByteArray>> cached = fileText(ssoFile(m_home, way));
         if (!cached)

@@ -68,7 +68,7 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
         return *failed;
     const auto found = InstanceFinder(u"connect"_s, *tree, SessionUse::Required).find(request.instance);
     if (!found)
-        return refusal(found.error().message);
+        return refusal(found.error());
     if (found->machine.state != "running"_L1)
         return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `%4`")
                            .arg(request.instance, found->machine.id, found->machine.state,

@@ -23,7 +23,7 @@ CommandAnswer readConsoleLog(const TreeOptions &options, const QString &instance
                                      return cloud::consoleOutputOf(found.access.client, found.machine.id);
                                  });
     if (!output)
-        return refusal(output.error().message);
+        return refusal(output.error());
     if (const auto &opened = tree->configuration->opened)
         output = opened->conceal(output->remove(u'\r'));
     const QString text = printable(output->replace(u'\t', u' ')).trimmed();

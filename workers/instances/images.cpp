@@ -229,7 +229,7 @@ CommandAnswer registerImage(const TreeOptions &options, const QString &name, con
         return refusal(tr("Image '%1' is not declared.").arg(name));
     const auto runtime = selectImageRuntime(*tree->configuration, *image, runtimeName);
     return runtime ? ImageRecorder(*tree, options.root, options.target).add(*image, **runtime, ami)
-                   : refusal(runtime.error().message);
+                   : refusal(runtime.error());
 }
 
 CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &name, bool cancel)
@@ -243,15 +243,19 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
             meta::Pins pins = tree.meta.pins;
             const QString pin = pins.instances.value(instance->name);
             if (pin.isEmpty())
-                return failure(u"replace.unpinned"_s,
-                               tr("Instance '%1' is not pinned to an AMI. Use `%2`.")
-                                   .arg(name, process::mention(Remedies::upgradeImage(name))));
+                return failureWith(u"replace.unpinned"_s,
+                                   tr("Instance '%1' is not pinned to an AMI. Use `%2`.")
+                                       .arg(name, process::mention(Remedies::upgradeImage(name))),
+                                   {{}, {Remedies::upgradeImage(name)}});
             if (cancel && tree.meta.launchParams.value(instance->name).build != pin)
-                return failure(u"replace.upgrading"_s,
-                               tr("Instance '%1' is being upgraded. To undo that, use `%2`.")
-                                   .arg(name, process::hints().command(
-                                                  {u"upgrade"_s, u"instance"_s, name, u"--to"_s,
-                                                   tree.meta.launchParams.value(instance->name).build})));
+                return failureWith(
+                    u"replace.upgrading"_s,
+                    tr("Instance '%1' is being upgraded. To undo that, use `%2`.")
+                        .arg(name,
+                             process::hints().command({u"upgrade"_s, u"instance"_s, name, u"--to"_s,
+                                                       tree.meta.launchParams.value(instance->name).build})),
+                    {tr("%1 is being upgraded. To undo that, choose the build that it has now.").arg(name),
+                     {Remedies::upgradeImage(name)}});
             if (cancel)
                 pins.pendingReplacements.remove(instance->name);
             else

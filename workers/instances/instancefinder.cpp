@@ -48,6 +48,7 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
             .transform_error([&](Error error) {
                 error.message += u". "_s + tr("If another checkout replaced it, pull or run `%1`.")
                                                .arg(process::mention(Remedies::sync()));
+                error.advice.remedies.append(Remedies::sync());
                 if (error.id == "machine.absent"_L1) {
                     error.advice = {tr("AWS does not have instance %1. A colleague may have replaced it, or "
                                        "it was terminated.")

@@ -36,10 +36,14 @@ const model::EbsBuilder *volumeBuilderOf(const LoadedTree &tree, const QString &
 
 std::unexpected<Error> notAVolume(const QString &storage)
 {
-    return failure(u"snapshot.storage"_s,
-                   tr("Meta-state has no applied EBS storage named '%1'. Check the name and --target. "
-                      "EFS backups are in AWS Backup, and old S3 versions in the bucket.")
-                       .arg(storage));
+    return failureWith(u"snapshot.storage"_s,
+                       tr("Meta-state has no applied EBS storage named '%1'. Check the name and --target. "
+                          "EFS backups are in AWS Backup, and old S3 versions in the bucket.")
+                           .arg(storage),
+                       {tr("%1 is not a deployed volume. The backups of a shared folder are in AWS Backup, "
+                           "and old versions of files are in their bucket.")
+                            .arg(storage),
+                        {}});
 }
 
 // One builder for each runtime that can have snapshots of the project, an EBS builder if possible.
@@ -243,7 +247,7 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
         return *failed;
     const model::EbsBuilder *builder = volumeBuilderOf(*tree, storage);
     if (!builder)
-        return refusal(notAVolume(storage).error().message);
+        return refusal(notAVolume(storage).error());
     const QString volume = meta::Resources(tree->meta).find(aws::storagesKind, storage).id;
     const QString state = tree->meta.storageState.value(storage).state;
     if (state != "active"_L1 && state != "retained"_L1)

@@ -109,7 +109,7 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
         return accessTo(u"unmount"_s, *tree->configuration, request.instance, target);
     });
     if (!access)
-        return refusal(access.error().message);
+        return refusal(access.error());
     const auto failed = [&](const QString &why) {
         const QString confirm = process::hints().command({u"unmount"_s, u"storage"_s, u"--confirm"_s, u"--instance"_s, request.instance, u"--storage"_s, request.storage,
                                              u"--mount-point"_s, request.mountPoint, u"--workdir"_s, QDir(request.workdir).absolutePath()});

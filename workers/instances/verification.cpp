@@ -118,7 +118,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
         return accessTo(u"verify"_s, configuration, request.instance, target);
     });
     if (!access)
-        return refusal(access.error().message);
+        return refusal(access.error());
     const model::Instance &instance = *access->instance;
     const Result<live::Machine> machine = access->machine(tree->meta);
     if (!machine)

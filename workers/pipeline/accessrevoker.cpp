@@ -140,9 +140,8 @@ void AccessRevoker::finish()
             m_run.progress.roots.contains(root.name))
             continue;
         if (const Result<void> shared = ApplyRecorder(m_run, root).shareRevocations(); !shared)
-            m_run.note(Notice::RevocationDeferred,
-                       tr("warning: the backend has no record of the revocation yet: %1")
-                           .arg(shared.error().message));
+            m_run.warn(Notice::RevocationDeferred,
+                       tr("the backend has no record of the revocation yet: %1").arg(shared.error().message));
     }
 }
 
@@ -211,8 +210,8 @@ void AccessRevoker::revoke()
     else if (const Result<void> recorded =
                  m_run.changeRecord(meta::file::applied, [this] { return withRevocations(); });
              !recorded)
-        m_run.note(Notice::NotRecorded,
-                   tr("warning: the revocation is not recorded: %1").arg(recorded.error().message));
+        m_run.warn(Notice::NotRecorded,
+                   tr("the revocation is not recorded: %1").arg(recorded.error().message));
     const QList<AccessLoss> starting = deliver(m_losses, false);
     for (const AccessLoss &loss : starting)
         m_run.console.say(tr("Instance %1 has just started. Waiting for its SSM agent.").arg(loss.instance));

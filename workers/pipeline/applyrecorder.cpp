@@ -210,8 +210,10 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
         return failure(u"run.stale"_s, read.error().message);
     if (m_backend.isOvertaken()) {
         QFile::remove(m_folder + applyMarker);
-        return failure(u"run.stale"_s, tr("another checkout applied it in the meantime. Run `%1`.")
-                                           .arg(process::mention(Remedies::sync())));
+        return failureWith(u"run.stale"_s,
+                           tr("another checkout applied it in the meantime. Run `%1`.")
+                               .arg(process::mention(Remedies::sync())),
+                           {{}, {Remedies::sync()}});
     }
     const lifecycle::AppliedRun applied = describe(outcome);
     if (Result<void> recorded = recordLocally(applied); !recorded)

@@ -85,10 +85,14 @@ Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instan
         client.and_then([&](const cloud::AwsClient &one) { return cloud::launchScriptOf(one, leftover.id); });
     // No plan compares that.
     if (script && !leftover.isDiscarded && !script->contains(view.userdata))
-        return failure(
+        return failureWith(
             u"leftover.userdata"_s,
             tr("%1 was launched with other `userdata` than '%2' has now. Run again with --discard %1.")
-                .arg(leftover.id, entry.name));
+                .arg(leftover.id, entry.name),
+            {tr("%1 was launched with other `userdata` than %2 has now. Review again, and replace it "
+                "instead.")
+                 .arg(leftover.id, entry.name),
+             {}});
     return script
         .and_then([&](const QString &) {
             return cloud::describeInstances(*client, {{u"InstanceId.1"_s, leftover.id}});
@@ -141,7 +145,8 @@ StageResult takeOverLeftovers(RunContext &run)
             leftover = process::aside(
                 [&] { return inspectLeftover(run, *run.emitted->instance(found.item.name), *leftover); });
         if (!leftover)
-            return run.report(run.conceal(leftover.error().message));
+            return run.report(Error{.message = run.conceal(leftover.error().message),
+                                    .advice = adviceOf(leftover.error())});
         run.leftovers.insert(found.item, *leftover);
         run.note(Notice::LeftoverTaken,
                  (leftover->isDiscarded ? tr("%1, which a killed apply left for %2, is replaced.")

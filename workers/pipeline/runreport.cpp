@@ -78,8 +78,9 @@ StageResult commitRun(RunContext &run)
         return run.fail(answer.error());
     std::ranges::for_each(answer->notes, run.console.say);
     if (!answer->commit.isEmpty() && committedConfiguration(run.tree).isEmpty())
-        run.console.say(tr("warning: the configuration has uncommitted changes, which --commit does not "
-                           "include. Commit them before you push, or other checkouts will lack them."));
+        run.note(Notice::Uncommitted,
+                 tr("warning: the configuration has uncommitted changes, which --commit does not "
+                    "include. Commit them before you push, or other checkouts will lack them."));
     run.summary.metaStateCommit = answer->commit;
     return StageResult::Done;
 }

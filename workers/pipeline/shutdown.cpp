@@ -196,14 +196,18 @@ Result<void> Shutdown::emptyStateBuckets(const model::AwsRuntime &runtime) const
         if (!tags)
             return std::unexpected(tags.error());
         if (!aws::isOwn(configuration.settings, *tags) || !tags->contains(aws::bootstrapTag))
-            return failure(u"destroy.state"_s, tr("The state bucket %1 is kept, because it lacks the tags of "
-                                                  "this project's bootstrap. Leave out --delete-state.")
-                                                   .arg(bucket));
+            return failureWith(
+                u"destroy.state"_s,
+                tr("The state bucket %1 is kept, because it lacks the tags of "
+                   "this project's bootstrap. Leave out --delete-state.")
+                    .arg(bucket),
+                {tr("The state bucket %1 is kept, because this project did not create it.").arg(bucket), {}});
         if (!other->isEmpty())
-            return failure(
+            return failureWith(
                 u"destroy.state"_s,
                 tr("The state bucket %1 is kept, because it also holds %2. Leave out --delete-state.")
-                    .arg(bucket, *other));
+                    .arg(bucket, *other),
+                {tr("The state bucket %1 is kept, because it also holds %2.").arg(bucket, *other), {}});
         if (Result<void> emptied = take({}).and_then(
                 [&] { return cloud::emptyBucket(*client, bucket, *account, [](const QString &) {}); });
             !emptied)

@@ -539,7 +539,7 @@ CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &sess
                                        });
     if (result)
         return {session.finish(0), {*result}, {}};
-    session.fail(result.error().message);
+    session.fail(result.error());
     return {session.finish(session.blocked ? 3 : 1), {}, {u"bootstrap: "_s + result.error().message}};
 }
 

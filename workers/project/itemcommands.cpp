@@ -28,10 +28,11 @@ Result<model::ItemRef> onlyItem(const QList<model::ItemRef> &found, const QStrin
 {
     if (found.size() == 1)
         return found.first();
-    return failure(u"item.name"_s,
-                   found.isEmpty()
-                       ? tr("'%1' is neither declared nor deployed. Check the name and --target.").arg(name)
-                       : model::ambiguousNameText(found));
+    return failureWith(
+        u"item.name"_s,
+        found.isEmpty() ? tr("'%1' is neither declared nor deployed. Check the name and --target.").arg(name)
+                        : model::ambiguousNameText(found),
+        {found.isEmpty() ? tr("%1 is neither declared nor deployed.").arg(name) : QString(), {}});
 }
 
 bool isOrWasDeployed(const meta::MetaState &meta, const model::ItemRef &item)
@@ -145,7 +146,7 @@ CommandAnswer removeUser(const LoadedTree &tree, const model::ItemRef &user, con
             2, {}, {tr("--keep and --id are for storages and instances. A user's files are always kept.")}};
     const Result<QStringList> files = deleteEntry(tree, user, {});
     if (!files)
-        return refusal(files.error().message);
+        return refusal(files.error());
     return {0,
             {tr("Removed user '%1' in %2.").arg(user.name, files->join(u", "_s)),
              tr("They keep their access until you run `%1`. Their files are kept.")
@@ -162,7 +163,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
         return removeUser(*tree, item, removal);
     Result<QList<model::RemovalRequest>> requests = requestsWithHome(*tree, item, removal);
     if (!requests)
-        return refusal(requests.error().message);
+        return refusal(requests.error());
     const bool isDeployed = !requests->isEmpty();
     const QString undelete = process::mention(Remedies::undelete(item.kind, item.name));
     if (!isDeployed && !tree->configuration->item(item) &&
@@ -173,7 +174,11 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     if (!isDeployed && removal.keep)
         return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout"
                           " applied it, run `%2` first.")
-                           .arg(lifecycle::describeItem(item), process::mention(Remedies::sync())));
+                           .arg(lifecycle::describeItem(item), process::mention(Remedies::sync())),
+                       {tr("The meta-state has no resource to keep for %1. If a colleague applied it, update "
+                           "the meta-state first.")
+                            .arg(item.name),
+                        {Remedies::sync()}});
     // What is decided for the account holds for the sandbox, but not the other way round.
     if (tree->target == Target::Cloud) {
         LoadedTree sandbox = *tree;
@@ -182,10 +187,10 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
             requestsWithHome(sandbox, item, {.keep = removal.keep}).value_or(QList<model::RemovalRequest>());
     }
     if (const Result<void> kept = keepRemovedEntry(*tree, item); !kept)
-        return refusal(kept.error().message);
+        return refusal(kept.error());
     const Result<QStringList> edited = deleteEntry(*tree, item, *requests);
     if (!edited)
-        return refusal(edited.error().message);
+        return refusal(edited.error());
     CommandAnswer answer{
         0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(item), edited->join(u", "_s))}, {}};
     for (const model::RemovalRequest &request : *requests)
@@ -236,7 +241,7 @@ CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &i
     const Result<QList<FileEdit>> edits =
         lifecycle::renameEdits(tree->loaded(), tree->texts, tree->meta, declared->ref(), name);
     if (!edits)
-        return refusal(edits.error().message);
+        return refusal(edits.error());
     const bool isUser = item.kind == "users"_L1;
     if (!isUser && safeName(name) != declared->name &&
         lifecycle::isRecorded(tree->meta, {item.kind, safeName(name)}))

@@ -80,7 +80,7 @@ CommandAnswer renameProject(const TreeOptions &options, const QString &id)
                 return saveFiles(*tree, edited, [] { return Result<void>(); });
             });
     if (!saved)
-        return refusal(saved.error().message);
+        return refusal(saved.error());
     return {
         0,
         {tr("Project '%1' is now '%2'. Roles and states keep their names. The next apply updates the tags.")
@@ -96,7 +96,7 @@ CommandAnswer startNewProject(const TreeOptions &options, const QString &id)
         return *failed;
     const Result<IdChange> change = idChangeOf(*tree, id);
     if (!change)
-        return refusal(change.error().message);
+        return refusal(change.error());
     const config::Configuration &configuration = *tree->configuration;
     if (superSafeName(change->id) == superSafeName(change->former) ||
         configuration.settings.formerIds.contains(change->id))
@@ -136,7 +136,7 @@ CommandAnswer startNewProject(const TreeOptions &options, const QString &id)
         return saveFiles(*tree, files, [&] { return moveAside(project, paths << u"meta-state"_s, folder); });
     });
     if (!done)
-        return refusal(done.error().message);
+        return refusal(done.error());
     QStringList lines{
         tr("This directory is now the project '%1', which has no resources yet. Nothing in AWS was changed.")
             .arg(change->id),

@@ -113,14 +113,17 @@ Result<void> copyImpliedModules(const config::Configuration &configuration, bool
 {
     const QDir project(configuration.root);
     if (project.exists(u"meta-state"_s))
-        return failure(
+        return failureWith(
             u"modules.missing"_s,
             tr("tfmodules/ is missing, but this project has run before. Restore the directory, or use "
                "this version's modules with `%1`.")
-                .arg(process::mention(Remedies::upgradeModules())));
+                .arg(process::mention(Remedies::upgradeModules())),
+            {{}, {Remedies::upgradeModules()}});
     if (isDryRun)
-        return failure(u"modules.missing"_s, tr("A dry run does not create tfmodules/. Create it with `%1`.")
-                                                 .arg(process::mention(Remedies::upgradeModules())));
+        return failureWith(u"modules.missing"_s,
+                           tr("A dry run does not create tfmodules/. Create it with `%1`.")
+                               .arg(process::mention(Remedies::upgradeModules())),
+                           {{}, {Remedies::upgradeModules()}});
     // The directory appears whole or not at all.
     const QTemporaryDir draft(project.filePath(u".tfmodules-XXXXXX"_s));
     const QString copy = draft.filePath(impliedModuleFolder);

@@ -55,7 +55,7 @@ CommandAnswer moveSandboxRecords(const QString &root)
 {
     const Result<RecordStore> store = RecordStore::take(root, Target::Cloud);
     if (!store)
-        return refusal(store.error().message);
+        return refusal(store.error());
     const meta::Read records = store->read();
     if (hasErrors(records.diagnostics))
         return refusal(records.diagnostics.first().message);
@@ -81,7 +81,7 @@ CommandAnswer moveSandboxRecords(const QString &root)
 
     for (const auto &[path, bytes] : copies.asKeyValueRange()) {
         if (const Result<void> written = files::replaceFile(path, bytes, {.mode = 0600}); !written)
-            return refusal(written.error().message);
+            return refusal(written.error());
     }
     for (const QString &path : states) {
         if (!QFile::remove(path))

@@ -115,8 +115,12 @@ Result<void> BackendGuard::acquire()
         const Error error = concealed(taken.error());
         if (error.id != leaseIsHeld && !m_isLeasePromised) {
             m_hasNoLease = true;
-            m_session.console.say(
-                tr("warning: %1 is applied without a lease: %2").arg(m_root.name, error.message));
+            events::Note note = events::makeNote(
+                Notice::NoLease,
+                tr("warning: %1 is applied without a lease: %2").arg(m_root.name, error.message),
+                {.arguments = {{u"cause"_s, error.message}}});
+            note.isResult = true; // it comes after the approval
+            m_session.sendNote(note);
             return {};
         }
         if (error.id != leaseIsHeld || deadline.hasExpired())

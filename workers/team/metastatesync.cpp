@@ -99,10 +99,11 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
     if (position == Position::Unrelated) {
         if (!m_isRequested)
             return {};
-        return failure(u"records.shared"_s,
-                       tr("its state is missing, older than the last apply, or of another lineage. Check "
-                          "the backend settings, and run `%1` for details.")
-                           .arg(process::mention(Remedies::plan())));
+        return failureWith(u"records.shared"_s,
+                           tr("its state is missing, older than the last apply, or of another lineage. Check "
+                              "the backend settings, and run `%1` for details.")
+                               .arg(process::mention(Remedies::plan())),
+                           {{}, {Remedies::plan()}});
     }
     if (position == Position::RolledBack && !m_isRequested) {
         blocks.append(tr("The backend of '%1' has an older copy of meta-state than this checkout: it was "
@@ -199,7 +200,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
             return prepareTarget(options.root, options.target, *tree, false);
         });
     if (!target)
-        return refusal(target.error().message);
+        return refusal(target.error());
     if (hasBackendErrors(*tree, target->environment))
         return refusal(tr("The backend settings have errors. Run `%1` to see them.")
                            .arg(process::mention(Remedies::validate())));
@@ -212,7 +213,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
 
     const Result<RecordStore> store = RecordStore::take(options.root, options.target);
     if (!store)
-        return refusal(store.error().message);
+        return refusal(store.error());
     const meta::Read records = store->read(tree->configuration);
     if (hasErrors(records.diagnostics))
         return refusal(records.diagnostics.first().message);
@@ -221,7 +222,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     if (const Result<void> written =
             dryRun ? Result<void>() : update.write(std::bind_front(writeAll, std::cref(*store)));
         !written)
-        return refusal(written.error().message);
+        return refusal(written.error());
 
     CommandAnswer answer{update.problems.isEmpty() ? 0 : 1, update.reports, {}};
     for (const QString &problem : std::as_const(update.problems))
