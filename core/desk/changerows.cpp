@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <array>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -133,7 +134,7 @@ void ChangeRows::collect(const events::Forecast &forecast)
     });
     const qsizetype listed = m_order.size();
     for (const events::PendingItem &one : forecast.drift)
-        subjectOf(one.ref()) = {.pending = one, .keyChangedInAws = u"machine_type"_s};
+        subjectOf(one.ref()) = {.pending = one};
     const bool isAccount = m_review.kind == events::RunKind::Bootstrap;
     for (ItemChanges one : std::as_const(m_review.items)) {
         const bool isPlanned = std::ranges::contains(m_review.gates, one.root, &events::Gate::root);
@@ -182,25 +183,26 @@ ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) 
 {
     const std::optional<ItemChanges> &planned = subject.planned;
     const events::PendingItem pending = planned ? asPlanned(subject.pending, *planned) : subject.pending;
-    const bool isOnlyRecorded =
-        !subject.keyChangedInAws.isEmpty() && !pending.setting(subject.keyChangedInAws);
-    ChangeRow row{.item = item,
-                  .title = ReviewText::item(item, m_review.isSingleFile),
-                  .verb = planned && pending.name.isEmpty() ? verbOfAction(planned->action)
-                                                            : RowText::verbOf(pending),
-                  .lines = RowText::lines(pending, m_mountedOn.value(item.name)),
-                  .cost = {.monthly = pending.monthly,
-                           .addsUsage = pending.addsUsage,
-                           .hasUnknown = pending.hasUnknownPrice},
-                  .isApplicable = planned || isOnlyRecorded || review::isApplicable(pending)};
+
+    ChangeRow row{
+        .item = item,
+        .title = ReviewText::item(item, m_review.isSingleFile),
+        .verb = planned && pending.name.isEmpty() ? verbOfAction(planned->action) : RowText::verbOf(pending),
+        .lines = RowText::lines(pending, m_mountedOn.value(item.name)),
+        .cost = {.monthly = pending.monthly,
+                 .addsUsage = pending.addsUsage,
+                 .hasUnknown = pending.hasUnknownPrice},
+        .isApplicable = planned || !pending.changedInAws.isEmpty() || review::isApplicable(pending)};
     if (pending.action == events::PendingItem::Action::Create)
         row.description = ChangeText::creationPhrases(pending).join(u", "_s);
     if (row.lines.removeIf([this](const ChangeLine &line) { return m_commonTags.contains(line.text); }) > 0)
         row.description = tr("tags, as listed below");
-    if (isOnlyRecorded)
-        row.lines.append({tr("AWS has the new `%1` already.").arg(subject.keyChangedInAws)});
-    if (const SettingChange *change = pending.setting(subject.keyChangedInAws))
-        addChangeFromAws(row, *change);
+    for (const QString &key : pending.changedInAws) {
+        if (const SettingChange *change = pending.setting(key))
+            addChangeFromAws(row, *change);
+        else if (pending.action == events::PendingItem::Action::Update)
+            row.lines.append({tr("AWS has the new `%1` already.").arg(key)});
+    }
     if (planned && (!m_review.loading || planned->applied)) {
         row.cost = planned->cost;
         addUnlisted(row, subject);
@@ -211,15 +213,27 @@ ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) 
 
 void ChangeRows::addChangeFromAws(ChangeRow &row, const SettingChange &change)
 {
-    if (change.before == hiddenValue || change.before == unsetValue)
+    const bool isTag = change.key.startsWith("tags."_L1);
+    // In the YAML, a brace could begin a template. A quote marks the text "none".
+    static const QRegularExpression special(uR"([{"]|ENC\[)"_s);
+    const bool canKeep =
+        change.before != hiddenValue && change.before != unsetValue && !change.before.contains(special);
+    if (isTag || !canKeep)
+        row.lines.append({(canKeep ? tr("Someone changed %1 in AWS. To keep it, add it to `tags`.")
+                                   : tr("Someone changed %1 in AWS."))
+                              .arg(change.key)});
+    else
+        row.lines.append(
+            {tr("Someone changed that in AWS. To keep it, write `%1: %2`.").arg(change.key, change.before)});
+    if (!canKeep)
         return;
-    row.lines.append(
-        {tr("Someone changed that in AWS. To keep it, write `%1: %2`.").arg(change.key, change.before)});
-    row.remedies.append({{Remedy::Kind::EditItem, {}, tr("Keep %1: %2").arg(change.key, change.before)},
-                         row.item,
-                         {},
-                         {change.key},
-                         change.before});
+
+    row.remedies.append(
+        {{Remedy::Kind::EditItem, {}, tr("Keep %1: %2").arg(change.key, change.before)},
+         row.item,
+         {},
+         isTag ? QStringList{u"tags"_s, change.key.section(u'.', 1)} : QStringList{change.key},
+         change.before});
 }
 
 QStringList ChangeRows::partLines(const ResourceChange &change)
@@ -327,7 +341,7 @@ ChangeRow::State ChangeRows::stateOf(const ChangeRow &row, const Subject &subjec
     // Only the comparison after the apply knows what has happened inside an instance.
     const bool hasCompared = m_review.remaining || hasSucceeded;
     if (planned ? isFinished && (hasCompared || (planned->applied && row.item.kind != "instances"_L1))
-                : hasCompared && (hasSucceeded || subject.keyChangedInAws.isEmpty()) &&
+                : hasCompared && (hasSucceeded || subject.pending.changedInAws.isEmpty()) &&
                       m_review.status != Status::Cancelled)
         return Done;
     if (status > Status::Applying && status != Status::Planned)

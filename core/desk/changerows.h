@@ -24,7 +24,6 @@ private:
     {
         events::PendingItem pending = {};        ///< without a name if only a plan has the item
         std::optional<ItemChanges> planned = {}; ///< in all passes together
-        QString keyChangedInAws = {};
     };
 
     explicit ChangeRows(Review &review) : m_review(review) {}

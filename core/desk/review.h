@@ -64,7 +64,7 @@ struct Remedy : gate::Remedy
     model::ItemRef item = {};
     QString storage = {};        ///< the storage to unmount from `item`
     QStringList attributes = {}; ///< those that force the replacement which an edit would avoid
-    QString value = {};          ///< if set, the edit writes it under the first of `attributes`
+    QString value = {};          ///< if set, the edit writes it there; a tag has two `attributes`
     friend bool operator==(const Remedy &, const Remedy &) = default;
 };
 

@@ -201,12 +201,12 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
             always("action", &T::action), ifSet("type", &T::type), ifSet("formerName", &T::formerName),
             ifSet("settings", &T::settings), ifSet("attached", &T::attached), ifSet("detached", &T::detached),
             ifSet("updates", &T::updates), ifSet("restated", &T::restated),
-            ifSet("joinsGroups", &T::joinsGroups), ifSet("access", &T::access),
-            ifSet("keepsSnapshot", &T::keepsSnapshot), ifSet("startsEmpty", &T::startsEmpty),
-            ifSet("obstacle", &T::obstacle), always("power", &T::power),
-            ifSet("updatesAtBoot", &T::updatesAtBoot), always("monthly", &T::monthly),
-            ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice),
-            ifSet("advice", &T::advice));
+            ifSet("changedInAws", &T::changedInAws), ifSet("joinsGroups", &T::joinsGroups),
+            ifSet("access", &T::access), ifSet("keepsSnapshot", &T::keepsSnapshot),
+            ifSet("startsEmpty", &T::startsEmpty), ifSet("obstacle", &T::obstacle),
+            always("power", &T::power), ifSet("updatesAtBoot", &T::updatesAtBoot),
+            always("monthly", &T::monthly), ifSet("addsUsage", &T::addsUsage),
+            ifSet("unknownPrice", &T::hasUnknownPrice), ifSet("advice", &T::advice));
 CSIS_FIELDS(Forecast, always("items", &T::items), ifSet("drift", &T::drift));
 CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),

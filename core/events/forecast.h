@@ -37,9 +37,10 @@ struct PendingItem
     double monthly = 0; ///< the difference in US dollars
     bool addsUsage = false;
     bool hasUnknownPrice = false;
-    Advice advice = {};        ///< for `obstacle`
-    QStringList restated = {}; ///< those of `updates` that only repeat one of `settings`
-    bool joinsGroups = false;  ///< those of the file systems in `attached`, and no other security group
+    Advice advice = {};            ///< for `obstacle`
+    QStringList restated = {};     ///< those of `updates` that only repeat one of `settings`
+    bool joinsGroups = false;      ///< those of the file systems in `attached`, and no other security group
+    QStringList changedInAws = {}; ///< keys; only in Forecast::drift
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }
@@ -56,7 +57,7 @@ struct PendingItem
 struct Forecast
 {
     QList<PendingItem> items;
-    /// The instances whose type was changed in AWS, compared with that type instead of the applied one.
+    /// The items whose type or tags were changed in AWS, compared with those instead of the applied ones.
     QList<PendingItem> drift = {};
 };
 

@@ -230,8 +230,8 @@ private:
         const SettingsDrift found = compareWithApplied(meta::Resources(m_meta).find(item.kind, item.name), *builder, *runtime, settings, tags);
         for (const QString &difference : found.differences)
             add(item.kind.chopped(1), item.name, changed, difference);
-        if (!found.differences.isEmpty() && settings.contains(u"machine_type"_s))
-            m_report.machineTypes.insert(item.name, settings.value(u"machine_type"_s));
+        if (!found.differences.isEmpty())
+            m_report.valuesInAws.insert(item, found.actual);
         if (!found.skipped.isEmpty())
             m_report.notCompared.append(u"%1 of %2"_s.arg(found.skipped.join(u", "_s), item.name));
     }

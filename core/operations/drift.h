@@ -4,6 +4,7 @@
 
 #include "core/operations/pinning.h"
 #include "core/operations/reality.h"
+#include "core/operations/settingsdrift.h"
 
 #include <QJsonObject>
 
@@ -29,8 +30,8 @@ struct StateReport {
     QStringList unavailable; ///< what could not be asked, and why
     QStringList notes;       ///< what is so on purpose: a machine that is switched off
     QStringList notCompared; ///< what is managed, and only a plan compares
-    QMap<QString, QString> machineTypes = {}; ///< as AWS has them, of the instances that have drifted
-    bool hasNoAnswer = false;                 ///< every request failed
+    QMap<model::ItemRef, ValuesInAws> valuesInAws = {};
+    bool hasNoAnswer = false; ///< every request failed
     CommandHints hints = {};
 
     bool isHard() const;

@@ -41,9 +41,13 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
             drift.skipped.append(what);
         else if (actual != applied)
             drift.differences.append(u"%1 is '%2' in AWS, but '%3' was applied"_s.arg(what, actual, applied));
+        return !drift.skipped.contains(what) && actual != applied;
     };
-    for (const auto &[key, applied] : checked.asKeyValueRange())
-        compare(key, settings.contains(key) ? applied : QString(), settings.value(key));
+    for (const auto &[key, applied] : checked.asKeyValueRange()) {
+        if (compare(key, settings.contains(key) ? applied : QString(), settings.value(key)) &&
+            key == "machine_type"_L1)
+            drift.actual.machineType = settings.value(key);
+    }
     if (record.unconfirmed.contains("tags"_L1)) {
         drift.skipped.append(u"the tags"_s);
         return drift;
@@ -51,16 +55,21 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
     for (const auto &[key, applied] : record.tags.asKeyValueRange()) {
         if (aws::isUnmanagedTag(runtime, key))
             continue;
-        if (tags.contains(key))
-            compare(u"tag "_s + key, applied, tags.value(key));
-        else
+        if (!tags.contains(key)) {
             drift.differences.append(u"tag %1 was removed"_s.arg(key));
+            drift.actual.tags.insert(key, std::nullopt);
+        } else if (compare(u"tag "_s + key, applied, tags.value(key))) {
+            drift.actual.tags.insert(key, tags.value(key));
+        }
     }
     for (const QString &key : tags.keys()) {
-        if (!record.tags.contains(key) && !aws::isUnmanagedTag(runtime, key))
-            drift.differences.append(
-                u"tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`"_s
-                    .arg(key));
+        if (record.tags.contains(key) || aws::isUnmanagedTag(runtime, key))
+            continue;
+        drift.actual.tags.insert(key, tags.value(key));
+
+        drift.differences.append(
+            u"tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`"_s.arg(
+                key));
     }
     return drift;
 }

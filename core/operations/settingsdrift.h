@@ -8,10 +8,18 @@
 
 namespace csis::operations {
 
+/// What differs from the last apply. A tag that was removed has no value.
+struct ValuesInAws
+{
+    QString machineType;
+    QMap<QString, std::optional<QString>> tags;
+};
+
 struct SettingsDrift
 {
     QStringList differences;
     QStringList skipped; ///< what was encrypted, unreadable or never recorded
+    ValuesInAws actual = {};
 };
 
 /// Compares a resource's settings and tags in AWS with those of the last apply. An edit that is not applied

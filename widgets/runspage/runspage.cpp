@@ -513,7 +513,11 @@ void RunsPage::editItem(const desk::Remedy &remedy)
     }
     if (const rules::VerdictPtr verdict = m_workspace->validated(); verdict && !remedy.value.isEmpty()) {
         config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
-        edit.setYaml(edit.entry(remedy.item) / remedy.attributes.first(), remedy.value);
+        const config::Place key = edit.entry(remedy.item) / remedy.attributes.first();
+        if (remedy.attributes.size() > 1)
+            edit.set(key / remedy.attributes.last(), remedy.value, yaml::Writing::Text);
+        else
+            edit.setYaml(key, remedy.value);
         const auto madeFor = [verdict](const QString &file) { return verdict->tree.files.value(file); };
         if (const auto edits = edit.edits(); edits && m_workspace->applyEdits(*edits, remedy.title, madeFor))
             return;

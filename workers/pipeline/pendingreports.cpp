@@ -25,18 +25,37 @@ review::PendingChanges pendingIn(const RunContext &context, const LaunchScripts 
                                   {&options, context.isStopped, scripts.byId});
 }
 
+// Returns the keys. Only a plan knows the right value of a tag that the YAML does not declare.
+QStringList takeValues(meta::ResourceRecord &record, const operations::ValuesInAws &values)
+{
+    QStringList keys;
+    if (!values.machineType.isEmpty()) {
+        keys.append(u"machine_type"_s);
+        record.settings.insert(keys.last(), values.machineType);
+    }
+    for (const auto &[tag, value] : values.tags.asKeyValueRange()) {
+        if (tag.startsWith("csis_"_L1) || tag == "Name"_L1 || record.moduleTags.contains(tag) ||
+            value == QString())
+            continue;
+        keys.append(u"tags."_s + tag);
+        record.tags.remove(tag);
+        if (value)
+            record.tags.insert(tag, *value);
+    }
+    return keys;
+}
+
 // The instances are planned last, which can be after the approval and after their volumes have changed.
 QList<events::PendingItem> driftForecast(const RunContext &context)
 {
     meta::Resources resources(context.tree.meta);
-    QSet<model::ItemRef> drifted;
-    for (const auto &[name, type] : context.typesInAws.asKeyValueRange()) {
-        meta::ResourceRecord record = resources.find(aws::instancesKind, name);
-        if (record.settings.value(u"machine_type"_s, type) == type)
-            continue;
-        record.settings.insert(u"machine_type"_s, type);
-        resources.set(aws::instancesKind, name, record);
-        drifted.insert({aws::instancesKind, name});
+    QHash<model::ItemRef, QStringList> drifted;
+    for (const auto &[item, values] : context.valuesInAws.asKeyValueRange()) {
+        meta::ResourceRecord record = resources.find(item.kind, item.name);
+        if (const QStringList keys = takeValues(record, values); !keys.isEmpty()) {
+            resources.set(item.kind, item.name, record);
+            drifted.insert(item, keys);
+        }
     }
     if (drifted.isEmpty())
         return {};
@@ -46,10 +65,14 @@ QList<events::PendingItem> driftForecast(const RunContext &context)
     review::PendingChanges pending =
         review::pendingChanges(*context.emitted, actual, {&options, context.isStopped});
     pending.items.removeIf([&](const review::Pending &item) { return !drifted.contains(item.ref()); });
-    // If the YAML has taken the type over, nothing is left of that change.
+    // If the YAML has taken the value over, nothing is left of that change.
     for (const events::PendingItem &listed : context.forecast.items) {
         if (drifted.contains(listed.ref()) && !pending.find(listed.ref()))
             pending.items.append(review::Pending{{listed.root, listed.kind, listed.name}});
+    }
+    for (review::Pending &item : pending.items) {
+        for (const QString &key : drifted.value(item.ref()))
+            item.changedInAws.append(context.conceal(key));
     }
     return review::forecastOf(pending, *context.emitted, actual, context.plannedRoots, cloud::cachedPrices())
         .items;
@@ -72,9 +95,11 @@ void sendForecast(RunContext &context)
     for (const QString &root : std::as_const(context.plannedRoots))
         context.forecastDigests.insert(root, forecastDigest(context, root));
     context.forecast.drift = driftForecast(context);
-    for (events::PendingItem &item : context.forecast.items) {
-        if (review::RowText::verbOf(item) == review::Verb::RollBack)
-            addSnapshotTime(item, context.tree);
+    for (QList<events::PendingItem> *items : {&context.forecast.items, &context.forecast.drift}) {
+        for (events::PendingItem &item : *items) {
+            if (review::RowText::verbOf(item) == review::Verb::RollBack)
+                addSnapshotTime(item, context.tree);
+        }
     }
     context.events.send(context.forecast);
 }

@@ -232,7 +232,7 @@ void ProjectRun::queryState()
         m_run.console.say(tr("state query: %1").arg(report.error().message));
         return;
     }
-    m_run.typesInAws = report->machineTypes;
+    m_run.valuesInAws = report->valuesInAws;
     const QJsonObject counts = report->counts();
     for (auto one = counts.begin(); one != counts.end(); ++one)
         m_run.summary.state.insert(one.key(), one->toInt());

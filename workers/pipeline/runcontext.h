@@ -4,6 +4,7 @@
 
 #include "core/lifecycle/intent.h"
 #include "core/live/readiness.h"
+#include "core/operations/settingsdrift.h"
 #include "core/review/forecaster.h"
 #include "workers/cloud/awsclient.h"
 #include "workers/pipeline/request.h"
@@ -52,8 +53,8 @@ struct RunContext : RunSession
     review::ApplyProgress progress;
     std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
     QList<live::Shortfall> shortfalls;                          ///< those that block the run
-    QMap<QString, QString> typesInAws;                          ///< of the instances that have drifted
-    QMap<model::ItemRef, aws::Leftover> leftovers;              ///< those that it takes over
+    QMap<model::ItemRef, operations::ValuesInAws> valuesInAws;
+    QMap<model::ItemRef, aws::Leftover> leftovers; ///< those that it takes over
     bool followsKilledApply = false;
     bool hasRevoked = false;
     bool isBehind = false; ///< that is why the run was blocked; then no tracked file is changed, so that the
