@@ -36,7 +36,9 @@ bool isDeclared(const Scope &scope, const InstanceView &instance, const QString 
     if (part.startsWith(schedulePrefix))
         return instance.schedule &&
                !(key == "start"_L1 ? instance.schedule->start : instance.schedule->stop).isEmpty();
-    return key.toInt() < accountParameterCount(scope, instance) &&
+    // A declaration is never empty, so it need not be written to know of its first part.
+    return (key == u'0' ? instance.fetchesAccounts()
+                        : key.toInt() < accountParameterCount(scope, instance)) &&
            (id.isEmpty() || secrets::isMarker(instance.profile) ||
             id.section(u'/', 2, 2) == instance.profile);
 }

@@ -120,9 +120,9 @@ bool Approval::cover(const events::Ask &question, const Review &now)
     if (m_shown.approvable.contains(root))
         return m_shown.approvable[root] == question.digest;
 
+    const QStringList warnings = m_shown.warnings();
     return m_shown.expected && !now.loading && std::ranges::contains(now.gates, root, &events::Gate::root) &&
-           std::ranges::all_of(now.warnings(),
-                               [this](const QString &one) { return m_shown.warnings().contains(one); }) &&
+           std::ranges::all_of(now.warnings(), [&](const QString &one) { return warnings.contains(one); }) &&
            std::ranges::all_of(items, std::bind_front(isExpected, *m_shown.expected));
 }
 

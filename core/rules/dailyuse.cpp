@@ -4,6 +4,7 @@
 #include "core/aws/efsoptions.h"
 #include "core/aws/instanceroot.h"
 #include "core/base/remedies.h"
+#include "core/config/runtimes.h"
 #include "core/cost/instancetypes.h"
 #include "core/meta/resources.h"
 #include "core/model/distributions.h"
@@ -51,8 +52,14 @@ QString upkeepKeyOf(const model::InstanceOptions &instance)
 
 void checkLiveUpdates(const Subject &subject, Findings &findings)
 {
+    const bool areAllLive = subject.configuration.settings.config.liveUpdates &&
+                            std::ranges::none_of(config::awsRuntimes(subject.configuration),
+                                                 &QString::isEmpty, &model::AwsRuntime::sessionMechanism);
     forEachView(
-        subject, [](const model::Instance &instance) { return !upkeepKeyOf(instance).isEmpty(); },
+        subject,
+        [&](const model::Instance &instance) {
+            return (instance.ephemeral || !areAllLive) && !upkeepKeyOf(instance).isEmpty();
+        },
         [&](const aws::InstanceView &view, const model::AwsRuntime &) {
             if (!view.isLive)
                 findings.add(

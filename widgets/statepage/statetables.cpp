@@ -33,10 +33,16 @@ QString recordText(const yaml::Record &record)
 // Run IDs begin with their start time. Anything that is not a time is returned unchanged.
 QString dateText(const QString &recorded)
 {
-    QDateTime time = QDateTime::fromString(recorded.left(19), u"yyyy_MM_dd't'HH_mm_ss"_s);
-    if (!time.isValid())
-        time = QDateTime::fromString(recorded, Qt::ISODate);
-    return time.isValid() ? QLocale().toString(time.toLocalTime(), u"d MMM yyyy, HH:mm"_s) : recorded;
+    const QLocale locale;
+    const auto text = [&](QDate day, QTime time) -> QString { return locale.toString(day, u"d MMM yyyy, "_s) + locale.toString(time, u"HH:mm"_s); };
+    // A run's ID is in local time already. Parsing it with a format would look up the time zone many times.
+    if (recorded.size() >= 19 && recorded.at(10) == u't') {
+        const QDate day = QDate::fromString(recorded.first(10).replace(u'_', u'-'), Qt::ISODate);
+        if (const QTime time = QTime::fromString(recorded.sliced(11, 8).replace(u'_', u':'), Qt::ISODate); day.isValid() && time.isValid())
+            return text(day, time);
+    }
+    const QDateTime time = QDateTime::fromString(recorded, Qt::ISODate).toLocalTime();
+    return time.isValid() ? text(time.date(), time.time()) : recorded;
 }
 
 QString joined(const yaml::Record &list)
