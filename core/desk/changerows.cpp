@@ -31,6 +31,7 @@ void mergePass(ItemChanges &whole, const ItemChanges &pass)
     whole.findings += pass.findings;
     whole.applied &= pass.applied;
     whole.blocked |= pass.blocked;
+    whole.isAdopted |= pass.isAdopted;
     whole.destroysData |= pass.destroysData;
 }
 
@@ -304,9 +305,11 @@ void ChangeRows::addUnlisted(ChangeRow &row, const Subject &subject) const
     std::ranges::for_each(effectLines(m_review, row.item), add);
     if (planned.isAdopted)
         add({tr("What already exists in AWS is adopted.")});
-    for (const events::Change &change :
-         planned.action == ReviewAction::Replace ? QList<events::Change>() : planned.findings) {
+    for (const events::Change &change : planned.findings) {
         for (const gate::Loss &loss : change.losses) {
+            // The row of a replacement already says what it loses.
+            if (planned.action == ReviewAction::Replace && loss.lossClass == gate::LossClass::Loss)
+                continue;
             if (loss.lossClass >= gate::LossClass::Exposure && loss.rule != "import"_L1 &&
                 loss.rule != "forget"_L1 && !isImpliedExposure(loss.rule, subject.pending))
                 add({GateText::consequence(loss), loss.lossClass == gate::LossClass::Loss
