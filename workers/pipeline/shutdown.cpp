@@ -75,8 +75,9 @@ Result<void> Shutdown::run()
     }
     for (QString &problem : remains.problems)
         problem = conceal(problem);
-    return status.transform_error(
-        [this](const Error &error) { return Error{error.id, conceal(error.message)}; });
+    return status.transform_error([this](const Error &error) {
+        return Error{error.id, conceal(error.message), {}, {conceal(error.advice.sentence)}};
+    });
 }
 
 void Shutdown::stop()

@@ -76,6 +76,9 @@ public:
             complain(result.error().message);
         const std::optional<runs::Remains> &remains = shutdown.remains();
         const int code = result && (!remains || remains->problems.isEmpty()) ? 0 : 1;
+        // Studio follows the events, which have so far told only of the instances and storages.
+        if (code != 0 && remains && process::hints().isForStudio)
+            console.events.send(failureAfterRun(result, *remains));
         QStringList lines = remains ? describe(*remains) : QStringList();
         QStringList again{u"destroy"_s};
         if (m_request.keepsBootstrap || m_request.deletesState)
@@ -96,6 +99,17 @@ public:
     }
 
 private:
+    static events::RunFinished failureAfterRun(const Result<void> &result, const runs::Remains &remains)
+    {
+        if (!result)
+            return {.exit = 1,
+                    .reason = result.error().message,
+                    .advice = {result.error().advice.sentence, {Remedies::deleteEverything()}}};
+        return {.exit = 1,
+                .reason = tr("The project is shut down.") + u' ' +
+                          tr("It is unknown whether more remains: %1").arg(remains.problems.join(u'\n'))};
+    }
+
     static QStringList describe(const runs::Remains &remains)
     {
         QStringList lines;
