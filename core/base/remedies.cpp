@@ -82,6 +82,11 @@ Remedy Remedies::rolePolicies()
                    Remedy::command(tr("Show the policies of the roles"), {u"iam-policy"_s, u"--roles"_s}));
 }
 
+Remedy Remedies::getChanges()
+{
+    return forTask(task::getChanges, Remedy::command(tr("Get changes"), {}));
+}
+
 Remedy Remedies::sync()
 {
     return forTask(task::sync, Remedy::command(tr("Update meta-state"), {u"state"_s, u"sync"_s}));

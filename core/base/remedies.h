@@ -37,6 +37,7 @@ inline constexpr QLatin1StringView undoPreparation{"undo-preparation"};
 inline constexpr QLatin1StringView restoreSnapshot{"restore-snapshot"};
 inline constexpr QLatin1StringView deleteSnapshots{"delete-snapshots"};
 inline constexpr QLatin1StringView chooseInState{"choose-in-state"};
+inline constexpr QLatin1StringView getChanges{"get-changes"};
 inline constexpr QLatin1StringView show{"show"}; ///< it changes nothing, and its output is the point
 } // namespace task
 
@@ -58,6 +59,8 @@ public:
     static Remedy prepareAccount();
     static Remedy rolePolicies();
     static Remedy sync();
+    /// Only Studio offers it, so it has no command.
+    static Remedy getChanges();
     static Remedy upgradeModules();
     static Remedy startSandbox();
     static Remedy resetSandbox();

@@ -84,6 +84,22 @@ QList<FailureCause::ResourceError> FailureCause::errorsIn(const QString &output)
     return errors;
 }
 
+QStringList FailureCause::summariesIn(const QString &output)
+{
+    // The location is an indented paragraph between an error's first line and its details.
+    static const QRegularExpression location(uR"((?m)^ {2,}(?:with \S+,|on \S+ line \d+).*(?:\n *\S.*)*)"_s);
+    static const QRegularExpression start(u"(?m)^ ?Error: "_s);
+    static const QRegularExpression paragraph(uR"(\n\s*\n)"_s);
+    QStringList summaries;
+    for (const QString &error : QString(output).remove(location).split(start).mid(1)) {
+        for (const QString &text : error.split(paragraph).mid(0, 2))
+            summaries.append(causeAndNextStep(text.simplified(), {}));
+    }
+    summaries.removeAll(QString());
+    summaries.removeDuplicates();
+    return summaries;
+}
+
 QList<RunBlock> FailureCause::explain(const RunBlock &failure, const QString &errorOutput,
                                       const GateReview &names, const CommandHints &hints)
 {

@@ -26,6 +26,8 @@ public:
     };
 
     static QList<ResourceError> errorsIn(const QString &output);
+    /// What OpenTofu's errors say, without their addresses and source lines.
+    static QStringList summariesIn(const QString &output);
     /// The block of a failed step, once for each instance or storage whose resource `errorOutput` names.
     static QList<RunBlock> explain(const RunBlock &failure, const QString &errorOutput,
                                    const GateReview &names, const CommandHints &hints = {});

@@ -186,6 +186,8 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
             shown.sentences.append(GateText::cause(block,
                                                    change == gate.changes.end() ? events::Change() : *change,
                                                    itemAt(block.address, gate.root)));
+        else if (m_kind == events::RunKind::Bootstrap)
+            shown.sentences.append(block.sentence.isEmpty() ? block.message : block.sentence);
         for (const gate::Remedy &one : block.remedies) {
             Remedy remedy = remedyFor(one, block, item);
             if (one.kind == gate::Remedy::Kind::EditItem && change != gate.changes.end())

@@ -3,6 +3,7 @@
 #include "core/desk/reviewbuilder.h"
 
 #include "core/base/plainmessage.h"
+#include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
 #include "core/desk/changerows.h"
 #include "core/desk/changesummary.h"
@@ -97,6 +98,8 @@ void ReviewBuilder::take(const events::Blocked &blocked)
     RunBlock &block = m_blocks.emplace_back(tr("This run needs a decision"), QStringList{blocked.message});
     block.rules = {blocked.reason};
     block.sentences = {blocked.sentence.isEmpty() ? blocked.message : blocked.sentence};
+    if (m_hints.isForStudio && (blocked.reason == "behind"_L1 || blocked.reason == "revoked"_L1))
+        block.remedies.append({Remedies::getChanges()});
     for (const gate::Remedy &remedy : blocked.remedies)
         block.remedies.append({remedy});
 }
@@ -138,6 +141,8 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     }
     if (!finished.advice.isEmpty())
         addAdvice(block, {}, finished.advice);
+    if (block.sentences.isEmpty() && m_started.kind == events::RunKind::Project)
+        block.sentences = FailureCause::summariesIn(withoutColours(output));
     block.step = step.id;
     if (m_started.kind == events::RunKind::Project || m_started.kind == events::RunKind::Bootstrap)
         block.heading = failureHeading(step);

@@ -85,17 +85,17 @@ inline constexpr LossRule lossRules[] = {
     {"aws_security_group_rule", "ingress", exposure, "cidr_blocks", Test::Gains, "", QT_TRANSLATE_NOOP("csis::gate", "it would allow traffic for more addresses"), true},
 
     // any type: what the provider names alike everywhere
-    {"*", "force-destroy", loss, "force_destroy", Test::TurnsOn, "", "destroying it would delete its contents"},
-    {"*", "deletion-protection", loss, "deletion_protection", Test::TurnsOff, "", "deletion protection would be disabled"},
-    {"*", "deletion-protection", loss, "deletion_protection_enabled", Test::TurnsOff, "", "deletion protection would be disabled"},
-    {"*", "skip-final-snapshot", loss, "skip_final_snapshot", Test::TurnsOn, "", "no snapshot would be taken before it is deleted"},
-    {"*", "retention", loss, "retention_in_days", Test::Shorter, "", "its data would be deleted sooner"},
-    {"*", "backup-retention", loss, "backup_retention_period", Test::Shrinks, "", "its backups would be deleted sooner"},
-    {"*", "deletion-window", loss, "deletion_window_in_days", Test::Shrinks, "", "its deletion could be undone for a shorter time"},
-    {"*", "encryption", exposure, "encrypted", Test::TurnsOff, "", "its data would not be encrypted"},
-    {"*", "encryption", exposure, "storage_encrypted", Test::TurnsOff, "", "its data would not be encrypted"},
-    {"*", "public-access", exposure, "publicly_accessible", Test::TurnsOn, "", "everyone could reach it"},
-    {"*", "public-access", exposure, "map_public_ip_on_launch", Test::TurnsOn, "", "new instances in it would get public addresses"},
+    {"*", "force-destroy", loss, "force_destroy", Test::TurnsOn, "", QT_TRANSLATE_NOOP("csis::gate", "destroying it would delete its contents")},
+    {"*", "deletion-protection", loss, "deletion_protection", Test::TurnsOff, "", QT_TRANSLATE_NOOP("csis::gate", "deletion protection would be disabled")},
+    {"*", "deletion-protection", loss, "deletion_protection_enabled", Test::TurnsOff, "", QT_TRANSLATE_NOOP("csis::gate", "deletion protection would be disabled")},
+    {"*", "skip-final-snapshot", loss, "skip_final_snapshot", Test::TurnsOn, "", QT_TRANSLATE_NOOP("csis::gate", "no snapshot would be taken before it is deleted")},
+    {"*", "retention", loss, "retention_in_days", Test::Shorter, "", QT_TRANSLATE_NOOP("csis::gate", "its data would be deleted sooner")},
+    {"*", "backup-retention", loss, "backup_retention_period", Test::Shrinks, "", QT_TRANSLATE_NOOP("csis::gate", "its backups would be deleted sooner")},
+    {"*", "deletion-window", loss, "deletion_window_in_days", Test::Shrinks, "", QT_TRANSLATE_NOOP("csis::gate", "its deletion could be undone for a shorter time")},
+    {"*", "encryption", exposure, "encrypted", Test::TurnsOff, "", QT_TRANSLATE_NOOP("csis::gate", "its data would not be encrypted")},
+    {"*", "encryption", exposure, "storage_encrypted", Test::TurnsOff, "", QT_TRANSLATE_NOOP("csis::gate", "its data would not be encrypted")},
+    {"*", "public-access", exposure, "publicly_accessible", Test::TurnsOn, "", QT_TRANSLATE_NOOP("csis::gate", "everyone could reach it")},
+    {"*", "public-access", exposure, "map_public_ip_on_launch", Test::TurnsOn, "", QT_TRANSLATE_NOOP("csis::gate", "new instances in it would get public addresses")},
 };
 
 } // namespace csis::gate

@@ -127,6 +127,13 @@ public:
     }
 
 private:
+    QString shownAddress(const QString &address) const
+    {
+        if (!m_configuration.hints.isForStudio)
+            return address;
+        return address.startsWith("module."_L1) ? address.section(u'_', 1) : tr("a shared resource");
+    }
+
     QString describe(const QString &address, const SharedRecords::Change &change) const
     {
         const QHash<QString, QString> sentences{{u"applied"_s, tr("%1 was applied")},
@@ -138,7 +145,7 @@ private:
                                                 {u"protected"_s, tr("%1 was protected")},
                                                 {u"unprotected"_s, tr("%1 is no longer protected")}};
         const auto named = [this](const QString &name) { return u"%1 '%2'"_s.arg(m_kind.chopped(1), name); };
-        const QString subject = change.name.isEmpty() ? address : named(change.name);
+        const QString subject = change.name.isEmpty() ? shownAddress(address) : named(change.name);
         const QString sentence = change.from.isEmpty()
                                      ? sentences.value(change.what, tr("%1 was changed")).arg(subject)
                                      : tr("%1 was renamed to '%2'").arg(named(change.from), change.name);
@@ -191,7 +198,7 @@ private:
         for (const QString &address : addresses) {
             texts.insert(address, m_records ? tr("%1 was changed by an apply that is still running, was "
                                                  "interrupted, or did not record its result")
-                                                  .arg(address)
+                                                  .arg(shownAddress(address))
                                             : tr("the state changed from serial %1 to %2 without a record of "
                                                  "what was applied")
                                                   .arg(m_applied.serial)

@@ -193,6 +193,11 @@ private:
                      "empty copy. Change it back. To move it, apply it with `on_remove: retain`, remove the "
                      "entry and apply, then declare it under '%3'.")
                       .arg(describeItems({item}), record.root, builder));
+            if (m_configuration.defaultsVersion > 0)
+                m_review.blocks.last().sentence =
+                    tr("%1 cannot change its `type`, because it would be created again empty. Undo the edit, "
+                       "or declare a new storage and copy the data.")
+                        .arg(item.name);
         }
         checkNameReuse(item, record);
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/drifttext.h"
 
+#include "core/base/remedies.h"
 #include "core/rules/missingitem.h"
 
 using namespace Qt::StringLiterals;
@@ -41,6 +42,10 @@ QStringList DriftText::whole(const StateReport &report)
     }
     if (lines.isEmpty())
         lines.append(tr("The check found no drift."));
+    // State shows what the notes say.
+    if (report.hints.isForStudio)
+        return {withoutCodeMarks(lines.join(u'\n')), tr("Only a review compares the rest, such as security "
+                                                        "groups, schedules, policies and encrypted values.")};
     for (const QString &note : report.notes)
         lines.append(tr("Note: %1").arg(note));
     if (!report.notCompared.isEmpty())

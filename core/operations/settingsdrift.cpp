@@ -4,6 +4,7 @@
 
 #include "core/aws/recordedsettings.h"
 #include "core/aws/settingstable.h"
+#include "core/operations/drifttext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -40,7 +41,8 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
         if (applied.isEmpty() || aws::hasEncryptedPart(applied))
             drift.skipped.append(what);
         else if (actual != applied)
-            drift.differences.append(u"%1 is '%2' in AWS, but '%3' was applied"_s.arg(what, actual, applied));
+            drift.differences.append(
+                DriftText::tr("%1 is '%2' in AWS, but '%3' was applied").arg(what, actual, applied));
         return !drift.skipped.contains(what) && actual != applied;
     };
     for (const auto &[key, applied] : checked.asKeyValueRange()) {
@@ -56,7 +58,7 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
         if (aws::isUnmanagedTag(runtime, key))
             continue;
         if (!tags.contains(key)) {
-            drift.differences.append(u"tag %1 was removed"_s.arg(key));
+            drift.differences.append(DriftText::tr("tag %1 was removed").arg(key));
             drift.actual.tags.insert(key, std::nullopt);
         } else if (compare(u"tag "_s + key, applied, tags.value(key))) {
             drift.actual.tags.insert(key, tags.value(key));
@@ -68,8 +70,9 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
         drift.actual.tags.insert(key, tags.value(key));
 
         drift.differences.append(
-            u"tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`"_s.arg(
-                key));
+            DriftText::tr(
+                "tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`")
+                .arg(key));
     }
     return drift;
 }

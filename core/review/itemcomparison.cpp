@@ -24,8 +24,12 @@ ItemComparison::ItemComparison(const config::Configuration &configuration, const
     pending.formerName = m_recorded.record().movedFrom.value(0);
     if (!pending.formerName.isEmpty())
         add({u"name"_s, pending.formerName, pending.name});
-    if (const QString &root = m_recorded.record().root; !root.isEmpty())
-        add({u"type"_s, root, pending.root,
+    // A project in one file writes the kind of storage under `type`, and never a builder's name.
+    const bool namesKind = configuration.hints.isForStudio && configuration.defaultsVersion > 0 &&
+                           pending.kind == aws::storagesKind;
+    if (const QString &root = m_recorded.record().root; !root.isEmpty() && root != pending.root)
+        add({u"type"_s, namesKind ? meta.storageState.value(pending.name).facts.value(u"type"_s) : root,
+             namesKind ? pending.type : pending.root,
              m_recorded.record().retained ? Consequence::InPlace : Consequence::Replacement});
 }
 

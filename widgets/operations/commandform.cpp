@@ -197,7 +197,7 @@ Result<CommandRequest> withDeclaration(CommandRequest request, const desk::Comma
     using Option = desk::CommandDeclaration::Option;
     const auto complete = [](CommandField &field, const Option &option) {
         field.type = option.type;
-        if (field.hint.isEmpty() && field.label != option.help)
+        if (field.isAdvanced && field.label != option.help) // the help is written for a terminal
             field.hint = option.help;
         if (field.pattern.isEmpty() && option.isRequired)
             field.pattern = uR"(.*\S.*)"_s;

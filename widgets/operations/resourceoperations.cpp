@@ -127,6 +127,7 @@ void ResourceOperations::perform(const Remedy &remedy)
                                                      {task::upgradeImage, Operation::Upgrade}};
     static const QMap<QString, QString> actions{{task::signIn, u"command.sign-in"_s},
                                                 {task::sync, u"state.sync"_s},
+                                                {task::getChanges, u"team.get"_s},
                                                 {task::upgradeModules, u"command.upgrade-modules"_s},
                                                 {task::startSandbox, u"sandbox.start"_s},
                                                 {task::resetSandbox, u"sandbox.reset"_s},

@@ -236,12 +236,14 @@ void ReviewCards::rebuild()
         (!m_review.rows.isEmpty() && m_review.status == desk::Review::Status::Running))
         above->addWidget(gateCard());
     m_log->hide();
+    QList<std::pair<QStringList, QList<desk::Remedy>>> shown; // several root modules often have one cause
     for (const desk::RunBlock &block : std::as_const(m_review.blocks)) {
         if (std::ranges::contains(m_review.rows, block.item,
                                   &desk::ChangeRow::item)) // its row has the failure
             m_log->show();
-        else
+        else if (block.sentences.isEmpty() || !shown.contains({block.sentences, block.remedies}))
             above->addWidget(blockCard(block));
+        shown.append({block.sentences, block.remedies});
     }
     m_summary->setReview(m_review, m_limit, m_remediesEnabled);
     m_summary->setVisible(!m_review.rows.isEmpty());

@@ -232,8 +232,10 @@ QWidget *RunView::makeSetup()
     row->setSpacing(look::spaceSmall);
 
     row->addWidget(new QLabel(tr("Include:")));
+    const QHash<QString, QString> labels{{u"identity"_s, tr("Users and groups")}, {u"storage"_s, tr("Storages")},
+                                         {u"base-image"_s, tr("Base images")}, {u"instance-image"_s, tr("Instances")}};
     for (const QString &name : lifecycleNames()) {
-        auto *box = new QCheckBox(name);
+        auto *box = new QCheckBox(labels.value(name, name));
         box->setObjectName(name);
         box->setChecked(RunChoice().lifecycles.contains(name));
         m_lifecycles.append(box);

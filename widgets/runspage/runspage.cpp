@@ -352,7 +352,8 @@ void RunsPage::startIfValid(run::Mode mode)
                                  m_workspace->remedyActions(first.advice.remedies));
     } else if (choice.lifecycles.isEmpty()) {
         m_workspace->action(u"run.set-up"_s)->trigger();
-        m_workspace->showMessage(look::MessageBar::Kind::Warning, tr("Include at least one lifecycle."));
+        m_workspace->showMessage(look::MessageBar::Kind::Warning,
+                                 tr("Include at least one part of the project."));
     } else {
         start(choice);
     }

@@ -61,10 +61,10 @@ void TerminationProtection::set(const QStringList &instances, bool enabled) cons
         if (answer)
             continue;
         const QString warning = enabled
-                                    ? tr("warning: cannot switch on termination protection for %1: %2")
-                                    : tr("warning: cannot switch off termination protection for %1: %2. "
+                                    ? tr("cannot switch on termination protection for %1: %2")
+                                    : tr("cannot switch off termination protection for %1: %2. "
                                          "Switch it off in the EC2 console before you remove the instance.");
-        m_inputs.session.note(Notice::ProtectionNotSet,
+        m_inputs.session.warn(Notice::ProtectionNotSet,
                               warning.arg(instance, m_inputs.session.conceal(answer.error().message)));
     }
 }

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/gate/planfile.h"
 #include "core/lifecycle/catchup.h"
+#include "core/lifecycle/rootname.h"
 #include "core/meta/applied.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
@@ -49,7 +50,8 @@ Result<void> ApplyRecorder::lock()
         process::FileLock::take(m_folder + u"/.csis-apply.lock"_s, m_context.request.recordsTimeoutMs);
     if (!lock)
         return failure(lock.error().id,
-                       tr("Another run is still applying %1: %2").arg(m_root.name, lock.error().message));
+                       tr("Another run is still applying %1: %2")
+                           .arg(lifecycle::shownName(*m_context.emitted, m_root.name), lock.error().message));
     lock->bequeath();
     m_lock.emplace(std::move(*lock));
     return {};
@@ -90,7 +92,8 @@ Result<void> ApplyRecorder::recover()
             return failure(pushed.error().id,
                            tr("The last apply of %1 could not save its state, and saving it failed again: "
                               "%2\nThe only copy is %3. Fix the backend, then run again.")
-                               .arg(m_root.name, pushed.error().message, unsaved));
+                               .arg(lifecycle::shownName(*m_context.emitted, m_root.name),
+                                    pushed.error().message, unsaved));
         }
         QFile::rename(unsaved, unsaved + u'.' + m_context.summary.runId);
         m_context.console.say(

@@ -155,8 +155,8 @@ StageResult takeOverLeftovers(RunContext &run)
                  {.item = found.item});
     }
     if (!named.isEmpty())
-        run.note(Notice::LeftoverIgnored,
-                 tr("warning: these are not left over from a killed apply, so they stay as they are: %1")
+        run.warn(Notice::LeftoverIgnored,
+                 tr("these are not left over from a killed apply, so they stay as they are: %1")
                      .arg(named.join(u", "_s)));
     return StageResult::Done;
 }

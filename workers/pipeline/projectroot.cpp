@@ -10,6 +10,7 @@
 #include "core/events/codec.h"
 #include "core/gate/datalesstypes.h"
 #include "core/gate/receipts.h"
+#include "core/lifecycle/rootname.h"
 #include "core/meta/applied.h"
 #include "core/operations/foreigntags.h"
 #include "core/operations/verification.h"
@@ -403,7 +404,8 @@ Result<void> ProjectRoot::record()
         return recorded;
     if (!recorded)
         return failure(recorded.error().id,
-                       tr("%1 was applied but not recorded: %2").arg(name(), recorded.error().message));
+                       tr("%1 was applied but not recorded: %2")
+                           .arg(lifecycle::shownName(*m_context.emitted, name()), recorded.error().message));
     if (m_outcome != Partial && status() == Status::Ok)
         m_context.progress.roots.append(name());
     if (m_outcome != Partial)

@@ -146,10 +146,11 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
     if (!account && (account.error().id == "account.wrong"_L1 || !planned.isEmpty()))
         return std::unexpected(account.error());
     if (account && !planned.isEmpty() && *account != planned)
-        return failure(
+        return failureWith(
             u"account.wrong"_s,
             tr("The credentials of runtime '%1' switched to another AWS account after the plan. Plan again.")
-                .arg(runtime));
+                .arg(runtime),
+            {tr("You were signed in to another AWS account when the plan was made."), {Remedies::review()}});
     if (!account && !accounts.contains(runtime)) {
         const Remedy signIn = Remedies::signIn(declared->credentials.profileName);
         warn(Notice::AccountUnconfirmed,

@@ -67,12 +67,16 @@ QList<gate::Block> BootstrapRootRun::reviewPlan()
     }
     if (policies.isEmpty())
         return {};
-    return {
+    gate::Block block =
         gate::allowableBlock(u"loss"_s,
                              tr("EXPOSURE: every user of the instances would get %1. Check that this does "
                                 "not let them read the state, and then pass --allow-change %2=policy.")
                                  .arg(policies.join(u", "_s), address),
-                             address, rule)};
+                             address, rule);
+    block.sentence =
+        tr("Every user of the instances would get %1. Check that this does not let them read the state.")
+            .arg(policies.join(u", "_s));
+    return {block};
 }
 
 } // namespace csis::runs

@@ -3,6 +3,7 @@
 #include "workers/runs/runsession.h"
 
 #include "core/base/remedies.h"
+#include "core/lifecycle/rootname.h"
 #include "core/terraform/gated.h"
 #include "workers/files/diskfiles.h"
 #include "workers/process/bundle.h"
@@ -134,9 +135,9 @@ Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, 
     const Result<config::SourceTree> now = config::readTree(files::DiskFiles(), project, overlays);
     if (now && now->digest() == config::SourceTree{project, tree.texts, {}}.digest())
         return {};
-    return failure(
-        u"run.stale"_s,
-        tr("%1 is not applied: the configuration changed after it was planned. Plan again.").arg(root));
+    return failure(u"run.stale"_s,
+                   tr("%1 is not applied: the configuration changed after it was planned. Plan again.")
+                       .arg(lifecycle::shownName(*tree.configuration, root)));
 }
 
 process::Command stepCommand(const lifecycle::Step &step, const QString &folder,

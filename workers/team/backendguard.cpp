@@ -78,7 +78,7 @@ Result<void> BackendGuard::tryLease()
             !written)
             return written;
     }
-    const auto lost = [&session = m_session, root = m_root.name] {
+    const auto lost = [&session = m_session, root = m_name] {
         QMetaObject::invokeMethod(
             session.runner.get(),
             [&session, root] {
@@ -116,19 +116,17 @@ Result<void> BackendGuard::acquire()
         if (error.id != leaseIsHeld && !m_isLeasePromised) {
             m_hasNoLease = true;
             events::Note note = events::makeNote(
-                Notice::NoLease,
-                tr("warning: %1 is applied without a lease: %2").arg(m_root.name, error.message),
+                Notice::NoLease, tr("warning: %1 is applied without a lease: %2").arg(m_name, error.message),
                 {.arguments = {{u"cause"_s, error.message}}});
             note.isResult = true; // it comes after the approval
             m_session.sendNote(note);
             return {};
         }
         if (error.id != leaseIsHeld || deadline.hasExpired())
-            return failure(error.id, u"%1: %2"_s.arg(m_root.name, error.message));
+            return failure(error.id, u"%1: %2"_s.arg(m_name, error.message));
         if (isFirst)
-            m_session.console.say(
-                tr("%1: waiting for up to %2 s. %3")
-                    .arg(m_root.name, QString::number(m_lockTimeoutSeconds), error.message));
+            m_session.console.say(tr("%1: waiting for up to %2 s. %3")
+                                      .arg(m_name, QString::number(m_lockTimeoutSeconds), error.message));
         if (!process::aside([this] { return cloud::waitFor(2s, m_session.stopSource.get_token()); }))
             return failure(u"run.stopped"_s, tr("stopped"));
     }
@@ -152,8 +150,7 @@ Result<void> BackendGuard::refresh()
     return process::aside([this] { return m_backend->read(); })
         .transform([this](const lifecycle::BackendView &view) { m_view = view; })
         .transform_error([this](const Error &error) {
-            return concealed(
-                {error.id, tr("Cannot read the backend of %1: %2").arg(m_root.name, error.message)});
+            return concealed({error.id, tr("Cannot read the backend of %1: %2").arg(m_name, error.message)});
         });
 }
 
@@ -179,7 +176,7 @@ Result<void> BackendGuard::checkUnchanged()
     return failure(u"run.stale"_s,
                    tr("%1 is not applied: another run changed its backend after this one started. Run again "
                       "to see what changed.")
-                       .arg(m_root.name));
+                       .arg(m_name));
 }
 
 Result<void> BackendGuard::checkIdle()
@@ -190,7 +187,7 @@ Result<void> BackendGuard::checkIdle()
         process::aside([this] { return m_backend->waitForLock(m_session.stopSource.get_token()); });
     if (!unlocked)
         return std::unexpected(concealed(
-            {unlocked.error().id, tr("%1 is not applied: %2").arg(m_root.name, unlocked.error().message)}));
+            {unlocked.error().id, tr("%1 is not applied: %2").arg(m_name, unlocked.error().message)}));
     return checkUnchanged();
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/lifecycle/rootname.h"
 #include "workers/runs/rootinputs.h"
 #include "workers/store/lease.h"
 #include "workers/team/sharedbackend.h"
@@ -65,6 +66,7 @@ private:
     std::unique_ptr<stateless::Lease> m_lease;
     bool m_isLeasePromised = false; ///< the review did not say that there is none
     bool m_hasNoLease = false;
+    QString m_name = lifecycle::shownName(*m_inputs.tree.configuration, m_root.name);
 };
 
 } // namespace csis::runs

@@ -3,6 +3,7 @@
 #include "workers/team/metastatesync.h"
 
 #include "core/base/names.h"
+#include "core/lifecycle/rootname.h"
 #include "core/meta/applied.h"
 #include "core/meta/reread.h"
 #include "workers/files/system.h"
@@ -57,8 +58,9 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, bool i
             m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
         // Validation explains a missing program.
         if (!updated && (isRequested || updated.error().id != "process.not-found"_L1))
-            problems.append(tr("Cannot compare meta-state with the backend of '%1': %2")
-                                .arg(root.name, updated.error().message));
+            problems.append(
+                tr("Cannot compare meta-state with the backend of '%1': %2")
+                    .arg(lifecycle::shownName(*tree.configuration, root.name), updated.error().message));
     }
     if (!m_history.problem().isEmpty() && (hasUnseen || !blocks.isEmpty()))
         (blocks.isEmpty() ? reports : blocks).append(m_history.problem());
@@ -95,6 +97,7 @@ QString MetaStateUpdate::listed(const QString &heading, const QStringList &lines
 
 Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycle::BackendView &view)
 {
+    const QString name = lifecycle::shownName(*m_tree.configuration, root.name);
     const Position position = lifecycle::positionOf(m_tree.meta, root, view);
     if (position == Position::Unrelated) {
         if (!m_isRequested)
@@ -108,7 +111,7 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
     if (position == Position::RolledBack && !m_isRequested) {
         blocks.append(tr("The backend of '%1' has an older copy of meta-state than this checkout: it was "
                          "restored from a backup or edited. If that was a mistake, restore the newer one.")
-                          .arg(root.name));
+                          .arg(name));
         return {};
     }
     const bool isCurrent = position == Position::Current;
@@ -123,20 +126,19 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
     if (!caughtUp)
         return std::unexpected(caughtUp.error());
     if (caughtUp->needsPull && !m_isRequested) {
-        blocks.append(
-            listed(tr("meta-state is behind the backend of '%1':").arg(root.name), caughtUp->changes));
+        blocks.append(listed(tr("meta-state is behind the backend of '%1':").arg(name), caughtUp->changes));
         return {};
     }
     hasUnseen = hasUnseen || caughtUp->hasUnseen;
     if (!caughtUp->files.isEmpty() && (!isCurrent || m_isRequested))
-        reports.append(listed(tr("meta-state was behind the backend of '%1'.").arg(root.name),
+        reports.append(listed(tr("meta-state was behind the backend of '%1'.").arg(name),
                               caughtUp->changes + caughtUp->notes));
     if (position == Position::RolledBack)
         missed.append(
-            tr("The backend of '%1' has an older copy of meta-state than this checkout.").arg(root.name));
+            tr("The backend of '%1' has an older copy of meta-state than this checkout.").arg(name));
     else if (!isCurrent && !caughtUp->files.isEmpty())
         missed += caughtUp->changes.isEmpty()
-                      ? QStringList{tr("meta-state is behind the backend of '%1'.").arg(root.name)}
+                      ? QStringList{tr("meta-state is behind the backend of '%1'.").arg(name)}
                       : caughtUp->changes;
     take(caughtUp->files);
     return {};

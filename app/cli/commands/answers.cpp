@@ -5,6 +5,7 @@
 #include "app/cli/console.h"
 #include "core/events/codec.h"
 #include "core/secrets/identities.h"
+#include "workers/process/hints.h"
 #include "workers/runs/events.h"
 
 using namespace Qt::StringLiterals;
@@ -18,12 +19,14 @@ int tell(const GlobalOptions &global, const runs::CommandAnswer &answer)
         document.insert(u"advice"_s, events::toJson(answer.advice));
     if (!answer.option.isEmpty())
         document.insert(u"option"_s, answer.option);
+    // One of Studio's dialogs shows these lines as they are.
+    const bool isForStudio = !global.json && process::hints().isForStudio;
     if (global.json)
         printJson(document);
     else if (!answer.out.isEmpty())
         printLine(answer.out.join(u'\n'));
-    for (const QString &line : answer.err)
-        complain(line);
+    for (const QString &line : isForStudio && !answer.advice.sentence.isEmpty() ? QStringList{answer.advice.sentence} : answer.err)
+        complain(isForStudio ? withoutCodeMarks(line) : line);
     return answer.exit;
 }
 
