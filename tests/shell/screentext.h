@@ -109,8 +109,9 @@ inline QString faultOfScreenText(QString text)
         {u"an implied name"_s,
          QRegularExpression(
              uR"(\b(disks|machines|instance-image|builder|lifecycle|root module)\b|runtime '|csis_users)"_s)}};
-    static const QRegularExpression fromAws(
-        u"refused by the simulation|is not simulated|Unable to retrieve credentials"_s);
+    // What AWS or OpenTofu said, and who applied, as the backend stores it.
+    static const QRegularExpression quoted(
+        u"(?<=by )\\S+ on |refused by the simulation|is not simulated|Error acquiring the state lock|Unable to retrieve credentials"_s);
     static const QRegularExpression english(
         uR"((?<![\w'./-])(the|is|are|and|not|of|to|for|with|has|in|it|on|will|was)(?![\w/-]))"_s,
         QRegularExpression::UseUnicodePropertiesOption | QRegularExpression::CaseInsensitiveOption);
@@ -118,7 +119,7 @@ inline QString faultOfScreenText(QString text)
         if (withoutPseudo(text).contains(pattern))
             return name;
     }
-    return text.remove(fromAws).contains(english) ? u"untranslated text"_s : QString();
+    return text.remove(quoted).contains(english) ? u"untranslated text"_s : QString();
 }
 
 } // namespace csis::test

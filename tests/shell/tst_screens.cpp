@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Takes Studio through everyday tasks, blocks and failures, and reads every screen. OpenTofu and AWS are
 // simulated. The functions share one project, and run in order.
+#include "core/base/remedies.h"
 #include "tests/shell/screentext.h"
 #include "tests/shell/userinput.h"
 #include "tests/simulation/lab.h"
 #include "widgets/look/look.h"
 
+#include <QDirIterator>
 #include <QTranslator>
 
 using namespace Qt::StringLiterals;
@@ -140,13 +142,42 @@ class ScreensTest : public QObject
         return titles;
     }
 
+    static void git(const QString &folder, const char *line)
+    {
+        const QString command =
+            u"-c user.name=test -c user.email=test@example.org "_s + QLatin1StringView(line);
+        CSIS_ENDS_WITH(runCommand(u"git"_s, command.split(u' '), folder), 0);
+    }
+
+    QString colleague() const { return m_project->request.root + u"-colleague"_s; }
+
+    void colleagueApplies(const QByteArray &before, const QByteArray &after)
+    {
+        QVERIFY(test::edit(colleague() + u"/csis.yaml"_s, before, after));
+        CSIS_ENDS_WITH(runProgram(u"apply --yes --no-readiness-check --sync"_s.split(u' '), colleague()), 0);
+    }
+
+    void trigger(const char *action) { window().workspace()->action(QLatin1StringView(action))->trigger(); }
+
     void picture(const char *name)
     {
         QTest::qWait(50);
         keepPictures(dialog() ? dialog() : &window(), u"screens-"_s + QLatin1StringView(name));
     }
 
+    void openProject()
+    {
+        qputenv("CSIS_LANGUAGE", m_catalog.toUtf8());
+        m_studio.emplace().controller().setCommandLine(environment("CSIS_PROGRAM"));
+        openActive(*m_studio);
+        window().resize(1280, 800);
+        m_studio->controller().open(m_project->request.root);
+        window().runsPage()->setTarget(run::Target::Cloud);
+        reread();
+    }
+
     QTemporaryDir m_folder;
+    QString m_catalog;
     QTranslator m_translator;
     std::optional<SimulatedProject> m_project;
     std::optional<Studio> m_studio;
@@ -159,15 +190,9 @@ private Q_SLOTS:
     {
         look::Look::instance().install(*qApp);
         m_project.emplace(labProject());
-        const QString catalog = makePseudoCatalog(m_folder.path());
-        QVERIFY(m_translator.load(catalog) && QCoreApplication::installTranslator(&m_translator));
-        qputenv("CSIS_LANGUAGE", catalog.toUtf8());
-        m_studio.emplace().controller().setCommandLine(environment("CSIS_PROGRAM"));
-        openActive(*m_studio);
-        window().resize(1280, 800);
-        m_studio->controller().open(m_project->request.root);
-        window().runsPage()->setTarget(run::Target::Cloud);
-        reread();
+        m_catalog = makePseudoCatalog(m_folder.path());
+        QVERIFY(m_translator.load(m_catalog) && QCoreApplication::installTranslator(&m_translator));
+        openProject();
     }
 
     void cleanup()
@@ -265,9 +290,36 @@ private Q_SLOTS:
                  u"g5.2xlarge"_s);
     }
 
+    void aTagThatWasAddedInAwsCanBeKept()
+    {
+        for (const char *name : {"web", "gpu"}) {
+            for (const QString &attribute : {u"tags"_s, u"tags_all"_s}) {
+                QJsonObject tags =
+                    SimulatedAccount().find(u"aws_instance"_s, instanceId(name)).value(attribute).toObject();
+                tags.insert(u"by."_s + QLatin1StringView(name), u"0047 #x"_s);
+                SimulatedAccount().set(u"aws_instance"_s, instanceId(name), attribute, tags);
+            }
+        }
+        trigger("state.drift");
+        SCREEN_HAS("tag by.web was added");
+        finishDialog("Close");
+        edit("610 GiB", "615 GiB");
+        review();
+        SCREEN_HAS("Someone changed tags.by.gpu in AWS.");
+        push("Keep tags.by.web: 0047 #x");
+        push("Plan again");
+        QTRY_VERIFY_WITH_TIMEOUT(fileBytes(m_project->path()).contains("by.web"), patience);
+        await(Status::AwaitingApproval);
+        approve();
+        QCOMPARE(SimulatedAccount().named(u"aws_instance"_s, u"web"_s).value(u"tags")[u"by.web"],
+                 u"0047 #x"_s);
+        QVERIFY(
+            SimulatedAccount().named(u"aws_instance"_s, u"gpu"_s).value(u"tags")[u"by.gpu"].isUndefined());
+    }
+
     void aSecondQuestionOpensWithWhatIsNew()
     {
-        edit("610 GiB", "620 GiB");
+        edit("615 GiB", "620 GiB");
         review();
         SimulatedAccount().set(u"aws_instance"_s, instanceId("web"), u"instance_type"_s, u"t3.large"_s);
         approve(Status::AwaitingApproval);
@@ -504,6 +556,163 @@ private Q_SLOTS:
         review();
         SCREEN_HAS("Create Instance extra");
         QVERIFY(!screen().contains("after a snapshot"_L1));
+        cancel();
+    }
+
+    // From here on, the project is a small one whose state a colleague shares.
+    void aSilentFirstBootLeadsToItsMessages()
+    {
+        m_studio.reset();
+        m_project.emplace(labProject().left(labProject().indexOf("storages:")) +
+                          "state: s3\naccount_id: '123456789012'\nstorages:\n  - {name: data, size: "
+                          "5}\ninstances:\n  - {name: web}\n");
+        openProject();
+        SimulatedAccount().refuse(u"commands to web"_s, u"Refused"_s);
+        review();
+        approve(Status::Failed);
+        SimulatedAccount().refuse(u"commands to web"_s, {});
+        picture("boot");
+        SCREEN_HAS("It stays unconfirmed");
+        QVERIFY(findButton("Show the boot messages of web"));
+        review();
+        approve();
+    }
+
+    void eachRemedyOpensItsDialog()
+    {
+        const QString web = m_web.name;
+        for (const Remedy &remedy : {Remedies::start(web),
+                                     Remedies::replace(web),
+                                     Remedies::move(web),
+                                     Remedies::upgradeImage(web),
+                                     Remedies::remove(m_web.kind, web),
+                                     Remedies::undelete(m_web.kind, web),
+                                     Remedies::signIn(),
+                                     Remedies::upgradeModules(),
+                                     Remedies::resetSandbox(),
+                                     Remedies::moveSandboxRecords(),
+                                     Remedies::registerImage(),
+                                     Remedies::upgradeParent(web),
+                                     Remedies::upgradeDefaults(),
+                                     Remedies::separateFiles(),
+                                     Remedies::newProject(),
+                                     Remedies::deleteEverything(),
+                                     Remedies::undoPreparation(),
+                                     Remedies::restoreSnapshot(u"snap-1"_s),
+                                     Remedies::deleteSnapshots(),
+                                     Remedies::listSnapshots(),
+                                     Remedies::sync()}) {
+            window().workspace()->remedyActions({remedy}).first()->trigger();
+            QTRY_VERIFY2_WITH_TIMEOUT(QApplication::activeModalWidget(), qPrintable(remedy.title), patience);
+            QTRY_VERIFY_WITH_TIMEOUT(!dialog() || !findButton("Stop"), patience);
+            screen();
+            QApplication::activeModalWidget()->close();
+            QTRY_VERIFY(!dialog() && !QApplication::activeModalWidget());
+        }
+        trigger("run.set-up");
+        SCREEN_HAS("Users and groups");
+    }
+
+    void eachRefusedEditHasItsSentence()
+    {
+        const QByteArray request = "id: lab\nremoved: [{kind: storage, name: data, id: " +
+                                   volumeOf("data").value(u"id").toString().toUtf8() + "}]";
+        const QList<std::array<const char *, 3>> edits{
+            {"data, size: 5", "data, type: efs", "data cannot change its"},
+            {"region: us-east-2", "region: us-west-2", "us-east-2"},
+            {"name: data", "name: data, snapshot_id: x", "x is not the ID of a snapshot."},
+            {"id: lab", request.constData(), "requests its deletion"}};
+        for (const auto &[before, after, sentence] : edits) {
+            edit(before, after);
+            trigger("view.effect");
+            QVERIFY(m_studio->settle());
+            QString shown = screen();
+            trigger("view.problems");
+            shown += screen();
+            edit(after, before);
+            VERIFY_HAS(shown, sentence);
+        }
+    }
+
+    void aFailedPlanShowsItsCause()
+    {
+        SimulatedAccount().refuse(
+            u"plan"_s,
+            u"AccessDenied\n\n  with data.aws_vpc.selected,\n  on disks.tf line 3, in data \"aws_vpc\":\n   3: data {\n\nrefused by the simulation\n"_s);
+        review(Status::Failed);
+        SimulatedAccount().refuse(u"plan"_s, {});
+        picture("plan");
+        QCOMPARE(screen().count("AccessDenied refused by the simulation"_L1), 1);
+        QVERIFY(findButton("Show the log"));
+    }
+
+    void aLockCanBeReleased()
+    {
+        SimulatedAccount().refuse(u"lock"_s, u"lock-1"_s);
+        review(Status::Blocked);
+        picture("locked");
+        QCOMPARE(screen().count("The state of this project is locked"_L1), 1);
+        push("That run was killed: release its lock");
+        await(Status::NoChanges);
+    }
+
+    void aLostStateBlocks()
+    {
+        QDirIterator states(SimulatedAccount::path() + u".states"_s, {u"*machines.tfstate"_s}, QDir::Files,
+                            QDirIterator::Subdirectories);
+        const QString state = states.next();
+        const QByteArray contents = fileBytes(state);
+        QVERIFY(QFile::remove(state));
+        review(Status::Blocked);
+        QVERIFY(writeBytes(state, contents));
+        SCREEN_HAS("The state is missing");
+    }
+
+    void aColleaguesApplyIsNotUndone()
+    {
+        for (const char *line : {"init -b main", "add csis.yaml meta-state tfmodules", "commit -m first",
+                                 "clone . ../project-colleague"})
+            git(m_project->request.root, line);
+        colleagueApplies("name: web", "name: web, machine_type: t3.large");
+        review(Status::Blocked);
+        picture("behind");
+        QVERIFY(findButton("Get changes"));
+        push("Update meta-state");
+        push("Allow this change: web (overwrite)");
+        await(Status::AwaitingApproval);
+        cancel();
+    }
+
+    void revokedAccessComesBackOnlyOnRequest()
+    {
+        colleagueApplies("admin: true", "admin: false");
+        review(Status::Blocked);
+        push("Update meta-state");
+        SCREEN_HAS("gives back sudo for owner");
+        push("Give owner access again");
+        push("Allow this change: web (overwrite)");
+        await(Status::AwaitingApproval);
+        cancel();
+    }
+
+    void aShutdownLastsUntilItIsTakenBack()
+    {
+        trigger("command.destroy");
+        QTRY_VERIFY_WITH_TIMEOUT(dialog(), patience);
+        findButton("Keep the roles, endpoints and state bucket")->click();
+        push("Show what is deleted");
+        await(Status::AwaitingApproval);
+        QTest::keyClicks(control<QLineEdit>(window(), u"confirmation"_s), u"lab"_s);
+        push("Delete everything");
+        QTRY_VERIFY_WITH_TIMEOUT(!window().runsPage()->current()->state().isActive(), patience);
+        SCREEN_HAS("The project is shut down. It is unknown whether more remains"); // the simulation lists
+                                                                                    // too little
+        QVERIFY(instanceId("web").isEmpty());
+        edit("admin: true", "admin: false");
+        review(Status::Blocked);
+        push("Redeploy with the data of all volumes");
+        await(Status::AwaitingApproval);
+        SCREEN_HAS("Restore Storage data");
         cancel();
     }
 };

@@ -57,6 +57,8 @@ QJsonObject computedAttributes(const ConfiguredResource &resource)
 
 QJsonObject readDataSource(const ConfiguredResource &source)
 {
+    if (source.type == "aws_ebs_snapshot"_L1)
+        return SimulatedAccount().named(source.type, source.arguments[u"filter"][0][u"values"][0].toString());
     QJsonObject known = parsed(
         uR"({"account_id": "123456789012", "partition": "aws", "vpc_id": "vpc-default", "arn": "arn:aws:simulated",
         "availability_zone": "us-east-2a", "cidr_block": "10.0.0.0/16"})"_s);

@@ -320,7 +320,17 @@ int main(int argc, char **argv)
     const auto option = [&](const QString &name) { return arguments.filter(name).value(0).section(u'=', 1); };
     const auto print = [](const QByteArray &text) { std::fwrite(text.data(), 1, text.size(), stdout); };
     const QString command = arguments.value(0) == "state"_L1 ? arguments.value(1) : arguments.value(0);
-    if (command.endsWith("version"_L1))
+    // The refusal "lock" is the ID of a lock on every state, and "plan" is an error.
+    if (const QString lock = SimulatedAccount().refusalOf(u"lock"_s);
+        !lock.isEmpty() && (command == "plan"_L1 || command == "untaint"_L1))
+        failWith(
+            u"Error acquiring the state lock\n\nLock Info:\n  ID:        %1\n  Who:       ci@runner\n  Created:   2026-01-01 10:00:00\n"_s
+                .arg(lock));
+    if (const QString error = SimulatedAccount().refusalOf(command); !error.isEmpty())
+        failWith(error);
+    if (command == "force-unlock"_L1)
+        SimulatedAccount().refuse(u"lock"_s, {});
+    else if (command.endsWith("version"_L1))
         print(arguments.contains("-json"_L1) ? R"({"terraform_version": "1.11.5"})" : "OpenTofu v1.11.5\n");
     else if (command == "init"_L1)
         writeBytes(u".terraform/backend.hcl"_s, option(u"-backend-config="_s).isEmpty()

@@ -124,6 +124,20 @@ private Q_SLOTS:
         pasteNextStep(project, "project", "Rename the project");
     }
 
+    void aPastedNextStepEndsTheBlockOfASharedState()
+    {
+        const SimulatedProject project(smallProject() + "state: s3\naccount_id: '123456789012'\n");
+        CSIS_ENDS_WITH(applyInPipe(project), 0);
+        SimulatedAccount().refuse(u"lock"_s, u"lock-1"_s);
+        pasteNextStep(project, "locked", "That run was killed");
+        CSIS_ENDS_WITH(project.command("remove storage spare"), 0);
+        project.edit("storages:\n", "storages:\n  - {name: spare}\n");
+        pasteNextStep(project, "requested", "Withdraw the request");
+        project.command("destroy --yes --keep-bootstrap");
+        QVERIFY(instanceId("web").isEmpty());
+        pasteNextStep(project, "shut-down", "Redeploy with the data");
+    }
+
     void aPipeHasTheRuleOfEachProblem()
     {
         const SimulatedProject project(smallProject());
