@@ -543,6 +543,78 @@
         <source>Move old sandbox records</source>
         <translation>Alte Sandbox-Einträge verschieben</translation>
     </message>
+    <message>
+        <source>Get changes</source>
+        <translation>Änderungen holen</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planen</translation>
+    </message>
+    <message>
+        <source>Validate again</source>
+        <translation>Erneut validieren</translation>
+    </message>
+    <message>
+        <source>Check against the account</source>
+        <translation>Gegen das Konto prüfen</translation>
+    </message>
+    <message>
+        <source>Bake images</source>
+        <translation>Images bauen</translation>
+    </message>
+    <message>
+        <source>Register an AMI</source>
+        <translation>AMI registrieren</translation>
+    </message>
+    <message>
+        <source>Move an image to a newer parent</source>
+        <translation>Image auf ein neueres Eltern-Image umstellen</translation>
+    </message>
+    <message>
+        <source>Upgrade the implied values</source>
+        <translation>Implizite Werte aktualisieren</translation>
+    </message>
+    <message>
+        <source>Convert to separate files</source>
+        <translation>In einzelne Dateien umwandeln</translation>
+    </message>
+    <message>
+        <source>Make this copy a new project</source>
+        <translation>Aus dieser Kopie ein neues Projekt machen</translation>
+    </message>
+    <message>
+        <source>Delete everything</source>
+        <translation>Alles löschen</translation>
+    </message>
+    <message>
+        <source>Undo the account&apos;s preparation</source>
+        <translation>Vorbereitung des Kontos zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Restore a snapshot as a new storage</source>
+        <translation>Snapshot als neuen Speicher wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Delete snapshots</source>
+        <translation>Snapshots löschen</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Show a user&apos;s AWS policy</source>
+        <translation>AWS-Richtlinie eines Benutzers anzeigen</translation>
+    </message>
+    <message>
+        <source>List the snapshots</source>
+        <translation>Snapshots auflisten</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws</name>
@@ -2349,6 +2421,10 @@
         <source>The role %1 still has access to s3://%2.</source>
         <translation>Die Rolle %1 hat noch Zugriff auf s3://%2.</translation>
     </message>
+    <message>
+        <source>Your AWS session for the profile %1 has ended.</source>
+        <translation>Ihre AWS-Sitzung für das Profil %1 ist abgelaufen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::config</name>
@@ -3139,6 +3215,14 @@
     <message>
         <source>its root volume</source>
         <translation>ihrem Root-Volume</translation>
+    </message>
+    <message>
+        <source>Someone changed %1 in AWS. To keep it, add it to `tags`.</source>
+        <translation>Jemand hat %1 in AWS geändert. Um das zu behalten, tragen Sie es unter `tags` ein.</translation>
+    </message>
+    <message>
+        <source>Someone changed %1 in AWS.</source>
+        <translation>Jemand hat %1 in AWS geändert.</translation>
     </message>
 </context>
 <context>
@@ -4533,6 +4617,10 @@
         <source>warning: %1</source>
         <translation>Warnung: %1</translation>
     </message>
+    <message>
+        <source>Your edits are not committed yet. Share them, or your colleagues will lack them.</source>
+        <translation>Ihre Änderungen sind noch nicht committet. Teilen Sie sie, sonst fehlen sie Ihrem Team.</translation>
+    </message>
 </context>
 <context>
     <name>csis::files</name>
@@ -5159,6 +5247,34 @@
         <source>it would allow traffic for more addresses</source>
         <translation>Datenverkehr wäre für mehr Adressen erlaubt</translation>
     </message>
+    <message>
+        <source>destroying it would delete its contents</source>
+        <translation>beim Löschen ginge auch der Inhalt verloren</translation>
+    </message>
+    <message>
+        <source>deletion protection would be disabled</source>
+        <translation>der Löschschutz würde ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>its data would be deleted sooner</source>
+        <translation>die Daten würden früher gelöscht</translation>
+    </message>
+    <message>
+        <source>its backups would be deleted sooner</source>
+        <translation>die Sicherungen würden früher gelöscht</translation>
+    </message>
+    <message>
+        <source>its deletion could be undone for a shorter time</source>
+        <translation>das Löschen ließe sich nur noch kürzer rückgängig machen</translation>
+    </message>
+    <message>
+        <source>its data would not be encrypted</source>
+        <translation>die Daten wären nicht verschlüsselt</translation>
+    </message>
+    <message>
+        <source>new instances in it would get public addresses</source>
+        <translation>neue Instanzen darin bekämen öffentliche Adressen</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle</name>
@@ -5169,6 +5285,14 @@
     <message>
         <source>the backend&apos;s meta-state is damaged; restore it from a backup</source>
         <translation>der Meta-Zustand des Backends ist beschädigt; stellen Sie ihn aus einer Sicherung wieder her</translation>
+    </message>
+    <message>
+        <source>%1 (instances)</source>
+        <translation>%1 (Instanzen)</translation>
+    </message>
+    <message>
+        <source>%1 (storages)</source>
+        <translation>%1 (Speicher)</translation>
     </message>
 </context>
 <context>
@@ -5464,6 +5588,10 @@
         <source>Restore what is missing, or confirm that it is to be deleted.</source>
         <translation>Stellen Sie das Fehlende wieder her, oder bestätigen Sie, dass es gelöscht werden soll.</translation>
     </message>
+    <message>
+        <source>%1 cannot change its `type`, because it would be created again empty. Undo the edit, or declare a new storage and copy the data.</source>
+        <translation>%1 kann seinen `type` nicht ändern, weil er leer neu angelegt würde. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::ProjectComparison</name>
@@ -5579,6 +5707,10 @@
     <message>
         <source>an earlier instance</source>
         <translation>eine frühere Instanz</translation>
+    </message>
+    <message>
+        <source>a shared resource</source>
+        <translation>eine gemeinsame Ressource</translation>
     </message>
 </context>
 <context>
@@ -8846,6 +8978,22 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Only a plan compares %1.</source>
         <translation>Nur ein Plan vergleicht: %1.</translation>
     </message>
+    <message>
+        <source>Only a review compares the rest, such as security groups, schedules, policies and encrypted values.</source>
+        <translation>Den Rest vergleicht erst ein Plan, etwa Sicherheitsgruppen, Zeitpläne, Richtlinien und verschlüsselte Werte.</translation>
+    </message>
+    <message>
+        <source>%1 is &apos;%2&apos; in AWS, but &apos;%3&apos; was applied</source>
+        <translation>%1 ist in AWS &apos;%2&apos;, angewendet wurde aber &apos;%3&apos;</translation>
+    </message>
+    <message>
+        <source>tag %1 was removed</source>
+        <translation>das Tag %1 wurde entfernt</translation>
+    </message>
+    <message>
+        <source>tag %1 was added; the next apply removes it unless it is in the runtime&apos;s `ignore_tags`</source>
+        <translation>das Tag %1 wurde hinzugefügt; das nächste Anwenden entfernt es, wenn es nicht in `ignore_tags` steht</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::EffectResolver</name>
@@ -10730,6 +10878,26 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>This shell blocks logins, but does not revoke the key of &apos;%1&apos;. To end the access, write `is_enabled: false`.</source>
         <translation>Diese Shell verhindert Anmeldungen, widerruft aber nicht den Schlüssel von &apos;%1&apos;. Um den Zugang zu beenden, schreiben Sie `is_enabled: false`.</translation>
     </message>
+    <message>
+        <source>The project&apos;s state is not where it is now configured, so a plan would create everything again. Migrate the state with the quick fix, unless this is a copy of another project.</source>
+        <translation>Der State des Projekts liegt nicht am jetzt eingestellten Ort, daher würde ein Plan alles neu anlegen. Migrieren Sie den State mit der Schnellkorrektur, sofern dies keine Kopie eines anderen Projekts ist.</translation>
+    </message>
+    <message>
+        <source>%1 is not the ID of a snapshot.</source>
+        <translation>%1 ist keine Snapshot-ID.</translation>
+    </message>
+    <message>
+        <source>`replaces_volume` needs a volume ID and `snapshot_id`. Remove it, or roll %1 back in State, which writes both.</source>
+        <translation>`replaces_volume` braucht eine Volume-ID und `snapshot_id`. Entfernen Sie es, oder setzen Sie %1 auf einen Snapshot zurück, was beides einträgt.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s modules do not support %1. Upgrade them.</source>
+        <translation>Die Module des Projekts unterstützen %1 nicht. Aktualisieren Sie sie.</translation>
+    </message>
+    <message>
+        <source>Storage %1 exists already, so `snapshot_id` has no effect. Restore the snapshot as a new storage, or roll this one back.</source>
+        <translation>Der Speicher %1 existiert bereits, daher wirkt `snapshot_id` nicht. Stellen Sie den Snapshot als neuen Speicher wieder her, oder setzen Sie diesen zurück.</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -11694,6 +11862,22 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>failed</source>
         <translation>fehlgeschlagen</translation>
     </message>
+    <message>
+        <source>Users and groups</source>
+        <translation>Benutzer und Gruppen</translation>
+    </message>
+    <message>
+        <source>Storages</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Base images</source>
+        <translation>Basis-Images</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::SummaryCard</name>
@@ -12352,14 +12536,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>another run wrote to the backend at the same time</source>
         <translation>ein anderer Lauf hat gleichzeitig in das Backend geschrieben</translation>
-    </message>
-    <message>
-        <source>warning: cannot switch on termination protection for %1: %2</source>
-        <translation>Warnung: Der Terminierungsschutz für %1 kann nicht eingeschaltet werden: %2</translation>
-    </message>
-    <message>
-        <source>warning: cannot switch off termination protection for %1: %2. Switch it off in the EC2 console before you remove the instance.</source>
-        <translation>Warnung: Der Terminierungsschutz für %1 kann nicht ausgeschaltet werden: %2. Schalten Sie ihn in der EC2-Konsole aus, bevor Sie die Instanz entfernen.</translation>
     </message>
     <message>
         <source>apply-check: TF_DATA_DIR is set, so root modules would share one backend setting. Run `unset TF_DATA_DIR` and try again.</source>
@@ -13498,10 +13674,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Nach Ihrer Freigabe wird zuerst dies entzogen: %1.</translation>
     </message>
     <message>
-        <source>warning: the backend has no record of the revocation yet: %1</source>
-        <translation>Warnung: Der Entzug ist im Backend noch nicht vermerkt: %1</translation>
-    </message>
-    <message>
         <source>the errors in the configuration may concern its users</source>
         <translation>die Fehler in der Konfiguration könnten ihre Benutzer betreffen</translation>
     </message>
@@ -13528,10 +13700,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>This checkout may not know every instance. Apply again after you have pulled.</source>
         <translation>Dieser Checkout kennt vielleicht nicht jede Instanz. Holen Sie die Änderungen und wenden Sie erneut an.</translation>
-    </message>
-    <message>
-        <source>warning: the revocation is not recorded: %1</source>
-        <translation>Warnung: Der Entzug ist nicht vermerkt: %1</translation>
     </message>
     <message>
         <source>Revoked on %1: %2.</source>
@@ -13576,10 +13744,6 @@ Geben Sie seinen Namen ein, um ihn nach einem Snapshot zu ersetzen, oder drücke
     <message>
         <source>%1, which a killed apply left, becomes %2.</source>
         <translation>%1, von einem abgebrochenen Lauf hinterlassen, wird zu %2.</translation>
-    </message>
-    <message>
-        <source>warning: these are not left over from a killed apply, so they stay as they are: %1</source>
-        <translation>Warnung: Diese stammen nicht aus einem abgebrochenen Lauf und bleiben daher unverändert: %1</translation>
     </message>
     <message>
         <source>The state of %1 is locked (%2).</source>
@@ -14086,6 +14250,78 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>The sandbox is not running.</source>
         <translation>Die Sandbox läuft nicht.</translation>
+    </message>
+    <message>
+        <source>%1 is being upgraded. To undo that, choose the build that it has now.</source>
+        <translation>%1 wird aktualisiert. Um das zurückzunehmen, wählen Sie den Build, den die Instanz jetzt hat.</translation>
+    </message>
+    <message>
+        <source>%1 is not a deployed volume. The backups of a shared folder are in AWS Backup, and old versions of files are in their bucket.</source>
+        <translation>%1 ist kein bereitgestelltes Volume. Die Sicherungen eines gemeinsamen Ordners liegen in AWS Backup, alte Dateiversionen in ihrem Bucket.</translation>
+    </message>
+    <message>
+        <source>cannot switch on termination protection for %1: %2</source>
+        <translation>der Beendigungsschutz für %1 lässt sich nicht einschalten: %2</translation>
+    </message>
+    <message>
+        <source>cannot switch off termination protection for %1: %2. Switch it off in the EC2 console before you remove the instance.</source>
+        <translation>der Beendigungsschutz für %1 lässt sich nicht ausschalten: %2. Schalten Sie ihn in der EC2-Konsole aus, bevor Sie die Instanz entfernen.</translation>
+    </message>
+    <message>
+        <source>AWS no longer lists the instance of %1, which may have run since the snapshot. Move it again, so that no data stays behind.</source>
+        <translation>AWS führt die Instanz von %1 nicht mehr auf, und sie kann seit dem Snapshot gelaufen sein. Verschieben Sie sie erneut, damit keine Daten zurückbleiben.</translation>
+    </message>
+    <message>
+        <source>the backend has no record of the revocation yet: %1</source>
+        <translation>im Backend ist der Entzug noch nicht vermerkt: %1</translation>
+    </message>
+    <message>
+        <source>the revocation is not recorded: %1</source>
+        <translation>der Entzug ist nicht vermerkt: %1</translation>
+    </message>
+    <message>
+        <source>These images must be baked first: %1.</source>
+        <translation>Diese Images müssen zuerst gebaut werden: %1.</translation>
+    </message>
+    <message>
+        <source>%1 was launched with other `userdata` than %2 has now. Review again, and replace it instead.</source>
+        <translation>%1 wurde mit anderen `userdata` gestartet, als %2 jetzt hat. Prüfen Sie erneut, und ersetzen Sie die Instanz stattdessen.</translation>
+    </message>
+    <message>
+        <source>these are not left over from a killed apply, so they stay as they are: %1</source>
+        <translation>diese stammen nicht von einem abgebrochenen Anwenden und bleiben daher unverändert: %1</translation>
+    </message>
+    <message>
+        <source>The final snapshot of %1 could not be looked up: %2</source>
+        <translation>Der letzte Snapshot von %1 ließ sich nicht abfragen: %2</translation>
+    </message>
+    <message>
+        <source>Create it without the data</source>
+        <translation>Ohne die Daten anlegen</translation>
+    </message>
+    <message>
+        <source>You were signed in to another AWS account when the plan was made.</source>
+        <translation>Beim Planen waren Sie bei einem anderen AWS-Konto angemeldet.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 is kept, because this project did not create it.</source>
+        <translation>Der State-Bucket %1 bleibt erhalten, weil dieses Projekt ihn nicht angelegt hat.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 is kept, because it also holds %2.</source>
+        <translation>Der State-Bucket %1 bleibt erhalten, weil er auch %2 enthält.</translation>
+    </message>
+    <message>
+        <source>Every user of the instances would get %1. Check that this does not let them read the state.</source>
+        <translation>Alle Benutzer der Instanzen bekämen %1. Prüfen Sie, dass sie damit nicht den State lesen können.</translation>
+    </message>
+    <message>
+        <source>%1 is neither declared nor deployed.</source>
+        <translation>%1 ist weder deklariert noch bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>The meta-state has no resource to keep for %1. If a colleague applied it, update the meta-state first.</source>
+        <translation>Der Meta-State hat für %1 keine Ressource, die bleiben könnte. Hat jemand anderes sie angewendet, aktualisieren Sie zuerst den Meta-State.</translation>
     </message>
 </context>
 <context>
@@ -18762,10 +18998,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Beheben Sie zuerst die Fehler im Projekt.</translation>
     </message>
     <message>
-        <source>Include at least one lifecycle.</source>
-        <translation>Wählen Sie mindestens einen Lebenszyklus.</translation>
-    </message>
-    <message>
         <source>The deletion has finished. State lists what is still billed.</source>
         <translation>Das Löschen ist beendet. „Zustand“ zeigt, was weiter berechnet wird.</translation>
     </message>
@@ -18779,6 +19011,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>That changed only the account. The project&apos;s own changes are not applied yet.</source>
         <translation>Das hat nur das Konto geändert. Die Änderungen des Projekts selbst sind noch nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>Include at least one part of the project.</source>
+        <translation>Wählen Sie mindestens einen Teil des Projekts.</translation>
     </message>
 </context>
 <context>
