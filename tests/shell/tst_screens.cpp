@@ -610,7 +610,7 @@ private Q_SLOTS:
             QTRY_VERIFY(!dialog() && !QApplication::activeModalWidget());
         }
         trigger("run.set-up");
-        SCREEN_HAS("Users and groups");
+        SCREEN_HAS("Identity provider");
     }
 
     void eachRefusedEditHasItsSentence()

@@ -232,7 +232,7 @@ QWidget *RunView::makeSetup()
     row->setSpacing(look::spaceSmall);
 
     row->addWidget(new QLabel(tr("Include:")));
-    const QHash<QString, QString> labels{{u"identity"_s, tr("Users and groups")}, {u"storage"_s, tr("Storages")},
+    const QHash<QString, QString> labels{{u"identity"_s, tr("Identity provider")}, {u"storage"_s, tr("Storages")},
                                          {u"base-image"_s, tr("Base images")}, {u"instance-image"_s, tr("Instances")}};
     for (const QString &name : lifecycleNames()) {
         auto *box = new QCheckBox(labels.value(name, name));
