@@ -11863,8 +11863,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>fehlgeschlagen</translation>
     </message>
     <message>
-        <source>Users and groups</source>
-        <translation>Benutzer und Gruppen</translation>
+        <source>Identity provider</source>
+        <translation>Identitätsanbieter</translation>
     </message>
     <message>
         <source>Storages</source>
