@@ -193,7 +193,8 @@ ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) 
         .cost = {.monthly = pending.monthly,
                  .addsUsage = pending.addsUsage,
                  .hasUnknown = pending.hasUnknownPrice},
-        .isApplicable = planned || !pending.changedInAws.isEmpty() || review::isApplicable(pending)};
+        .isApplicable = planned || (!pending.changedInAws.isEmpty() && pending.obstacle.isEmpty()) ||
+                        review::isApplicable(pending)};
     if (pending.action == events::PendingItem::Action::Create)
         row.description = ChangeText::creationPhrases(pending).join(u", "_s);
     if (row.lines.removeIf([this](const ChangeLine &line) { return m_commonTags.contains(line.text); }) > 0)
