@@ -138,6 +138,19 @@ private Q_SLOTS:
         pasteNextStep(project, "shut-down", "Redeploy with the data");
     }
 
+    void aSideEffectHandsItsErrorToTheReview()
+    {
+        const SimulatedProject project(smallProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        CSIS_ENDS_WITH(project.command("remove storage spare"), 0);
+        SimulatedAccount().refuse(u"CreateSnapshot"_s, u"SnapshotLimitExceeded"_s);
+        const SimulatedRun run = project.apply();
+        CSIS_ENDS_WITH(run, 1);
+        QVERIFY(!run.review.blocks.value(0).step.isEmpty());
+        VERIFY_HAS(run.review.blocks.first().sentences.join(u' '), "SnapshotLimitExceeded");
+        QVERIFY(!volumeOf("spare").isEmpty());
+    }
+
     void aPipeHasTheRuleOfEachProblem()
     {
         const SimulatedProject project(smallProject());
