@@ -25,7 +25,7 @@ public:
         static const QString isUnused = tr("This key is not needed in csis.yaml. Remove it.");
         static const QString coversTag =
             tr("`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys.");
-        // An empty key stands for any.
+        // An empty key matches every key.
         static const QList<std::tuple<const char *, const char *, QString>> rows{
             {"config.no-effect", "config.apply_identity", isUnused},
             {"config.no-effect", "instances.storages.type", isUnused},
