@@ -66,6 +66,26 @@ void reportEmitted(const Subject &subject, Findings &findings, QStringView noun,
     }
 }
 
+// That needs no variable, so only the module's text shows it.
+void checkRootVolumeTags(const Subject &subject, Findings &findings)
+{
+    const QByteArray module = subject.moduleVariables.value(u"aws_instance"_s);
+    if (module.isEmpty() || module.contains("aws_default_tags"))
+        return;
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
+        if (!runtime || runtime->defaultTags.isEmpty() || owner.instances.isEmpty())
+            continue;
+        const QString message =
+            u"the project's modules are from an earlier version, so its tags do not stay on root volumes; run `%1`, which replaces nothing"_s
+                .arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
+        warnOfOldModules(findings.add(runtime->ref(), u"default_tags"_s, message),
+                         ModuleCopyText::tr("The project's modules are from an earlier version, so its tags "
+                                            "do not stay on root volumes. Upgrading them replaces nothing."));
+        return;
+    }
+}
+
 void checkModuleCopies(const Subject &subject, Findings &findings)
 {
     if (subject.moduleVariables.isEmpty())
@@ -91,6 +111,7 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
                 reportEmitted(subject, findings, u"storage", rows, {root, view});
         }
     }
+    checkRootVolumeTags(subject, findings);
     const auto rows = unsupportedRows(subject, u"aws_instance"_s, aws::instanceSettings());
     if (rows.isEmpty() || subject.configuration.instances.isEmpty())
         return;

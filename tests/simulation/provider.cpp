@@ -57,6 +57,8 @@ QJsonObject computedAttributes(const ConfiguredResource &resource)
 
 QJsonObject readDataSource(const ConfiguredResource &source)
 {
+    if (source.type == "aws_default_tags"_L1) // the simulation does not configure its provider
+        return {{u"tags"_s, QJsonObject()}};
     if (source.type == "aws_ebs_snapshot"_L1)
         return SimulatedAccount().named(source.type, source.arguments[u"filter"][0][u"values"][0].toString());
     QJsonObject known = parsed(
