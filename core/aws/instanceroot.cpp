@@ -414,6 +414,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     }
     if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
         gated.effects.append({terraform::EffectKind::UpdateInstances, gated.root, liveSources(root.instances.first()->view)});
+    leftGroup.insert(scope.leftovers.value({{}, gated.root}).parts);
     changes.import({}, leftGroup, u"a killed apply created it"_s, {root.view.builder, u"name"_s});
     SourceList moved;
     for (const VolumeMove &move : volumeMoves(scope.configuration, scope.meta)) {

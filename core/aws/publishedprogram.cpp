@@ -3,6 +3,7 @@
 #include "core/aws/publishedprogram.h"
 
 #include "core/aws/reconciler.h"
+#include "core/aws/recordedsettings.h"
 #include "core/base/names.h"
 #include "core/gate/datalesstypes.h"
 #include "core/hcl/body.h"
@@ -16,8 +17,9 @@ namespace csis::aws {
 namespace {
 
 // The values have the format of a published declaration.
-terraform::EmittedFile parametersFile(const InstanceRootView &root, const QMap<QString, QString> &profiles)
+terraform::EmittedFile parametersFile(InstanceRoot &whole, const QMap<QString, QString> &profiles)
 {
+    const InstanceRootView &root = whole.view;
     constexpr qsizetype partSize = 4000;
     const ReconcilerProgram &program = ReconcilerProgram::complete();
     const qsizetype count = (program.encodedSize() + partSize - 1) / partSize;
@@ -25,7 +27,11 @@ terraform::EmittedFile parametersFile(const InstanceRootView &root, const QMap<Q
     for (const auto &[name, profile] : profiles.asKeyValueRange()) {
         for (qsizetype part = 0; part < count; ++part) {
             const QString path = name + u'/' + QString::number(part);
-            names.append({path.section(u'/', 2), u"/csis/%1/accounts/%2"_s.arg(profile, path)});
+            const QString parameter = u"/csis/%1/accounts/%2"_s.arg(profile, path);
+            names.append({path.section(u'/', 2), parameter});
+            if (!root.runtime.defaultTags.isEmpty() && !hasEncryptedPart(parameter))
+                whole.result.root.programParameters.insert(
+                    uR"(%1["%2"])"_s.arg(gate::publishedProgram, path.section(u'/', 2)), parameter);
         }
     }
     hcl::Body file;
@@ -44,7 +50,7 @@ terraform::EmittedFile parametersFile(const InstanceRootView &root, const QMap<Q
                                  " ${sha256(local.reconciler)} ${substr(local.reconciler, basename(each.key) "
                                  "* local.reconciler_part, local.reconciler_part)}\""));
     // This takes over what a killed apply left, but such a request cannot carry the tags that an account may
-    // require.
+    // require. With tags, a run imports what was left.
     if (root.runtime.defaultTags.isEmpty())
         resource.attribute("overwrite", true);
     if (!root.configTag.isEmpty())
@@ -95,7 +101,7 @@ void addProgramFiles(InstanceRoot &root)
     }
     if (profiles.isEmpty())
         return;
-    files.append(parametersFile(root.view, profiles));
+    files.append(parametersFile(root, profiles));
     terraform::coverFile(files.last(), root.result.sources + why);
     if (root.view.refersToSecrets) // the module calls have declared them
         std::ignore = secrets::replaceWithReferences(files.last().bytes, "local.sensitive");

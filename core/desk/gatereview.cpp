@@ -6,6 +6,7 @@
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/desk/gatetext.h"
+#include "core/gate/datalesstypes.h"
 
 #include <QRegularExpression>
 
@@ -77,6 +78,9 @@ void GateReview::addConsequences(ItemChanges &item, const events::Change &change
     if (change.isDeposed)
         item.notes.append(tr("This object is left over from an earlier replacement."));
     for (const gate::Loss &loss : change.losses) {
+        if (loss.rule == "import"_L1 && !loss.sanctionedBy.isEmpty() &&
+            gate::isPublishedProgram(change.address))
+            continue; // the plan overwrites it with our own program
         item.blocked |= loss.lossClass >= gate::LossClass::Exposure && loss.sanctionedBy.isEmpty();
         item.destroysData |= loss.lossClass == gate::LossClass::Loss;
         (loss.rule == "import"_L1 ? item.isAdopted : item.isExposed) |=

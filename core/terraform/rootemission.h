@@ -49,6 +49,7 @@ struct Root {
     QList<Step> generation; ///< fmt, init, validate at generation time
     QList<Step> deferred;
     QMap<QString, QString> sanctions; ///< address -> why its destroy is sanctioned
+    QMap<QString, QString> programParameters; ///< by address: the names of those that cannot be overwritten
     QStringList newVolumes; ///< the storages that its instances may format
 
     friend bool operator==(const Root &, const Root &) = default;

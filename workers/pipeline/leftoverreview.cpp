@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/leftoverreview.h"
 
+#include "core/aws/addresses.h"
 #include "core/aws/serviceroles.h"
 #include "core/aws/volumemoves.h"
 #include "core/lifecycle/instanceupdates.h"
+#include "core/terraform/backendstateless.h"
 #include "workers/cloud/accountparameters.h"
 #include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/resourceactions.h"
@@ -193,6 +195,30 @@ void takeOverBackupPolicies(RunContext &run)
                      {.arguments = {{u"cause"_s, ids.error().message}}});
         for (const QString &name : ids ? ids->keys() : QStringList())
             run.leftovers[{aws::storagesKind, name}].parts.insert(part, ids->value(name));
+    }
+}
+
+// They hold only our own program. Importing one does nothing if the state has it.
+void takeOverProgram(RunContext &run)
+{
+    for (const lifecycle::Root &root : std::as_const(run.emission.roots)) {
+        const auto *runtime =
+            run.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
+        const bool hasLaunched = std::ranges::any_of(run.emitted->instances, [&](const model::Instance &one) {
+            return one.type == root.name && run.tree.meta.launchParams.value(one.name).launched;
+        });
+        if (!runtime || root.programParameters.isEmpty() || (hasLaunched && !run.followsKilledApply) ||
+            run.accounts.value(root.runtime).isEmpty() || !terraform::estateAt(root.location).isEmpty())
+            continue;
+        QMap<QString, QString> found = root.programParameters;
+        // If one cannot be read, its creation fails and says so.
+        process::aside([&] {
+            const Result<cloud::AwsClient> client = run.clientOf(*runtime);
+            return found.removeIf(
+                [&](const auto &one) { return !client || !cloud::parameterExists(*client, one.value()); });
+        });
+        if (!found.isEmpty())
+            run.leftovers[{{}, root.name}].parts = found;
     }
 }
 

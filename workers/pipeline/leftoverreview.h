@@ -12,4 +12,7 @@ StageResult takeOverLeftovers(RunContext &run);
 /// Adds the backup policies that exist although meta-state lacks them, as parts of a leftover without an ID.
 void takeOverBackupPolicies(RunContext &run);
 
+/// Imports the parameters of the published program that a killed apply has left.
+void takeOverProgram(RunContext &run);
+
 } // namespace csis::runs

@@ -166,6 +166,7 @@ QList<Stage> ProjectRun::stages()
         {"names",      r.asksForNames,               removals(&RemovalReview::askForNames)},
         {"leftovers",  plans && !r.isShutdown,       of(takeOverLeftovers)},
         {"backups",    plans && !r.isShutdown,       of(takeOverBackupPolicies)},
+        {"program",    plans && !r.isShutdown,       of(takeOverProgram)},
         {"generation", true,                         files(&Generation::prepare)},
         {"files",      true,                         files(&Generation::write)},
         {"programs",   plans || !r.noTool,           files(&Generation::checkTools)},
