@@ -94,6 +94,8 @@ void TerminalReview::take(const events::StepStarted &started)
 
 void TerminalReview::take(const events::Ask &question)
 {
+    if (question.id == events::Ask::revocation)
+        showBlocks(review());
     if (m_builder.started().kind == events::RunKind::Bootstrap) {
         m_summary.show(review());
         m_view.prompt(tr("Apply this plan to account %1 in %2?").arg(m_account.account, m_account.region) +
@@ -183,8 +185,9 @@ void TerminalReview::showBlocks(const desk::Review &review)
     for (const events::Gate &gate : review.gates) {
         const auto block =
             std::ranges::find(review.blocks, gate::messagesOf(gate.blocks), &desk::RunBlock::reasons);
-        if (gate.passed() || block == review.blocks.end())
+        if (gate.passed() || block == review.blocks.end() || m_explained.contains(gate.root))
             continue;
+        m_explained.insert(gate.root);
         QStringList titles;
         for (const desk::ItemChanges &item : review.items) {
             if (item.blocked && item.root == gate.root)

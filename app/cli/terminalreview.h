@@ -62,7 +62,8 @@ private:
     desk::ReviewBuilder m_builder{process::hints()};
     events::Account m_account;
     QHash<QString, events::Step> m_steps;
-    QSet<QString> m_passed; ///< the root modules whose changes have passed the gate, and have not begun
+    QSet<QString> m_passed;    ///< the root modules whose changes have passed the gate, and have not begun
+    QSet<QString> m_explained; ///< those whose block was shown
     std::optional<desk::Approval> m_approval; ///< of the latest question, until the answer is no
 };
 

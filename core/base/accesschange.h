@@ -25,6 +25,7 @@ struct AccessChange
     QString user;
     Kind kind = Kind::LosesLogin;
     QString formerName = {};
+    bool wasRevoked = false; ///< an earlier apply took away what the user gains
 
     friend auto operator<=>(const AccessChange &, const AccessChange &) = default;
 };

@@ -142,17 +142,22 @@ QString ChangeSummary::accessSentence(const AccessChange &change, const QStringL
     case IsRenamed:
         return tr("%1 becomes %2 on %3, with the same files.").arg(change.formerName, change.user, where);
     case GainsLogin:
-        return tr("%1 gains access to %2.").arg(change.user, where);
+        return (change.wasRevoked ? tr("%1 gets back the revoked access to %2.")
+                                  : tr("%1 gains access to %2."))
+            .arg(change.user, where);
     case HasNoKey:
         return tr("%1 has no SSH key and cannot log in to %2.").arg(change.user, where);
     case GainsSudo:
-        return tr("%1 gains sudo on %2.").arg(change.user, where);
+        return (change.wasRevoked ? tr("%1 gets back the revoked sudo on %2.") : tr("%1 gains sudo on %2."))
+            .arg(change.user, where);
     case HasDocker:
         return tr("%1 has root access to %2 through Docker.").arg(change.user, where);
     case LosesDocker:
         return tr("%1 loses Docker on %2, and their sessions end.").arg(change.user, where);
     case GainsKey:
-        return tr("%1 gains a key on %2.").arg(change.user, where);
+        return (change.wasRevoked ? tr("A revoked key of %1 works again on %2.")
+                                  : tr("%1 gains a key on %2."))
+            .arg(change.user, where);
     }
     std::unreachable();
 }

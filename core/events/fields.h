@@ -192,7 +192,7 @@ CSIS_FIELDS(Waiting::Destroy, always("address", &T::address), always("reason", &
 CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers),
             ifSet("destroys", &T::destroys));
 CSIS_FIELDS(AccessChange, always("user", &T::user), always("kind", &T::kind),
-            ifSet("formerName", &T::formerName));
+            ifSet("formerName", &T::formerName), ifSet("wasRevoked", &T::wasRevoked));
 CSIS_FIELDS(SettingChange, always("key", &T::key), ifSet("before", &T::before), always("after", &T::after),
             always("consequence", &T::consequence), ifSet("owner", &T::owner),
             ifSet("obstacle", &T::obstacle), ifSet("inside", &T::isInside), ifSet("advice", &T::advice),

@@ -3,6 +3,7 @@
 #include "core/review/pendingchanges.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/grants.h"
 #include "core/aws/instanceparts.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/storagetype.h"
@@ -10,8 +11,10 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/intent.h"
+#include "core/lifecycle/revocations.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/applied.h"
+#include "core/model/singlefile.h"
 #include "core/review/accesskeys.h"
 #include "core/review/launchcomparison.h"
 #include "core/secrets/opener.h"
@@ -52,6 +55,7 @@ public:
                 addRemoval(lifecycle::decideRemoval(m_configuration, m_meta, options, item));
             addObstacles(options);
         }
+        markRestoredAccess();
         if (m_configuration.opened)
             std::ranges::for_each(m_changes.items, std::bind_front(&ProjectComparison::conceal, this));
         return std::move(m_changes);
@@ -256,6 +260,21 @@ private:
                              change.key}});
         }
         return true;
+    }
+
+    void markRestoredAccess()
+    {
+        using enum AccessChange::Kind;
+        for (const meta::Revocation &undone : lifecycle::undoneRevocations(m_configuration, m_meta)) {
+            const AccessChange::Kind gain = undone.what == aws::loginGrant  ? GainsLogin
+                                            : undone.what == aws::sudoGrant ? GainsSudo
+                                                                            : GainsKey;
+            for (Pending &item : m_changes.items) {
+                for (AccessChange &change : item.access)
+                    change.wasRevoked |= change.user == undone.user && change.kind == gain &&
+                                         (undone.instance.isEmpty() || undone.instance == item.name);
+            }
+        }
     }
 
     void addRemoval(const lifecycle::RemovalDecision &decision)

@@ -17,6 +17,7 @@
 #include "workers/runs/say.h"
 #include "workers/team/accesshistory.h"
 
+#include <QFileInfo>
 #include <QThreadPool>
 #include <ranges>
 
@@ -114,6 +115,9 @@ bool AccessRevoker::isReviewed() const
 void AccessRevoker::announce()
 {
     findLosses();
+    // The gate will block the instances, but perhaps only after the approval of the storages.
+    if (hasUnseenChanges())
+        dropUnknownGrants();
     if (m_losses.isEmpty())
         return;
     m_run.plannedTerms.forecasts.insert(reviewKey(m_run, u"access"_s), digest());
@@ -160,7 +164,7 @@ bool AccessRevoker::isApprovedAlone()
             reportKept(loss, cause.isEmpty() ? tr("that takes a complete apply with live updates") : cause);
         return isKept;
     });
-    if (!m_run.request.asks() && !m_run.request.approved)
+    if (!m_run.request.asks() || !isOwnUncommittedWork())
         dropUnknownGrants();
     if (m_losses.isEmpty() || !m_run.request.asks())
         return !m_losses.isEmpty();
@@ -173,9 +177,32 @@ bool AccessRevoker::isApprovedAlone()
     return false;
 }
 
+bool AccessRevoker::hasUnseenChanges() const
+{
+    const meta::AppliedRoots roots = meta::appliedRoots(m_run.tree.meta);
+    return std::ranges::any_of(m_losses, [&](const AccessLoss &loss) {
+        const QString address = aws::moduleAddress({aws::instancesKind, loss.instance});
+        return roots.value(loss.root).unseen.contains(address) &&
+               !gate::isAllowed(m_run.request.allowedChanges, address, gate::overwriteRule);
+    });
+}
+
+// Then no commit can have the access that the last apply gave, and yet nobody else gave it.
+bool AccessRevoker::isOwnUncommittedWork() const
+{
+    const meta::AppliedRoots roots = meta::appliedRoots(m_run.tree.meta);
+    return !m_run.isBehind && !hasUnseenChanges() &&
+           std::ranges::all_of(m_losses, [&](const AccessLoss &loss) {
+               return m_run.sharedRecords.value(loss.root).commit.isEmpty() &&
+                      QFileInfo::exists(m_run.folder->path() + u"/../"_s + roots.value(loss.root).run);
+           });
+}
+
 // A run is often blocked because its checkout is out of date. That one also lacks whoever has joined since.
 void AccessRevoker::dropUnknownGrants()
 {
+    if (m_losses.isEmpty())
+        return;
     aws::Grants unknown;
     GitHistory history = m_run.history();
     process::aside([&] {
@@ -194,9 +221,8 @@ void AccessRevoker::dropUnknownGrants()
         AccessLoss kept = loss;
         kept.grants.removeIf([&](const meta::Grant &grant) { return !unknown.contains(grant); });
         if (loss.grants.removeIf([&](const meta::Grant &grant) { return unknown.contains(grant); }) > 0)
-            reportKept(kept, tr("no commit of this checkout has that access, so pull, or confirm it by "
-                                "running `%1` without --yes")
-                                 .arg(process::mention(Remedies::review())));
+            reportKept(kept, tr("no commit of this checkout has that access, so a colleague may have given "
+                                "it. Get their changes first"));
     }
     m_losses.removeIf([](const AccessLoss &loss) { return loss.grants.isEmpty(); });
 }
@@ -287,10 +313,10 @@ QList<AccessLoss> AccessRevoker::deliver(QList<AccessLoss> losses, bool awaitsAg
 
 void AccessRevoker::reportKept(const AccessLoss &loss, const QString &cause) const
 {
-    m_run.note(Notice::RevocationDeferred,
-               tr("Not yet revoked on %1: %2. Cause: %3.")
-                   .arg(loss.instance, lifecycle::describeGrants(loss.grants), cause),
-               {.item = {u"instances"_s, loss.instance}});
+    const QString text = tr("Not yet revoked on %1: %2. Cause: %3.")
+                             .arg(loss.instance, lifecycle::describeGrants(loss.grants), cause);
+    if (!std::ranges::contains(m_run.notes, text, &events::Note::text))
+        m_run.note(Notice::RevocationDeferred, text, {.item = {u"instances"_s, loss.instance}});
 }
 
 } // namespace csis::runs

@@ -27,6 +27,8 @@ private:
     QString profileOf(const lifecycle::AccessLoss &loss) const;
     bool isReachable(const lifecycle::AccessLoss &loss) const;
     bool isApprovedAlone();
+    bool hasUnseenChanges() const;
+    bool isOwnUncommittedWork() const;
     void dropUnknownGrants();
     void revoke();
     QByteArray withRevocations() const;
