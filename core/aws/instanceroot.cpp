@@ -310,6 +310,7 @@ QStringList leftInstances(const Scope &scope)
     }
     for (auto it = scope.meta.pins.instances.begin(); it != scope.meta.pins.instances.end(); ++it)
         consider(it.key());
+    std::ranges::for_each(meta::Resources(scope.meta).unfinished(), consider);
     left.sort();
     return left;
 }

@@ -41,6 +41,7 @@ struct PendingItem
     QStringList restated = {};     ///< those of `updates` that only repeat one of `settings`
     bool joinsGroups = false;      ///< those of the file systems in `attached`, and no other security group
     QStringList changedInAws = {}; ///< keys; only in Forecast::drift
+    bool isUnfinished = false;     ///< an instance whose launch did not finish exists, and is billed
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }

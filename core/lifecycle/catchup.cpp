@@ -53,8 +53,10 @@ bool contradicts(const meta::MetaState &meta, const Root &root, const BackendVie
         const QString id = theirs[u"id"_s].text();
         if (id.isEmpty() || !backend.state || backend.state->digests.value(address) != change.digest)
             continue;
-        if (ours[u"id"_s].text() != id || (kind == aws::storagesKind ? !isRecorded(meta, {kind, name})
-                                                                     : meta::instanceId(meta, name) != id))
+        if (ours[u"id"_s].text() != id ||
+            (kind == aws::storagesKind
+                 ? !isRecorded(meta, {kind, name})
+                 : !theirs[u"unfinished"_s].boolean() && meta::instanceId(meta, name) != id))
             return true;
     }
     // Only `state import` records a storage before the state has it.

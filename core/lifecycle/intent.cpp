@@ -355,7 +355,7 @@ private:
                   {command(tr("Restore the entry"), u"undelete"_s, item),
                    command(tr("Delete it"), u"remove"_s, item),
                    command(tr("Stop managing it"), u"remove"_s, item, {u"--keep"_s})});
-        if (isMissing && !decision.isNamed)
+        if (isMissing && !decision.isNamed && (exists || item.kind != aws::instancesKind))
             m_removals.append({item, record, isUndecided});
     }
 

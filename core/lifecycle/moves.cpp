@@ -168,7 +168,8 @@ meta::MetaState afterMoves(meta::MetaState meta, const QList<Move> &moves)
 bool isRecorded(const meta::MetaState &meta, const model::ItemRef &item)
 {
     if (item.kind == aws::instancesKind)
-        return meta.pins.instances.contains(item.name) || meta.launchParams.value(item.name).launched;
+        return meta.pins.instances.contains(item.name) || meta.launchParams.value(item.name).launched ||
+               meta::Resources(meta).find(item.kind, item.name).isUnfinished;
     const auto record = meta.storageState.constFind(item.name);
     return record != meta.storageState.constEnd() && record->state != "destroyed"_L1;
 }

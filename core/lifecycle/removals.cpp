@@ -65,15 +65,19 @@ RemainingCopy remainingCopy(const config::Configuration &configuration, const me
 
 bool isDeployed(const meta::MetaState &meta, const model::ItemRef &item)
 {
-    const bool exists =
-        item.kind == aws::storagesKind ? isRecorded(meta, item) : meta.launchParams.value(item.name).launched;
-    return exists && !meta::Resources(meta).find(item.kind, item.name).retained;
+    const meta::ResourceRecord record = meta::Resources(meta).find(item.kind, item.name);
+    const bool exists = item.kind == aws::storagesKind
+                            ? isRecorded(meta, item)
+                            : meta.launchParams.value(item.name).launched || record.isUnfinished;
+    return exists && !record.retained;
 }
 
 QList<model::ItemRef> deployedItems(const meta::MetaState &meta)
 {
     QList<model::ItemRef> items;
-    for (const QString &name : meta.launchParams.keys())
+    QStringList instances = meta.launchParams.keys() + meta::Resources(meta).unfinished();
+    instances.removeDuplicates();
+    for (const QString &name : std::as_const(instances))
         items.append({aws::instancesKind, name});
     for (const QString &name : meta.storageState.keys())
         items.append({aws::storagesKind, name});

@@ -75,9 +75,12 @@ public:
                     id.clear();
             }
             observeInside(updates, instance.name, record);
+            observeLaunch(instance, record);
             m_resources.set(instance.kind, instance.name, record);
         }
-        for (const QString &name : m_meta.launchParams.keys()) {
+        QStringList names = m_meta.launchParams.keys() + m_resources.unfinished();
+        names.removeDuplicates();
+        for (const QString &name : std::as_const(names)) {
             if (m_resources.find(aws::instancesKind, name).root == m_root.name)
                 recordRemoval({aws::instancesKind, name});
         }
@@ -121,6 +124,20 @@ private:
         return record;
     }
 
+    void observeLaunch(const model::Instance &instance, meta::ResourceRecord &record) const
+    {
+        if (!m_run.state)
+            return;
+        const QString module = aws::moduleAddress(instance.ref());
+        const StateMachine machine = m_run.state->modules.value(module);
+        const bool isUnfinished = !machine.id.isEmpty() &&
+                                  m_run.state->tainted.contains(module + u".aws_instance.this"_s) &&
+                                  machine.id != meta::instanceId(m_meta, instance.name);
+        if (isUnfinished || record.isUnfinished)
+            record.id = machine.id.isEmpty() ? meta::instanceId(m_meta, instance.name) : machine.id;
+        record.isUnfinished = isUnfinished;
+    }
+
     void observeInside(InstanceUpdates &updates, const QString &name, meta::ResourceRecord &record) const
     {
         const model::Instance *instance = m_decrypted.configuration.instance(name);
@@ -150,6 +167,7 @@ private:
             return;
         record.completeRename();
         record.retained = record.retain;
+        record.isUnfinished = false;
         record.createdEmpty.clear();
         if (!record.retain) { // its settings stay, for `undelete`
             record.parts.clear();

@@ -136,7 +136,10 @@ QString stateIn(const Record &files, const model::ItemRef &item)
         return u"retained"_s;
     if (item.kind == aws::storagesKind)
         return files[meta::file::storageState][item.kind][item.name][u"state"_s].text();
-    return files[meta::file::launchParams][item.kind].has(item.name) ? u"active"_s : QString();
+    return files[meta::file::launchParams][item.kind].has(item.name) ||
+                   files[meta::file::resources][item.kind][item.name][u"unfinished"_s].boolean()
+               ? u"active"_s
+               : QString();
 }
 
 // `what` is empty if the entries agree.

@@ -52,4 +52,14 @@ yaml::Record Resources::takeSection(const QString &kind)
     return section;
 }
 
+QStringList Resources::unfinished() const
+{
+    QStringList names;
+    for (const auto &[name, entry] : m_file[QStringLiteral("instances")].map()) {
+        if (entry[QStringLiteral("unfinished")].boolean())
+            names.append(name);
+    }
+    return names;
+}
+
 } // namespace csis::meta

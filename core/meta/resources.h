@@ -33,10 +33,11 @@ struct ResourceRecord
     bool protect = false;
     bool retain = false;
     bool finalSnapshot = false;
-    bool retained = false;   ///< it exists in AWS and is in no state
-    QString createdAs;       ///< its name before the first rename
-    QStringList movedFrom;   ///< names that the state may still use, oldest first
-    QStringList formerNames; ///< names that it had before, oldest first
+    bool retained = false;     ///< it exists in AWS and is in no state
+    bool isUnfinished = false; ///< `id` is that of an instance whose launch did not finish
+    QString createdAs;         ///< its name before the first rename
+    QStringList movedFrom;     ///< names that the state may still use, oldest first
+    QStringList formerNames;   ///< names that it had before, oldest first
     QMap<QString, QStringList>
         movedMounts;              ///< `movedFrom` of an instance's attachments, by the storage's current name
     QMap<QString, QString> parts; ///< import IDs, by address within the module
@@ -67,6 +68,9 @@ public:
     ResourceRecord find(const QString &kind, const QString &name) const;
     void set(const QString &kind, const QString &name, const ResourceRecord &record);
     void remove(const QString &kind, const QString &name);
+
+    /// The instances whose launch did not finish.
+    QStringList unfinished() const;
 
     bool isModified() const { return !(m_file == m_original); }
     const yaml::Record &record() const { return m_file; }

@@ -177,6 +177,7 @@ private:
             launch == m_meta.launchParams.cend() || !launch->launched) {
             item.action =
                 instance.ephemeral ? Action::Update : Action::Create; // no run leaves an ephemeral one behind
+            item.isUnfinished = lifecycle::isDeployed(m_meta, instance.ref());
             keep(std::move(item));
             return;
         }

@@ -44,6 +44,8 @@ const QByteArray resource = R"(
     tags: {team: a}
     module_tags: [Name]
     unconfirmed: [size]
+    unfinished: false
+
 )";
 
 // One whole record of each kind, every known key in it.

@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/suggest.h"
+#include "core/lifecycle/removals.h"
 #include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
@@ -37,7 +38,8 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
         return std::unexpected(named({u"machine.unknown"_s, tr("instance '%1' is not declared").arg(name) +
                                                                 didYouMeanText(didYouMean(name, names))}));
     }
-    if (!m_tree.meta.launchParams.value(instance->name).launched)
+    if (!m_tree.meta.launchParams.value(instance->name).launched &&
+        !lifecycle::isDeployed(m_tree.meta, instance->ref()))
         return std::unexpected(named({u"machine.not-launched"_s, notLaunchedText(instance->name)}));
     if (!m_listingByBuilder.contains(instance->type))
         m_listingByBuilder.emplace(instance->type, list(*instance));

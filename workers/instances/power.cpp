@@ -24,9 +24,11 @@ QStringList declaredAndLaunched(const LoadedTree &tree)
     for (const model::Instance &instance : tree.configuration->instances)
         names.append(instance.name);
     for (const auto &[name, launch] : tree.meta.launchParams.asKeyValueRange()) {
-        if (launch.launched && !names.contains(name))
+        if (launch.launched)
             names.append(name);
     }
+    names += meta::Resources(tree.meta).unfinished();
+    names.removeDuplicates();
     return names;
 }
 

@@ -104,6 +104,7 @@ Result<QList<model::RemovalRequest>> RemovalReview::requestsForAll() const
     // A failed apply can leave an instance that meta-state has only pinned.
     for (const QString &name : meta.pins.instances.keys()) {
         if (!meta.launchParams.value(name).launched &&
+            !lifecycle::isDeployed(meta, {aws::instancesKind, name}) &&
             !meta::Resources(meta).find(aws::instancesKind, name).protect)
             items.prepend({aws::instancesKind, name});
     }

@@ -204,6 +204,14 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
                               .arg(process::mention(Remedies::sync())));
     else
         answer.out.append(tr("Until then, `%1` takes this back.").arg(undelete));
+    const model::Instance *instance =
+        item.kind == aws::instancesKind ? tree->configuration->instance(item.name) : nullptr;
+    if (const model::Storage *home = instance ? tree->configuration->storage(instance->home) : nullptr;
+        home && !config::impliedHomeOf(*tree->configuration, item) &&
+        lifecycle::isDeployed(tree->meta, home->ref()))
+        answer.out.append(tr("Its homes are on storage '%1', which has an entry of its own. That stays, and "
+                             "is billed. To delete it too, run `%2`.")
+                              .arg(home->name, process::mention(Remedies::remove(home->kind, home->name))));
     return answer;
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/aws/place.h"
 #include "core/base/remedies.h"
+#include "core/meta/resources.h"
 #include "workers/cloud/accounts.h"
 #include "workers/runs/events.h"
 #include "workers/runs/say.h"
@@ -40,8 +41,8 @@ std::optional<CommandAnswer> loadFailure(const Result<LoadedTree> &tree)
 
 QString MachineAccess::recordedId(const meta::MetaState &meta) const
 {
-    const yaml::Record current = meta.instanceState.value(instance->name).raw[u"current"_s];
-    return current[u"instance_id"_s].text();
+    const meta::ResourceRecord record = meta::Resources(meta).find(instance->kind, instance->name);
+    return record.isUnfinished ? record.id : meta::instanceId(meta, instance->name);
 }
 
 Result<live::Machine> MachineAccess::machine(const meta::MetaState &meta) const
