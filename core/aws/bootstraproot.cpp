@@ -89,13 +89,8 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
     for (const model::Group &group : configuration.groups) {
         if (const auto identity = identity::identityOf(configuration, group.name))
             needs.instanceProfiles.insert(identity->iamRole, {});
-        if (const QString own = identity::iamRoleOf(group); group.access) {
-            model::Access &all = needs.access[own.isEmpty() ? shared : own];
-            all = {all.read + group.access->read, all.write + group.access->write,
-                   all.policies + group.access->policies};
-            all.policies.removeDuplicates();
-        }
     }
+    needs.access = accessByRole(configuration, runtime);
     const meta::MetaState none;
     const Scope scope{.configuration = configuration, .meta = none};
     InstanceViews views(scope, runtime);
@@ -130,6 +125,22 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
 }
 
 } // namespace
+
+QMap<QString, model::Access> accessByRole(const config::Configuration &configuration,
+                                          const model::AwsRuntime &runtime)
+{
+    QMap<QString, model::Access> roles;
+    for (const model::Group &group : configuration.groups) {
+        if (!group.access)
+            continue;
+        const QString own = identity::iamRoleOf(group);
+        model::Access &all = roles[own.isEmpty() ? viewOf(runtime).sessionProfile : own];
+        all = {all.read + group.access->read, all.write + group.access->write,
+               all.policies + group.access->policies};
+        all.policies.removeDuplicates();
+    }
+    return roles;
+}
 
 QStringList interfaceEndpointsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime)
 {

@@ -79,6 +79,10 @@ struct BootstrapInputs
     }
 };
 
+/// What `access` gives the instances, by instance profile.
+QMap<QString, model::Access> accessByRole(const config::Configuration &configuration,
+                                          const model::AwsRuntime &runtime);
+
 /// The services for which the runtime's instances need an interface endpoint or a NAT gateway.
 /// There are none if every instance has `internet`.
 QStringList interfaceEndpointsOf(const config::Configuration &configuration,

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/revocations.h"
 
+#include "core/aws/accountsettings.h"
+#include "core/aws/addresses.h"
 #include "core/aws/stockimage.h"
 #include "core/aws/usagehistory.h"
+#include "core/base/text.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 
@@ -33,6 +36,13 @@ DeclaredAccess::DeclaredAccess(const config::Configuration &configuration, const
             m_byGroup.insert(image.group, list);
         }
     }
+    for (const model::AwsRuntime *runtime : aws::accountRuntimes(configuration)) {
+        meta::PreparedAccount account;
+        const QMap<QString, model::Access> declared = aws::accessByRole(configuration, *runtime);
+        for (const auto &[role, access] : declared.asKeyValueRange())
+            aws::takeAccess(account, role, access);
+        m_ofRoles += aws::roleGrants(account);
+    }
     const meta::Resources resources(meta);
     for (const model::Instance &instance : configuration.instances) {
         aws::AccountList list = byImage.value(configuration.image(instance.image));
@@ -48,6 +58,8 @@ DeclaredAccess::DeclaredAccess(const config::Configuration &configuration, const
 
 bool DeclaredAccess::gives(const meta::Grant &grant) const
 {
+    if (aws::isRoleGrant(grant))
+        return aws::coversGrant(m_ofRoles, grant);
     return std::ranges::any_of(grant.instance.isEmpty() ? m_byGroup.values(grant.group)
                                                         : QList{m_byInstance.value(grant.instance)},
                                [&](const aws::AccountList &list) { return aws::hasGrant(list, grant); });
@@ -89,6 +101,8 @@ QList<meta::Revocation> recordedRevocations(const meta::MetaState &meta)
     QList<meta::Revocation> all;
     for (const meta::AppliedRoot &root : meta::appliedRoots(meta))
         all += root.revoked;
+    for (const meta::PreparedAccount &account : meta::preparedAccounts(meta))
+        all += account.revoked;
     return all;
 }
 
@@ -121,10 +135,10 @@ QMap<QString, QList<meta::Revocation>> unconfirmedRestorations(const config::Con
                                                                const RunOptions &options)
 {
     QMap<QString, QList<meta::Revocation>> byUser;
-    if (!options.proofs || configuration.instances.isEmpty())
+    if (!options.proofs)
         return byUser;
     for (const meta::Revocation &one : undoneRevocations(configuration, meta)) {
-        if (!mayRestore(one, options))
+        if (!mayRestore(one, options) && (aws::isRoleGrant(one) || !configuration.instances.isEmpty()))
             byUser[one.user].append(one);
     }
     return byUser;
@@ -142,8 +156,13 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
                     {restorationRemedy(user)},
                     describeRevocations(revoked) + u' ' +
                         RevocationText::tr("Get your colleagues' changes, or remove that access here too.")};
-        for (const model::Instance &instance : configuration.instances)
-            block.items.append(instance.ref());
+        if (aws::isRoleGrant(revoked.first())) {
+            for (const model::AwsRuntime *runtime : aws::accountRuntimes(configuration))
+                block.items.append(aws::accountItem(configuration, runtime->name));
+        } else {
+            for (const model::Instance &instance : configuration.instances)
+                block.items.append(instance.ref());
+        }
         blocks.append(block);
     }
     return blocks;
@@ -157,9 +176,12 @@ QString describeGrants(const aws::Grants &grants)
             return other.user == grant.user && other.what == aws::loginGrant &&
                    (other.instance.isEmpty() || other.instance == grant.instance);
         });
-        phrases.append((losesLogin                     ? RevocationText::tr("the login of %1")
-                        : grant.what == aws::sudoGrant ? RevocationText::tr("sudo for %1")
-                                                       : RevocationText::tr("a key of %1"))
+        phrases.append((grant.what == "access.read"_L1    ? RevocationText::tr("read access to %1")
+                        : grant.what == "access.write"_L1 ? RevocationText::tr("write access to %1")
+                        : aws::isRoleGrant(grant)         ? RevocationText::tr("the policy %1")
+                        : losesLogin                      ? RevocationText::tr("the login of %1")
+                        : grant.what == aws::sudoGrant    ? RevocationText::tr("sudo for %1")
+                                                          : RevocationText::tr("a key of %1"))
                            .arg(grant.user));
     }
     phrases.removeDuplicates();
@@ -178,12 +200,15 @@ QString restorationAdvice(const QString &user)
 {
     return RevocationText::tr("Pull the configuration that was applied, or remove that access here too. To "
                               "grant it again, run again with --restore-access %1.")
-        .arg(user);
+        .arg(shellQuote(user));
 }
 
 gate::Remedy restorationRemedy(const QString &user)
 {
-    return gate::Remedy::runAgain(RevocationText::tr("Give %1 access again").arg(user),
+    // No user's name has a colon, and every location and policy does.
+    return gate::Remedy::runAgain((user.contains(u':') ? RevocationText::tr("Grant %1 again")
+                                                       : RevocationText::tr("Give %1 access again"))
+                                      .arg(user),
                                   {u"--restore-access"_s, user});
 }
 

@@ -20,6 +20,7 @@ public:
 private:
     QMultiHash<QString, aws::AccountList> m_byGroup; ///< one for each image
     QHash<QString, aws::AccountList> m_byInstance;   ///< also by former names
+    aws::Grants m_ofRoles;
 };
 
 /// What a deployed instance still allows, although the configuration does not.

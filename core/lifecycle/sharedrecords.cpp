@@ -6,6 +6,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/gate/projectedstate.h"
 #include "core/gate/storedvalue.h"
+#include "core/lifecycle/accountchanges.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "core/terraform/backendstateless.h"
@@ -302,6 +303,9 @@ std::optional<SharedRecords> nextRevision(const config::Configuration &configura
     const QStringList earlierNames = namesIn(before.files, root);
     SharedRecords next = before;
     next.files = ShareBuilder(configuration, meta, root).build(earlierNames);
+    next.files.set(meta::file::applied,
+                   withNewestAccount(next.files[meta::file::applied], before.files[meta::file::applied], meta,
+                                     root.runtime));
     next.advance(author);
     if (stored.state && !next.lineages.contains(stored.state->lineage))
         next.lineages.append(stored.state->lineage);

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
 #include "core/base/text.h"
+#include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
@@ -46,6 +47,12 @@ public:
                 conflict(removal.item, removal.item);
                 checkRenames(removal.item);
             }
+        }
+        for (const model::AwsRuntime *runtime : aws::accountRuntimes(m_configuration)) {
+            if (meta::preparedAccounts(m_meta).value(runtime->name).isUnseen &&
+                m_unseen.contains(aws::accountModule) &&
+                !accountChanges(m_configuration, m_meta, *runtime).isEmpty())
+                m_conflicts.insert(aws::accountModule, aws::accountItem(m_configuration, runtime->name));
         }
         if (m_conflicts.isEmpty())
             return std::nullopt;
@@ -110,6 +117,10 @@ std::optional<Block> unseenBlock(const config::Configuration &configuration, con
     QMap<QString, QString> unseen;
     for (const meta::AppliedRoot &root : meta::appliedRoots(meta))
         unseen.insert(root.unseen);
+    for (const meta::PreparedAccount &account : meta::preparedAccounts(meta)) {
+        if (account.isUnseen)
+            unseen.insert(aws::accountModule, describeAccountChange(account));
+    }
     unseen.removeIf([&](const auto &change) {
         return gate::isAllowed(options.allowedChanges, change.key(), gate::overwriteRule);
     });

@@ -3,6 +3,7 @@
 #include "core/meta/fields.h"
 
 #include "core/meta/applied.h"
+#include "core/meta/preparedaccount.h"
 #include "core/meta/resources.h"
 
 #include <QJsonArray>
@@ -161,6 +162,18 @@ CSIS_STORED(AppliedRoot,
     field("shut_down", &T::isShutDown, OmitEmpty),
     field("uids", &T::uids, OmitEmpty),
     field("volumes", &T::volumes, OmitEmpty),
+    field("revoked", &T::revoked, OmitEmpty),
+    field("restored", &T::restored, OmitEmpty))
+CSIS_STORED(PreparedAccount,
+    field("settings", &T::settings, OmitEmpty),
+    field("roles", &T::roles, OmitEmpty),
+    field("unmanaged", &T::unmanaged, OmitEmpty),
+    field("revision", &T::revision, OmitEmpty),
+    field("run", &T::run, OmitEmpty),
+    field("at", &T::at, OmitEmpty),
+    field("who", &T::who, OmitEmpty),
+    field("commit", &T::commit, OmitEmpty),
+    field("unseen", &T::isUnseen, OmitEmpty),
     field("revoked", &T::revoked, OmitEmpty),
     field("restored", &T::restored, OmitEmpty))
 CSIS_STORED(UpkeepReport::Idle,
@@ -411,6 +424,8 @@ CSIS_INSTANTIATE(BuildRecord);
 CSIS_INSTANTIATE(QList<BuildRecord>);
 CSIS_INSTANTIATE(GenerationCounts);
 CSIS_INSTANTIATE(AppliedRoots);
+CSIS_INSTANTIATE(PreparedAccount);
+CSIS_INSTANTIATE(QMap<QString, PreparedAccount>);
 CSIS_INSTANTIATE(ResourceRecord);
 CSIS_INSTANTIATE(InstanceContents);
 CSIS_INSTANTIATE(InstanceReport);

@@ -4,6 +4,7 @@
 
 #include "core/meta/applied.h"
 #include "core/meta/fields.h"
+#include "core/meta/preparedaccount.h"
 #include "core/meta/resources.h"
 #include "core/secrets/markers.h"
 
@@ -184,7 +185,7 @@ Shape loginProofs()
 
 Shape applied()
 {
-    return fields({{u"roots"_s, shapeFor<AppliedRoots>()}});
+    return fields({{u"roots"_s, shapeFor<AppliedRoots>()}, {accountsSection, shapeFor<QMap<QString, PreparedAccount>>()}});
 }
 
 Shape resources()

@@ -9,6 +9,7 @@
 #include "core/aws/storagetype.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/remedies.h"
+#include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/revocations.h"
