@@ -56,13 +56,6 @@ int RunDriver::run(runs::RunRequest request, runs::LoadedTree tree, Clock::Insta
     return exitCode;
 }
 
-// Without credentials, an offer to run it now could only fail.
-bool RunDriver::canPrepareAccount() const
-{
-    const desk::Review ended = review();
-    return ended.needsPreparation() && !ended.accounts.isEmpty();
-}
-
 void RunDriver::printForScripts(bool hasSucceeded, int exitCode) const
 {
     const lifecycle::Summary &summary = m_engine->summary();

@@ -28,8 +28,6 @@ public:
     /// From the run's first event on.
     runs::ProjectRun &engine() { return *m_engine; }
     desk::Review review() const { return m_review.review(); }
-    /// Whether the run was blocked by something that `bootstrap` could add now.
-    bool canPrepareAccount() const;
 
 private:
     void printForScripts(bool hasSucceeded, int exitCode) const;

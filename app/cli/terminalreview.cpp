@@ -3,6 +3,7 @@
 #include "app/cli/terminalreview.h"
 
 #include "app/cli/console.h"
+#include "core/aws/accountsettings.h"
 #include "core/base/text.h"
 #include "core/desk/reviewtext.h"
 #include "core/review/changetext.h"
@@ -234,7 +235,10 @@ void TerminalReview::showNextStep(const QStringList &apply)
     else if (options.stopsAtGate() && !now.summary.isEmpty())
         m_view.message(tr("There is nothing to apply, but not everything is in effect. See the summary."),
                        Color::Yellow);
-    else if (!itemRowsOf(now).isEmpty())
+    else if (std::ranges::any_of(itemRowsOf(now), [&now](const ItemRow &row) { // an account has said why
+                 return !std::ranges::contains(now.items, model::ItemRef{aws::accountsKind, row.root},
+                                               &desk::ItemChanges::item);
+             }))
         m_view.message(tr("Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.")
                            .arg(unappliedIn(now).join(u", "_s)),
                        Color::Yellow);

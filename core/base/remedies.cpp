@@ -25,6 +25,12 @@ Remedy Remedies::start(const QString &instance)
                    instance);
 }
 
+Remedy Remedies::connect(const QString &instance)
+{
+    return forTask(task::connect,
+                   Remedy::command(tr("Connect to %1").arg(instance), {u"connect"_s, instance}), instance);
+}
+
 Remedy Remedies::replace(const QString &instance)
 {
     return forTask(task::replace, Remedy::command(tr("Replace %1").arg(instance), {u"replace"_s, instance}),
@@ -74,6 +80,17 @@ Remedy Remedies::signIn(const QString &profile)
 Remedy Remedies::prepareAccount()
 {
     return {Remedy::Kind::Bootstrap, {u"bootstrap"_s}, tr("Prepare the account")};
+}
+
+Remedy Remedies::skipAccount()
+{
+    return Remedy::runAgain(tr("Continue anyway"), {u"--no-readiness-check"_s});
+}
+
+Remedy Remedies::accountPolicy()
+{
+    return forTask(task::show, Remedy::command(tr("Show the permissions to ask for"),
+                                               {u"iam-policy"_s, u"--bootstrap"_s}));
 }
 
 Remedy Remedies::rolePolicies()

@@ -12,6 +12,7 @@ namespace csis {
 /// The values of Remedy::task. A command without one only edits the project's files.
 namespace task {
 inline constexpr QLatin1StringView start{"start"};
+inline constexpr QLatin1StringView connect{"connect"};
 inline constexpr QLatin1StringView replace{"replace"};
 inline constexpr QLatin1StringView move{"move"};
 inline constexpr QLatin1StringView upgradeImage{"upgrade-image"};
@@ -48,6 +49,7 @@ class Remedies
 
 public:
     static Remedy start(const QString &instance);
+    static Remedy connect(const QString &instance);
     static Remedy replace(const QString &instance);
     static Remedy move(const QString &instance, const QString &zone = QStringLiteral("ZONE"));
     static Remedy upgradeImage(const QString &instance);
@@ -58,6 +60,8 @@ public:
     static Remedy signIn(const QString &profile = {});
     static Remedy prepareAccount();
     static Remedy rolePolicies();
+    static Remedy accountPolicy();
+    static Remedy skipAccount();
     static Remedy sync();
     /// Only Studio offers it, so it has no command.
     static Remedy getChanges();

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/changerows.h"
 
+#include "core/aws/accountsettings.h"
+#include "core/base/remedies.h"
 #include "core/desk/gatetext.h"
 #include "core/desk/itemrows.h"
 #include "core/desk/reviewtext.h"
@@ -87,21 +89,19 @@ QList<ChangeLine> effectLines(const Review &review, const model::ItemRef &item)
     return lines;
 }
 
-// A removed rule shifts those after it, so only the difference of the two lists counts.
-QStringList portsOnlyIn(const ResourceChange &group, QString gate::Attribute::*side,
-                        QString gate::Attribute::*other)
+// What the plan of an account does beyond its keys, such as the repair of a role.
+QList<ChangeLine> accountLines(const ItemChanges &planned, const events::PendingItem &listed)
 {
-    QList<gate::Attribute> attributes = group.attributes;
-    attributes.removeIf([](const gate::Attribute &one) {
-        return !one.path.startsWith("ingress["_L1) || !one.path.endsWith(".from_port"_L1);
-    });
-    QStringList ports;
-    for (const gate::Attribute &one : std::as_const(attributes))
-        ports.append(one.*side);
-    for (const gate::Attribute &one : std::as_const(attributes))
-        ports.removeOne(one.*other);
-    ports.removeAll(QString());
-    return ports;
+    Review unlisted{.kind = events::RunKind::Bootstrap};
+    for (const ResourceChange &resource : planned.resources) {
+        if (!unlistedChanges({.resources = {resource}}, listed).isEmpty())
+            unlisted.items.append(
+                {{resourceKind, resource.address}, planned.root, resource.action, {resource}});
+    }
+    QList<ChangeLine> lines;
+    for (const ItemRow &part : itemRowsOf(unlisted))
+        lines.append({u"%1: %2"_s.arg(part.title, RowText::word(verbOfAction(part.action)))});
+    return lines;
 }
 
 } // namespace
@@ -129,9 +129,12 @@ void ChangeRows::collect(const events::Forecast &forecast)
         for (const QString &storage : one.attached)
             m_mountedOn[storage].append(one.name);
     }
-    // Only what Studio knows before the run may decide the order. It cannot tell a restore from a creation.
+    // Only what Studio knows before the run may decide the order. It cannot tell a restore from a creation,
+    // or whether a new account lacks anything.
     std::ranges::stable_sort(m_order, {}, [this](const model::ItemRef &item) {
-        return std::min(RowText::verbOf(m_subjects[item].pending), review::Verb::Restore);
+        return item.kind == aws::accountsKind
+                   ? review::Verb::Prepare
+                   : std::min(RowText::verbOf(m_subjects[item].pending), review::Verb::Restore);
     });
     const qsizetype listed = m_order.size();
     for (const events::PendingItem &one : forecast.drift)
@@ -185,16 +188,18 @@ ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) 
     const std::optional<ItemChanges> &planned = subject.planned;
     const events::PendingItem pending = planned ? asPlanned(subject.pending, *planned) : subject.pending;
 
-    ChangeRow row{
-        .item = item,
-        .title = ReviewText::item(item, m_review.isSingleFile),
-        .verb = planned && pending.name.isEmpty() ? verbOfAction(planned->action) : RowText::verbOf(pending),
-        .lines = RowText::lines(pending, m_mountedOn.value(item.name)),
-        .cost = {.monthly = pending.monthly,
-                 .addsUsage = pending.addsUsage,
-                 .hasUnknown = pending.hasUnknownPrice},
-        .isApplicable = planned || (!pending.changedInAws.isEmpty() && pending.obstacle.isEmpty()) ||
-                        review::isApplicable(pending)};
+    ChangeRow row{.item = item,
+                  .title = ReviewText::item(item, m_review.isSingleFile),
+                  .verb = planned && pending.name.isEmpty() && item.kind != aws::accountsKind
+                              ? verbOfAction(planned->action)
+                              : RowText::verbOf(pending),
+                  .lines = RowText::lines(pending, m_mountedOn.value(item.name)),
+                  .cost = {.monthly = pending.monthly,
+                           .addsUsage = pending.addsUsage,
+                           .hasUnknown = pending.hasUnknownPrice},
+                  .isApplicable = planned ||
+                                  (!pending.changedInAws.isEmpty() && pending.obstacle.isEmpty()) ||
+                                  review::isApplicable(pending)};
     if (pending.action == events::PendingItem::Action::Create)
         row.description = ChangeText::creationPhrases(pending).join(u", "_s);
     if (row.lines.removeIf([this](const ChangeLine &line) { return m_commonTags.contains(line.text); }) > 0)
@@ -289,10 +294,14 @@ void ChangeRows::addUnlisted(ChangeRow &row, const Subject &subject) const
         if (!row.lines.contains(line))
             row.lines.append(line);
     };
+    if (row.item.kind == aws::accountsKind)
+        std::ranges::for_each(accountLines(planned, subject.pending), add);
     const bool isItem = !row.item.kind.isEmpty() && row.item.kind != resourceKind;
-    for (const ResourceChange &resource : planned.action == ReviewAction::Update || row.item.kind.isEmpty()
-                                              ? planned.resources
-                                              : QList<ResourceChange>()) {
+    for (const ResourceChange &resource :
+         (planned.action == ReviewAction::Update && row.item.kind != aws::accountsKind) ||
+                 row.item.kind.isEmpty()
+             ? planned.resources
+             : QList<ResourceChange>()) {
         const QList<SettingChange> unlisted =
             isItem ? unlistedChanges({.resources = {resource}}, subject.pending) : QList<SettingChange>();
         bool isDescribed = isItem;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/changesummary.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/cost/costtext.h"
 #include "core/desk/reviewtext.h"
 #include "core/desk/unlistedchanges.h"
@@ -66,7 +67,9 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
                      .applied = planned.applied,
                      .advice = ChangeText::advice(expected, hints)};
     const QList<SettingChange> unlisted =
-        planned.action == ReviewAction::Update ? unlistedChanges(planned, expected) : QList<SettingChange>();
+        planned.action == ReviewAction::Update || planned.item.kind == aws::accountsKind
+            ? unlistedChanges(planned, expected)
+            : QList<SettingChange>();
     QStringList phrases;
     if (planned.item.kind.isEmpty()) {
         if (std::ranges::contains(planned.resources, u"aws_security_group"_s, &ResourceChange::type))
@@ -76,7 +79,7 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
         line.text = phrases.join(u", "_s);
         return line;
     }
-    const bool isNew = expected.action == Expected::Action::Create;
+    const bool isNew = expected.action == Expected::Action::Create && planned.item.kind != aws::accountsKind;
     if (planned.action == ReviewAction::Create && isNew)
         phrases = ChangeText::creationPhrases(expected);
     else if (planned.action == ReviewAction::Forget)

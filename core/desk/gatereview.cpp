@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/gatereview.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
@@ -56,6 +57,8 @@ model::ItemRef GateReview::itemAt(const QString &address, const QString &root) c
     static const QRegularExpression module(u"^module\\.(storage|instance)_([^.\\[]+)"_s);
     if (m_kind != events::RunKind::Project)
         return {resourceKind, address};
+    if (address.startsWith(aws::accountModule))
+        return {aws::accountsKind, root};
     const auto match = module.match(address);
     if (!match.hasMatch())
         return {{}, root};

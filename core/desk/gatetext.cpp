@@ -93,7 +93,7 @@ QString GateText::passed(const Review &review)
 
     QStringList later;
     for (const events::PendingItem &one : review.expected.value_or(QList<events::PendingItem>()))
-        later.append(one.name);
+        later.append(one.kind.isEmpty() ? ReviewText::item(one.ref(), review.isSingleFile) : one.name);
     QStringList sentences{(later.isEmpty() && !review.hasUnplannedRoots ? tr("Gate passed: %1.")
                                                                         : tr("Gate passed so far: %1."))
                               .arg(found)};

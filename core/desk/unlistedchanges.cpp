@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/unlistedchanges.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/membertags.h"
 #include "core/aws/settingstable.h"
 #include "core/desk/reviewtext.h"
@@ -101,6 +102,35 @@ bool isListedResource(const ResourceChange &change, const events::PendingItem &l
     return isListedPath(address, true, listed) || followsFromItem(address, listed);
 }
 
+// The root module of an account has a resource or an attribute for each of its keys.
+bool isListedInAccount(const ResourceChange &change, const events::PendingItem &listed)
+{
+    const auto lists = [&](QLatin1StringView prefix, const QString &name = {}) {
+        return std::ranges::any_of(listed.settings, [&](const SettingChange &one) {
+            return one.key.startsWith(prefix) && (name.isEmpty() || one.after == hiddenValue ||
+                                                  (entriesOfListValue(one.after).contains(name) &&
+                                                   !entriesOfListValue(one.before).contains(name)));
+        });
+    };
+    const QString label = addressInModule(change).section(u'[', 0, 0).section(u'.', 1);
+    const QString name = change.address.section(u'"', 1, 1);
+    const bool listsBudget = lists("monthly_budget"_L1) || lists("budget_email"_L1);
+    if (label == "access"_L1    ? lists("access."_L1)
+        : label == "buckets"_L1 ? lists("storages"_L1)
+                                : label == "monthly"_L1 && listsBudget)
+        return true;
+    if (change.action == ReviewAction::Create && !name.isEmpty())
+        return std::ranges::any_of(std::array{"state"_L1, "instance_profile"_L1, "backup"_L1, "schedule"_L1},
+                                   [&](QLatin1StringView key) { return lists(key, name); });
+    return change.action == ReviewAction::Update && !change.attributes.isEmpty() &&
+           std::ranges::all_of(change.attributes, [&](const gate::Attribute &one) {
+               const QString tag = tagKey(one.path);
+               return tag.isEmpty() ? listed.setting(one.path) != nullptr
+                                    : listed.setting(tag) ||
+                                          (tag.startsWith("tags.csis_"_L1) && !listed.settings.isEmpty());
+           });
+}
+
 Consequence consequenceOfKey(const QString &key)
 {
     const bool restarts =
@@ -127,6 +157,23 @@ bool isListedValue(const SettingChange &planned, const events::PendingItem &list
 
 } // namespace
 
+// A removed rule shifts those after it, so only the difference of the two lists counts.
+QStringList portsOnlyIn(const ResourceChange &group, QString gate::Attribute::*side,
+                        QString gate::Attribute::*other)
+{
+    QList<gate::Attribute> attributes = group.attributes;
+    attributes.removeIf([](const gate::Attribute &one) {
+        return !one.path.startsWith("ingress["_L1) || !one.path.endsWith(".from_port"_L1);
+    });
+    QStringList ports;
+    for (const gate::Attribute &one : std::as_const(attributes))
+        ports.append(one.*side);
+    for (const gate::Attribute &one : std::as_const(attributes))
+        ports.removeOne(one.*other);
+    ports.removeAll(QString());
+    return ports;
+}
+
 bool isImpliedExposure(const QString &rule, const events::PendingItem &listed)
 {
     const SettingChange *docker = listed.setting(u"docker");
@@ -146,6 +193,11 @@ QList<SettingChange> unlistedChanges(const ItemChanges &planned, const events::P
 {
     QList<SettingChange> found;
     for (const ResourceChange &change : planned.resources) {
+        if (change.address.startsWith(aws::accountModule)) {
+            if (!isListedInAccount(change, listed))
+                found.append({addressInModule(change), {}, ReviewText::action(change.action)});
+            continue;
+        }
         if (change.action != ReviewAction::Update || change.attributes.isEmpty()) {
             // An update without attributes has a plan that could not be read.
             if (change.action != ReviewAction::Move &&

@@ -10,7 +10,8 @@
 
 namespace csis::events {
 
-/// How an instance, a storage or a person differs from the YAML. review::pendingChanges() finds these.
+/// How an instance, a storage, a person or an account differs from the YAML. review::pendingChanges() finds
+/// these.
 struct PendingItem
 {
     enum class Action { Update, Create, Replace, Destroy, Forget };
@@ -18,7 +19,7 @@ struct PendingItem
     enum class Power { Unknown, Running, Stopped, WasStopped };
 
     QString root; ///< empty for a person
-    QString kind; ///< "instances", "storages" or "users"
+    QString kind; ///< "instances", "storages", "users" or "accounts"
     QString name;
     Action action = Action::Update;
     QString type = {}; ///< of a storage: "ebs", "efs" or "s3"

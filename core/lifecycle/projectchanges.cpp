@@ -144,18 +144,15 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
     const meta::AppliedRoots roots = meta::appliedRoots(meta);
     if (std::ranges::none_of(roots, &meta::AppliedRoot::isShutDown))
         return std::nullopt;
-    Block block{
-        u"shut-down"_s,
-        ProjectComparison::tr("This project was shut down with `destroy`. To create its resources again, "
-                              "run `%1` if you had used it, and run again with --redeploy. Add "
-                              "--restore-volumes to get the data of its volumes back.")
-            .arg(configuration.hints.mention(Remedies::prepareAccount())),
-        {},
-        {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
-         gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
-                                {u"--redeploy"_s, u"--restore-volumes"_s})},
-        ProjectComparison::tr("Everything in this project was deleted. If you had prepared the account, "
-                              "prepare it again before you deploy.")};
+    Block block{u"shut-down"_s,
+                ProjectComparison::tr(
+                    "This project was shut down with `destroy`. To create its resources again, run again "
+                    "with --redeploy. Add --restore-volumes to get the data of its volumes back."),
+                {},
+                {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
+                 gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
+                                        {u"--redeploy"_s, u"--restore-volumes"_s})},
+                ProjectComparison::tr("Everything in this project was deleted.")};
     const auto add = [&](const auto &item) {
         if (roots.value(item.type).isShutDown)
             block.items.append(item.ref());

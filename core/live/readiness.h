@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/remedy.h"
+#include "core/model/accountkeys.h"
 
 #include <QStringList>
 
@@ -22,17 +23,27 @@ struct Shortfall
         Offering,
         Quota,
         Key,
-        ForeignRole
+        ForeignRole,
+        UnreadBudget
     };
 
     Kind kind = Kind::Role;
     QString message;        ///< the cause and the fix
     bool isWarning = false; ///< deployed instances suggest that it works anyway
     Advice advice = {};
+    QString role = {}; ///< set if it concerns one that exists
 
     bool needsBootstrap() const { return kind <= Kind::RouteToSsm; }
     /// Without its state, no root module can even be planned.
     bool stopsEveryPlan() const { return kind <= Kind::StateBucket; }
+};
+
+/// What IAM reports about the roles that a project needs.
+struct RoleFacts
+{
+    QStringList foreign; ///< somebody else created them
+    QStringList absent;
+    QMap<QString, model::Access> access; ///< of the project's own instance roles
 };
 
 /// Whether an account can take a project's instances.
@@ -41,6 +52,7 @@ struct Readiness
     QList<Shortfall> shortfalls;
     QStringList unchecked;               ///< what could not be read, and why; it blocks nothing
     bool areOnlyLimitsUnchecked = false; ///< quotas or offerings, which a launch checks by itself
+    std::optional<RoleFacts> roles = {}; ///< nothing if they could not be read
 };
 
 } // namespace csis::live

@@ -5,6 +5,7 @@
 #include "core/base/remedies.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -57,6 +58,21 @@ QString adviceAfter(const QString &error, const QString &instance, const Command
             "kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt*. Then try "
             "again.");
     return {};
+}
+
+QString denialIn(const QString &errors)
+{
+    static const QRegularExpression denial(u"AccessDenied|UnauthorizedOperation|not authorized to perform"_s);
+    static const QRegularExpression action(uR"(to perform:? (\w[\w-]*:\w+))"_s);
+    const QString text = QString(errors).remove(u'│').simplified();
+    if (!text.contains(denial))
+        return {};
+    QStringList actions;
+    for (const QRegularExpressionMatch &match : action.globalMatch(text))
+        actions.append(match.captured(1));
+    actions.removeDuplicates();
+    return actions.isEmpty() ? RefusalText::tr("AWS denied a request.")
+                             : RefusalText::tr("AWS denied %1.").arg(actions.join(u", "_s));
 }
 
 } // namespace csis::live

@@ -16,4 +16,7 @@ QString adviceAfter(const QString &error, const QString &instance, const Command
 /// The same for Studio.
 Advice remediesAfter(const QString &error, const QString &instance);
 
+/// A sentence on the actions that AWS denied, according to these errors. Empty if it denied none.
+QString denialIn(const QString &errors);
+
 } // namespace csis::live

@@ -41,6 +41,8 @@ QString StopReason::text() const
         return tr("It stopped itself at %1, after %2 idle minutes.").arg(time).arg(idleMinutes);
     if (kind == "shutdown"_L1)
         return tr("It was shut down from inside.");
+    if (kind == "failed-change"_L1)
+        return tr("An apply failed to change its type, which stops an instance first.");
     if (kind == "request"_L1)
         return tr("A person or a schedule stopped it.");
     return kind == "aws"_L1 ? tr("AWS stopped it.") : QString();

@@ -12,7 +12,8 @@ namespace csis::operations {
 /// Why an instance is stopped.
 struct StopReason
 {
-    QString kind;      ///< "idle", "shutdown", "request" or "aws"; empty if it runs or EC2 gives no reason
+    QString kind; ///< "idle", "shutdown", "request", "failed-change" or "aws"; empty if it runs or EC2 gives
+                  ///< no reason
     QString time = {}; ///< of an idle stop
     int idleMinutes = 0;
 

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/review/changetext.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
 #include "core/events/notices.h"
+#include "core/review/accounttext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -25,6 +27,11 @@ QString fateOf(const PendingItem &item)
 {
     switch (item.action) {
     case PendingItem::Action::Create:
+        if (item.kind == aws::accountsKind)
+            return ChangeText::tr("%1 will get what it lacks.");
+        if (item.isUnfinished)
+            return ChangeText::tr(
+                "%1 exists and is billed, but its launch did not finish. An apply launches it again.");
         return item.startsEmpty ? ChangeText::tr("%1 will be created, empty.")
                                 : ChangeText::tr("%1 will be created.");
     case PendingItem::Action::Replace:
@@ -53,6 +60,8 @@ QString fateOf(const PendingItem &item)
 
 QString ChangeText::name(const model::ItemRef &item)
 {
+    if (item.kind == aws::accountsKind)
+        return AccountText::title(item.name);
     return (item.kind == aws::storagesKind    ? tr("Storage %1")
             : item.kind == aws::instancesKind ? tr("Instance %1")
                                               : tr("User %1"))
@@ -95,7 +104,7 @@ QStringList ChangeText::phrases(const PendingItem &item)
 {
     QStringList all;
     for (const SettingChange &change : item.settings)
-        all.append(setting(change));
+        all.append(item.kind == aws::accountsKind ? AccountText::change(change) : setting(change));
     if (!item.detached.isEmpty() && item.action == PendingItem::Action::Update)
         all.append(tr("unmounts %1, which ends the programs that use it").arg(names(item.detached)));
     return all + item.updates;
@@ -104,6 +113,8 @@ QStringList ChangeText::phrases(const PendingItem &item)
 QStringList ChangeText::creationPhrases(const PendingItem &item)
 {
     QStringList phrases;
+    if (item.kind == aws::accountsKind)
+        return phrases;
     if (item.type == "efs"_L1)
         phrases.append(tr("shared folder"));
     else if (item.type == "s3"_L1)
@@ -167,8 +178,9 @@ QString ChangeText::whyWaiting(const PendingItem &item)
 QString ChangeText::describe(const PendingItem &item, const CommandHints &hints)
 {
     const QString fate = fateOf(item);
-    const QString details =
-        item.action == PendingItem::Action::Create ? QString() : phrases(item).join(u"; "_s);
+    const QString details = item.action == PendingItem::Action::Create && item.kind != aws::accountsKind
+                                ? QString()
+                                : phrases(item).join(u"; "_s);
     if (fate.isEmpty())
         return joinedSentences(
             {details.isEmpty() ? name(item.ref()) + u':' : u"%1 – %2."_s.arg(name(item.ref()), details),

@@ -7,6 +7,7 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/intent.h"
+#include "core/meta/preparedaccount.h"
 #include "core/model/singlefile.h"
 #include "core/secrets/opener.h"
 
@@ -19,7 +20,8 @@ ItemComparison::ItemComparison(const config::Configuration &configuration, const
     : m_configuration(configuration), m_pending(pending),
       m_recorded(meta, pending.ref(), meta::Resources(meta).find(pending.kind, pending.name),
                  configuration.opened.get()),
-      m_hasUnknown(!m_recorded.record().unconfirmed.isEmpty())
+      m_hasUnknown(!m_recorded.record().unconfirmed.isEmpty()),
+      m_hasAccount(meta.files.value(meta::file::applied).has(meta::accountsSection))
 {
     pending.formerName = m_recorded.record().movedFrom.value(0);
     if (!pending.formerName.isEmpty())
@@ -84,7 +86,9 @@ void ItemComparison::compareTable(const QList<aws::Setting<Call>> &rows, const C
     for (const aws::Setting<Call> &row : rows) {
         for (const aws::Tracked<Call> &tracked : row.tracked) {
             const QString declared = tracked.declared(call);
-            if (declared.isEmpty() || !differs(m_recorded.stored(tracked.key), declared))
+            const bool isOfAccount = m_hasAccount && (tracked.key.startsWith("access"_L1) ||
+                                                      tracked.key == "permissions_boundary"_L1);
+            if (declared.isEmpty() || isOfAccount || !differs(m_recorded.stored(tracked.key), declared))
                 continue;
             SettingChange change{tracked.key, m_recorded.stored(tracked.key), declared};
             const QString applied = m_recorded.value(tracked.key);

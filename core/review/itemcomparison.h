@@ -36,6 +36,8 @@ private:
     Pending &m_pending;
     aws::RecordedSettings m_recorded;
     bool m_hasUnknown;
+    bool m_hasAccount =
+        false; ///< its record has what concerns the roles; older meta-state has that for each instance
 };
 
 } // namespace csis::review

@@ -49,6 +49,8 @@ public:
             addStorage(storage);
         for (const model::Instance &instance : m_configuration.instances)
             addInstance(instance);
+        for (const model::AwsRuntime *runtime : aws::accountRuntimes(m_configuration))
+            addAccount(*runtime);
         if (!m_meta.storageState.isEmpty() || !m_meta.launchParams.isEmpty()) {
             lifecycle::RunOptions options = m_observed.run ? *m_observed.run : lifecycle::RunOptions();
             options.redeploy = true; // that block would hide the others
@@ -93,6 +95,43 @@ private:
                  .location = m_configuration.locate(user.ref(), key)});
         }
         keep(std::move(item));
+    }
+
+    void addAccount(const model::AwsRuntime &runtime)
+    {
+        const model::ItemRef ref = aws::accountItem(m_configuration, runtime.name);
+        Pending item{{ref.name, ref.kind, ref.name}};
+        item.settings = lifecycle::accountChanges(m_configuration, m_meta, runtime);
+        bool isUnknown = false;
+        if (m_observed.expectsAccount && meta::preparedAccounts(m_meta).value(runtime.name).isEmpty()) {
+            const aws::BootstrapInputs needs = aws::bootstrapNeeds(m_configuration, runtime);
+            if (lifecycle::deployedItems(m_meta).isEmpty()) {
+                item.action = Action::Create;
+                item.settings = lifecycle::publicChanges(m_configuration, {}, aws::withNeeds({}, needs));
+            } else {
+                isUnknown = needs.budget.has_value(); // the instances have recorded `access` and the boundary
+            }
+        }
+        for (SettingChange &change : item.settings)
+            change.location = placeOfAccountKey(runtime, change.key);
+        keep(std::move(item), isUnknown);
+    }
+
+    // Nothing for a key that many entries can have.
+    Location placeOfAccountKey(const model::AwsRuntime &runtime, const QString &key) const
+    {
+        QList<std::pair<model::ItemRef, QString>> sources{
+            {terraform::settingsRef(), key},
+            {runtime.ref(), key.startsWith("tags."_L1) ? u"default_"_s + key : key}};
+        for (const model::Group &group : m_configuration.groups)
+            sources.append({group.ref(), key});
+        for (const auto &[owner, path] : std::as_const(sources)) {
+            const Location where = m_configuration.locate(owner, path);
+            if (where != m_configuration.locate(owner) && where.file != model::impliedFile &&
+                key != "storages"_L1)
+                return where;
+        }
+        return {};
     }
 
     template<typename Item> void compareProtection(ItemComparison &comparison, const Item &item) const
@@ -331,7 +370,8 @@ private:
     {
         for (const lifecycle::Block &block :
              lifecycle::reviewIntent(m_configuration, m_meta, options).blocks) {
-            if (block.reason == "revoked"_L1) // it concerns a person
+            if (block.reason == "revoked"_L1 &&
+                block.items.value(0).kind != aws::accountsKind) // it concerns a person
                 continue;
             const bool isUnconfirmed =
                 block.reason == "missing"_L1 || block.reason == "rename"_L1 || block.reason == "removals"_L1;

@@ -38,6 +38,7 @@ struct Observations
     const lifecycle::RunOptions *run = nullptr; ///< its confirmations lift obstacles
     QHash<QString, bool> isStopped = {};        ///< by instance, as AWS reports it
     QMap<QString, QString> launchScripts = {};  ///< see InstanceUpdates::known()
+    bool expectsAccount = false; ///< the target is AWS, so an account without a record counts too
 };
 
 /// `configuration` has its values decrypted, and `meta` has its declared moves. The result has no secrets.

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/review/rowtext.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
 #include "core/model/schedule.h"
+#include "core/review/accounttext.h"
 #include "core/review/changetext.h"
 
 #include <QDateTime>
@@ -46,6 +48,8 @@ QString snapshotInWords(const SettingChange &snapshot)
 Verb RowText::verbOf(const events::PendingItem &item)
 {
     using enum events::PendingItem::Action;
+    if (item.kind == aws::accountsKind)
+        return item.action == Create ? Verb::Prepare : Verb::Update;
     if (item.action == Destroy)
         return Verb::Delete;
     if (item.action == Forget)
@@ -66,9 +70,9 @@ Verb RowText::verbOf(const events::PendingItem &item)
 
 QString RowText::word(Verb verb)
 {
-    const std::array words{tr("Delete"),  tr("Replace"),       tr("Roll back"), tr("Move"),
-                           tr("Archive"), tr("Stop managing"), tr("Rename"),    tr("Grow"),
-                           tr("Update"),  tr("Restore"),       tr("Create"),    tr("Import")};
+    const std::array words{tr("Delete"),        tr("Replace"), tr("Roll back"), tr("Move"),   tr("Archive"),
+                           tr("Stop managing"), tr("Rename"),  tr("Grow"),      tr("Update"), tr("Restore"),
+                           tr("Create"),        tr("Import"),  tr("Prepare")};
     return words.at(std::size_t(verb));
 }
 
@@ -156,9 +160,16 @@ QList<ChangeLine> RowText::fate(const events::PendingItem &item, const QStringLi
 QList<ChangeLine> RowText::lines(const events::PendingItem &item, const QStringList &mountedOn)
 {
     using enum events::PendingItem::Action;
-    if (item.action == Create)
-        return {};
     QList<ChangeLine> all;
+    if (item.kind == aws::accountsKind) {
+        for (const SettingChange &change : item.settings)
+            all.append({AccountText::change(change)});
+        return all;
+    }
+    if (item.action == Create)
+        return item.isUnfinished
+                   ? QList<ChangeLine>{{tr("It exists and is billed, but its launch did not finish.")}}
+                   : all;
     const QString schedule = wholeSchedule(item);
     if (!schedule.isEmpty())
         all.append({schedule});

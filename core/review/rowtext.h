@@ -25,7 +25,8 @@ enum class Verb {
     Update,
     Restore,
     Create,
-    Import
+    Import,
+    Prepare
 };
 
 /// One change of an item, with its consequence.

@@ -4,7 +4,9 @@
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
+#include "core/config/singlefileloader.h"
 #include "core/identity/identity.h"
+#include "core/meta/applied.h"
 #include "core/packer/collector.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -188,7 +190,10 @@ QList<Move> movesOf(const Subject &subject)
 {
     QList<Move> moves;
     const yaml::Record &recorded = subject.meta.stateLocations[u"workspaces"_s];
-    if (recorded.map().empty())
+    // A first review records the locations and pins the images, even if it is then declined. It may have been for the wrong account.
+    const bool isNew = config::isSingleFile(subject.configuration) && subject.meta.files.value(meta::file::applied).map().empty() &&
+                       subject.meta.storageState.isEmpty() && subject.meta.instanceState.isEmpty();
+    if (recorded.map().empty() || isNew)
         return moves;
     const terraform::Collector roots = declaredRoots(subject);
     for (const terraform::Workspace &workspace : roots.workspaces()) {

@@ -148,14 +148,11 @@ class Account(StrictAccount):
         self.env["AWS_PROFILE"] = "expiring"
         ec2 = self.aws("ec2")
 
-        with self.subTest("nothing is created before the account is ready"):
-            self.assertIn("cs-image-system bootstrap", self.cli("apply", "--yes", code=1).text)
-            self.assert_account_is_empty()
         self.set_quota(32.0)
-        screen = on_terminal(self, "apply", answers=["y", "y", "yes"])
+        screen = on_terminal(self, "apply", answers=["yes"])
         self.assertRegex(
             screen,
-            r"(?s)Run `bootstrap` now.*Role csis-lab-us-east-2: created.*Estimated cost: \+\$.*Instance web: created.*connect \w+\s*$",
+            r"(?s)AWS account: Prepare.*adds the role csis-lab-us-east-2.*Estimated cost: \+\$.*Instance web: created.*connect \w+\s*$",
         )
         self.assertNotRegex(screen, r"module\.|aws_|disks|machines")
         self.assertLess(rows_of(screen), 50, screen)  # one more row said above that the modules were copied

@@ -51,8 +51,9 @@ public:
             m_account.set(instanceType, instance, attribute, value);
             return u"<return>true</return>"_s;
         };
-        if (action == "GetRole"_L1)
-            return QString();
+        if (action == "GetRole"_L1) // somebody else has created every role
+            return u"<GetRoleResult><Role><RoleName>%1</RoleName></Role></GetRoleResult>"_s.arg(
+                parameter(u"RoleName"_s).toHtmlEscaped());
         if (action == "DescribeInstanceTypeOfferings"_L1)
             return u"<instanceTypeOfferingSet><item><location>us-east-2a</location></item><item><location>us-east-2b</location></item></instanceTypeOfferingSet>"_s;
         if (action == "StopInstances"_L1 || action == "StartInstances"_L1)

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "core/events/notices.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::run {
@@ -77,6 +79,11 @@ struct Applier {
             step.seconds = double(step.started.msecsTo(at)) / 1000;
     }
     void take(const Plan &plan) const { state.plans.insert(plan.root, plan); }
+    void take(const Note &note) const
+    {
+        if (isOfKind(note, Notice::AccountIdAdded))
+            state.editedDigest = note.arguments.value(QStringLiteral("digest"));
+    }
     void take(const Ask &asked) const { state.asked = asked; }
     void take(const Stopping &stopping) const
     {

@@ -42,6 +42,7 @@ struct RunState {
     std::optional<events::Ask> asked;
     std::optional<events::RunFinished> finished;
     QString stopStage;
+    QString editedDigest; ///< of the configuration, after the run has added a key to it
     QString incompatible; ///< version of the other side that is not understood
 
     /// Takes one event. Output is not kept here.

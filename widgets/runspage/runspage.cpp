@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/runspage/runspage.h"
 
+#include "core/aws/accountsettings.h"
+#include "core/base/remedies.h"
 #include "core/config/projectedit.h"
 #include "core/desk/remedylocation.h"
 #include "core/desk/reviewtext.h"
@@ -563,12 +565,14 @@ void RunsPage::notify(look::MessageBar::Kind kind, const QString &text)
 
 bool RunsPage::isOutdated() const
 {
-    // A bootstrap edits the configuration itself, before it plans and when it succeeds.
+    const rules::VerdictPtr &verdict = m_workspace->verdict();
+    if (!verdict)
+        return false;
+    // A bootstrap edits the configuration itself when it succeeds.
     if (const run::RunState &state = m_follower->state(); m_requested.kind == events::RunKind::Bootstrap)
-        return state.asked && state.started && m_workspace->verdict() &&
-               m_workspace->verdict()->digest != state.started->digest;
-    return !m_configurationDigest.isEmpty() && m_workspace->verdict() &&
-           m_workspace->verdict()->digest != m_configurationDigest;
+        return state.asked && state.started && verdict->digest != state.started->digest;
+    return !m_configurationDigest.isEmpty() && verdict->digest != m_configurationDigest &&
+           verdict->digest != m_follower->state().editedDigest;
 }
 
 void RunsPage::refreshReview()
@@ -592,7 +596,9 @@ void RunsPage::refreshReview()
     if (asks && m_approval)
         review.news = m_approval->news(*shown->state().asked, review);
     m_review->setNotice(notice);
-    m_review->setCostNote(m_workspace->views() && review.kind == events::RunKind::Project
+    const bool plansAccount = std::ranges::any_of(
+        review.items, [](const desk::ItemChanges &one) { return one.item.kind == aws::accountsKind; });
+    m_review->setCostNote(m_workspace->views() && review.kind == events::RunKind::Project && !plansAccount
                               ? endpointsNote(m_workspace->views()->cost)
                               : QString());
     m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());

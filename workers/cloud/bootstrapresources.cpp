@@ -63,7 +63,7 @@ public:
         });
     }
 
-    Result<void> network(const QString &vpc, const QString &prefix)
+    Result<void> network(const QString &vpc, const QString &prefix, bool includesOlder)
     {
         const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, vpc}});
         const auto groups = describe(m_client, u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1, inVpc);
@@ -81,8 +81,8 @@ public:
         for (const live::Element &endpoint : *endpoints) {
             const live::AwsTags tags = endpoint["tagSet"_L1].tags();
             const QString service = endpoint["serviceName"_L1].text.section(u'.', -1);
-            const bool isOlder =
-                !tags.contains(aws::projectTag) && tags.value(u"Name"_s) == prefix + u'-' + service;
+            const bool isOlder = includesOlder && !tags.contains(aws::projectTag) &&
+                                 tags.value(u"Name"_s) == prefix + u'-' + service;
             if ((!isOlder && !isOurs(tags)) || endpoint["state"_L1].text.toLower().startsWith("delet"_L1))
                 continue;
             const QJsonObject id{{u"id"_s, endpoint["vpcEndpointId"_L1].text}};
@@ -149,11 +149,12 @@ private:
 Result<QList<aws::BootstrapResource>> findBootstrapResources(const AwsClient &client,
                                                              const model::GlobalSettings &settings,
                                                              const model::AwsRuntime &runtime,
-                                                             const aws::BootstrapInputs &needs)
+                                                             const aws::BootstrapInputs &needs,
+                                                             bool includesOlder)
 {
     BootstrapSearch search(client, settings, runtime.name);
     Result<void> status = vpcOfSubnet(client, needs.subnet).and_then([&](const QString &vpc) {
-        return search.network(vpc, needs.name);
+        return search.network(vpc, needs.name, includesOlder);
     });
     for (const QString &bucket : needs.stateBuckets)
         status = status.and_then([&] { return search.bucket(bucket); });

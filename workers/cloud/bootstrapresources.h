@@ -8,11 +8,12 @@
 namespace csis::cloud {
 
 /// What bootstrap created for a runtime in any checkout, found by its tags. Of an older bootstrap, which set
-/// only Name tags, this finds the endpoints. A request that fails is an error, never an absence.
+/// only Name tags, `includesOlder` finds the endpoints. A request that fails is an error, never an absence.
 Result<QList<aws::BootstrapResource>> findBootstrapResources(const AwsClient &client,
                                                              const model::GlobalSettings &settings,
                                                              const model::AwsRuntime &runtime,
-                                                             const aws::BootstrapInputs &needs);
+                                                             const aws::BootstrapInputs &needs,
+                                                             bool includesOlder);
 
 /// Only the roles among those, with their policies and profiles.
 Result<QList<aws::BootstrapResource>> findBootstrapRoles(const AwsClient &client,

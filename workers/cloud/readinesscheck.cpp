@@ -59,9 +59,10 @@ public:
         else
             note(tr("the state bucket"), checkBuckets());
         note(tr("the roles"), checkRoles());
-        const Result<QList<live::Shortfall>> policies = policyShortfalls(m_client, m_needs);
+        const Result<live::Readiness> policies = compareRoles(m_client, m_needs);
         note(tr("the policies of the roles"), policies.transform([](const auto &) {}));
-        m_result.shortfalls += policies.value_or(unreadRoleShortfalls(m_needs));
+        m_result.shortfalls += policies ? policies->shortfalls : unreadRoleShortfalls(m_needs);
+        m_result.roles = policies ? policies->roles : std::nullopt;
         m_result.shortfalls += budgetShortfalls(m_client, m_needs);
         if (m_needs.instances.isEmpty() || m_needs.subnet.isEmpty() ||
             !note(tr("the instances, their routes and quotas"), readInstances()))
@@ -324,8 +325,8 @@ QList<live::Shortfall> budgetShortfalls(const AwsClient &client, const aws::Boot
         return {};
     const auto found = findBudget(client, needs);
     if (!found)
-        return {
-            {ShortfallKind::Budget, tr("The budget was not checked: %1").arg(found.error().message), true}};
+        return {{ShortfallKind::UnreadBudget, tr("The budget was not checked: %1").arg(found.error().message),
+                 true}};
     if (qRound(found->value_or(BudgetReport()).limit) == needs.budget->dollars &&
         std::ranges::is_permutation(budgetSubscribers(client, needs).value_or(QStringList()),
                                     needs.budget->emails))

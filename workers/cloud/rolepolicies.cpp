@@ -72,6 +72,7 @@ struct RoleComparison
     QStringList lacking = {};
     QStringList surplus = {};
     QStringList outdated = {}; ///< keys
+    model::Access granted = {};
 
     Result<void> compareSettings(const Role &found, const aws::BootstrapInputs &needs)
     {
@@ -91,6 +92,12 @@ struct RoleComparison
         if (!attached || !statements)
             return std::unexpected(attached ? statements.error() : attached.error());
         attached->removeIf([&](const QString &arn) { return !found.tags.contains(aws::policyMark(arn)); });
+        granted.policies = *attached;
+        for (const QJsonValue statement : *statements) {
+            for (const QString &location : locationsIn({statement}))
+                (statement["Sid"_L1] == "Write"_L1 ? granted.write : granted.read)
+                    .append(u"s3://"_s + location);
+        }
         const QJsonObject wanted = aws::accessPolicy(access, live::partitionOf(client.region()));
         if (!std::ranges::is_permutation(*attached, access.policies) ||
             grantsIn(*statements) != grantsIn(wanted["Statement"_L1].toArray()))
@@ -172,9 +179,10 @@ Result<QStringList> attachedPolicies(const AwsClient &client, const QString &rol
         });
 }
 
-Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const aws::BootstrapInputs &needs)
+Result<live::Readiness> compareRoles(const AwsClient &client, const aws::BootstrapInputs &needs)
 {
     QList<live::Shortfall> found;
+    live::RoleFacts facts;
     for (const QString &name : needs.instanceProfiles.keys() + needs.serviceRoles.keys()) {
         RoleComparison role{client, name};
         const Result<void> compared =
@@ -182,6 +190,7 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
                 const live::AwsTags &tags = existing.tags;
                 if (tags.value(aws::bootstrapTag) != needs.runtime ||
                     !needs.projectTags.contains(aws::projectTagValue(tags.value(aws::projectTag)))) {
+                    (existing.exists ? facts.foreign : facts.absent).append(name);
                     if (needs.access.contains(name) && existing.exists)
                         found.append({live::Shortfall::Kind::ForeignRole,
                                       tr("`access` does not change the role %1, which `bootstrap` did not "
@@ -196,6 +205,8 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
                 }
                 if (Result<void> read = role.compareSettings(existing, needs); !read)
                     return read;
+                if (needs.instanceProfiles.contains(name))
+                    facts.access.insert(name, role.granted);
                 return needs.serviceRoles.contains(name)
                            ? role.compareService(needs.serviceRoles[name])
                            : role.compareInstance(needs.instanceProfiles[name] + needs.readableBuckets[name]);
@@ -208,24 +219,27 @@ Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const a
                  tr("The role %1 lacks %2. Run `%3`.")
                      .arg(name, role.lacking.join(u", "_s), process::mention(Remedies::prepareAccount())),
                  false,
-                 {tr("The role %1 lacks %2.").arg(name, role.lacking.join(u", "_s))}});
+                 {tr("The role %1 lacks %2.").arg(name, role.lacking.join(u", "_s))},
+                 name});
         if (!role.outdated.isEmpty())
             found.append(
                 {live::Shortfall::Kind::RoleSettings,
                  tr("The role %1 does not match %2. Run `%3`.")
                      .arg(name, role.outdated.join(u", "_s), process::mention(Remedies::prepareAccount())),
                  false,
-                 {tr("The role %1 does not match %2.").arg(name, role.outdated.join(u", "_s))}});
+                 {tr("The role %1 does not match %2.").arg(name, role.outdated.join(u", "_s))},
+                 name});
         if (!role.surplus.isEmpty())
-            found.append({live::Shortfall::Kind::Role,
-                          tr("The role %1 still has access to s3://%2. Run `%3` to take it away.")
-                              .arg(name, role.surplus.join(u", s3://"_s),
-                                   process::mention(Remedies::prepareAccount())),
-                          true,
-                          {tr("The role %1 still has access to s3://%2.")
-                               .arg(name, role.surplus.join(u", s3://"_s))}});
+            found.append(
+                {live::Shortfall::Kind::Role,
+                 tr("The role %1 still has access to s3://%2. Run `%3` to take it away.")
+                     .arg(name, role.surplus.join(u", s3://"_s),
+                          process::mention(Remedies::prepareAccount())),
+                 true,
+                 {tr("The role %1 still has access to s3://%2.").arg(name, role.surplus.join(u", s3://"_s))},
+                 name});
     }
-    return found;
+    return live::Readiness{.shortfalls = found, .roles = facts};
 }
 
 QList<live::Shortfall> unreadRoleShortfalls(const aws::BootstrapInputs &needs)

@@ -25,7 +25,7 @@ Result<QStringList> attachedPolicies(const AwsClient &client, const QString &rol
 
 /// Where the roles that `bootstrap` created differ from what the project needs now. Other roles can get their
 /// permissions in ways that cannot be read, so they are not compared.
-Result<QList<live::Shortfall>> policyShortfalls(const AwsClient &client, const aws::BootstrapInputs &needs);
+Result<live::Readiness> compareRoles(const AwsClient &client, const aws::BootstrapInputs &needs);
 /// For when that fails: a warning if the project has settings that only the roles could confirm.
 QList<live::Shortfall> unreadRoleShortfalls(const aws::BootstrapInputs &needs);
 

@@ -64,9 +64,11 @@ Result<void> reboot(const FoundInstance &found, const cloud::Progress &)
 }
 
 // Without the console, the reason is only less exact.
-operations::StopReason stopReasonOf(const FoundInstance &found)
+operations::StopReason stopReasonOf(const FoundInstance &found, const meta::ResourceRecord &record)
 {
     const auto reason = operations::StopReason::of(found.machine);
+    if (reason.kind == "request"_L1 && record.unconfirmed.contains("machine_type"_L1))
+        return {u"failed-change"_s};
     if (reason.kind != "shutdown"_L1)
         return reason;
     return operations::StopReason::of(
@@ -142,7 +144,8 @@ operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringLis
             if (contents.instance == found->machine.id)
                 shown = contents.report;
             observed.isStopped.insert(declared, found->machine.state.startsWith("stop"_L1));
-            report.instances.last().stopReason = stopReasonOf(*found);
+            report.instances.last().stopReason =
+                stopReasonOf(*found, meta::Resources(tree.meta).find(u"instances"_s, declared));
         } else if (found.error().id == "machine.not-launched"_L1) {
             report.instances.append({name, u"not-launched"_s, {}, {}, {}, {}});
         } else {

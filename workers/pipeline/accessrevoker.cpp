@@ -143,7 +143,7 @@ void AccessRevoker::finish()
         if (!std::ranges::contains(m_losses, root.name, &AccessLoss::root) ||
             m_run.progress.roots.contains(root.name))
             continue;
-        if (const Result<void> shared = ApplyRecorder(m_run, root).shareRevocations(); !shared)
+        if (const Result<void> shared = ApplyRecorder(m_run, root).shareBetweenApplies(); !shared)
             m_run.warn(Notice::RevocationDeferred,
                        tr("the backend has no record of the revocation yet: %1").arg(shared.error().message));
     }
@@ -170,8 +170,7 @@ bool AccessRevoker::isApprovedAlone()
         return !m_losses.isEmpty();
     const QString prompt = tr("The rest cannot be applied. Revoke %1 anyway?").arg(describe());
     if (m_run.askForName(events::Ask::revocation, prompt, u"yes"_s))
-        return m_run.require(checkUnedited(m_run.tree, m_run.request.overlays, tr("The revocation"))) ==
-               StageResult::Done;
+        return m_run.require(m_run.checkUnedited(tr("The revocation"))) == StageResult::Done;
     for (const AccessLoss &loss : std::as_const(m_losses))
         reportKept(loss, tr("the answer was no"));
     return false;

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/gate/planfile.h"
+#include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/catchup.h"
 #include "core/lifecycle/rootname.h"
 #include "core/meta/applied.h"
@@ -242,22 +243,26 @@ Result<void> ApplyRecorder::share(const std::optional<lifecycle::RootState> &sta
 }
 
 // The run and the commit stay those of the last apply, because they vouch for a whole configuration.
-Result<void> ApplyRecorder::shareRevocations()
+Result<void> ApplyRecorder::shareBetweenApplies()
 {
     const auto unlock = qScopeGuard([this] { close(); });
     if (Result<void> read = m_backend.refresh(); !read || !m_backend.view() || !m_backend.view()->records)
         return read;
     lifecycle::SharedRecords records = *m_backend.view()->records;
+    const yaml::Record stored = records.files[meta::file::applied];
     const QString key = u"revoked"_s;
-    yaml::Record entry = records.files[meta::file::applied][u"roots"_s][m_root.name];
+    yaml::Record entry = stored[u"roots"_s][m_root.name];
     const yaml::Record revoked = meta::appliedRoots(m_context.tree.meta).value(m_root.name).raw[key];
-    if (entry[key] == revoked)
+    if (!(entry[key] == revoked))
+        entry.set(key, revoked);
+    const yaml::Record share =
+        lifecycle::withNewestAccount(yaml::Record::Map{{u"roots"_s, yaml::Record::Map{{m_root.name, entry}}}},
+                                     stored, m_context.tree.meta, m_root.runtime);
+    if (share == stored)
         return {};
     if (lifecycle::positionOf(m_context.tree.meta, m_root, *m_backend.view()) != lifecycle::Position::Current)
         return failure(u"run.stale"_s, tr("meta-state is not up to date"));
-    entry.set(key, revoked);
-    records.files.set(meta::file::applied,
-                      yaml::Record::Map{{u"roots"_s, yaml::Record::Map{{m_root.name, entry}}}});
+    records.files.set(meta::file::applied, share);
     ++records.revision;
     return lock().and_then([&] { return m_backend.publish(records); }).and_then([this] {
         return recordPosition();

@@ -37,8 +37,8 @@ public:
 
     /// Records a pass that another will follow, in this checkout only.
     Result<void> recordPass();
-    /// Adds the revocations to the backend's records, for a root module that was not applied.
-    Result<void> shareRevocations();
+    /// Adds the revocations and the account to the backend's records, for a root module that was not applied.
+    Result<void> shareBetweenApplies();
     /// The items that a partial apply has finished.
     void setFinished(const QSet<model::ItemRef> &items) { m_finished = items; }
     /// Records the result of an apply that an earlier run did not finish, after saving a state that it could

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/pendingreports.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
+#include "core/aws/instanceroot.h"
+#include "core/aws/place.h"
 #include "core/meta/resources.h"
 #include "core/review/changetext.h"
 #include "core/review/forecaster.h"
@@ -90,8 +93,16 @@ void addSnapshotTime(events::PendingItem &item, const LoadedTree &tree)
 
 void sendForecast(RunContext &context)
 {
-    context.forecast = review::forecastOf(pendingIn(context), *context.emitted, context.tree.meta,
-                                          context.plannedRoots, cloud::cachedPrices());
+    review::PendingChanges pending = pendingIn(context);
+    // The survey of an account knows more than its record. A speculative plan has only the record.
+    for (const review::Pending &item : std::as_const(pending.items)) {
+        if (item.kind == aws::accountsKind && context.request.isSpeculative())
+            context.accountForecast.append(item);
+    }
+    pending.items.removeIf([](const review::Pending &item) { return item.kind == aws::accountsKind; });
+    context.forecast = review::forecastOf(pending, *context.emitted, context.tree.meta, context.plannedRoots,
+                                          cloud::cachedPrices());
+    context.forecast.items += context.accountForecast;
     for (const QString &root : std::as_const(context.plannedRoots))
         context.forecastDigests.insert(root, forecastDigest(context, root));
     context.forecast.drift = driftForecast(context);
@@ -110,7 +121,13 @@ void reportRemaining(const RunContext &context)
         context.request.plans() && !context.stopped()
             ? readLaunchScripts(*context.emitted, context.tree.meta, context.target.environment)
             : LaunchScripts();
-    const review::PendingChanges pending = pendingIn(context, scripts);
+    review::PendingChanges pending = pendingIn(context, scripts);
+    for (const events::PendingItem &account : context.accountForecast) {
+        if (!pending.find(account.ref()) &&
+            (context.progress.failures.contains(aws::moduleAddress(account.ref())) ||
+             !context.progress.roots.contains(account.root)))
+            pending.items.append(review::Pending{account});
+    }
     for (const QString &sentence : scripts.problems)
         context.note(Notice::InstanceUnread, sentence);
     // A plan has these in its summary, and an apply in what is left.

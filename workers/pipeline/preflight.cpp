@@ -6,12 +6,11 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/remedies.h"
-#include "core/config/runtimes.h"
 #include "core/gate/receipts.h"
 #include "core/lifecycle/instanceupdates.h"
-#include "core/lifecycle/projectchanges.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
+#include "core/review/changetext.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/readinesscheck.h"
@@ -66,52 +65,6 @@ bool changesLaunches(const RunContext &context, const lifecycle::Root &root)
            std::ranges::any_of(context.emitted->instances, isChanged);
 }
 
-live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &runtime, bool hasChanges)
-{
-    aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, runtime);
-    // Without an answer from STS, which was reported, the other requests would only fail too.
-    if ((!hasChanges && needs.lacksAccountId) || context.request.skipsReadiness ||
-        context.request.isSpeculative() || context.accounts.value(runtime.name).isEmpty())
-        return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
-    needs.account = context.accounts.value(runtime.name);
-    for (aws::InstanceNeeds &instance : needs.instances)
-        instance.isReplaced = isReplaced(context, *context.emitted->instance(instance.names.first()));
-    return process::aside([&]() -> live::Readiness {
-        const auto client = context.clientOf(runtime);
-        if (client && !hasChanges) {
-            const auto compared = cloud::policyShortfalls(*client, needs);
-            live::Readiness roles{compared.value_or(cloud::unreadRoleShortfalls(needs)), {}};
-            if (!compared && !roles.shortfalls.isEmpty())
-                roles.unchecked.append(
-                    u"`access`, `permissions_boundary` (%1)"_s.arg(compared.error().message));
-            for (live::Shortfall &shortfall : roles.shortfalls)
-                shortfall.isWarning =
-                    shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them
-            roles.shortfalls += cloud::budgetShortfalls(*client, needs);
-            return roles;
-        }
-        const Result<QString> subnet = client.and_then(
-            [&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
-        if (!client)
-            return {{}, {client.error().message}};
-        needs.subnet = subnet.value_or(QString());
-        live::Readiness readiness = cloud::checkReadiness(*client, needs);
-        if (!subnet)
-            readiness.unchecked.append(subnet.error().message);
-        return readiness;
-    });
-}
-
-void warnOfShortfall(const RunContext &context, const live::Shortfall &shortfall)
-{
-    Advice advice = shortfall.advice;
-    if (shortfall.needsBootstrap())
-        advice.remedies.append(Remedies::prepareAccount());
-    const bool isCertain = shortfall.needsBootstrap() && shortfall.kind != live::Shortfall::Kind::RouteToSsm;
-    context.warn(isCertain ? Notice::AccountOutdated : Notice::AccountDoubtful, shortfall.message,
-                 {.advice = advice});
-}
-
 // Empty if the instance can stay stopped.
 QString reasonToStart(const RunContext &context, const lifecycle::Root &root, const model::Instance &instance)
 {
@@ -140,6 +93,45 @@ QString reasonToStart(const RunContext &context, const lifecycle::Root &root, co
 
 } // namespace
 
+live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &runtime,
+                            const QList<lifecycle::Root> &roots)
+{
+    const bool hasChanges = std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context)));
+    aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, runtime);
+    // Without an answer from STS, which was reported, the other requests would only fail too.
+    if ((!hasChanges && needs.lacksAccountId) || context.request.skipsReadiness ||
+        context.request.isSpeculative() || context.accounts.value(runtime.name).isEmpty())
+        return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
+    needs.account = context.accounts.value(runtime.name);
+    for (aws::InstanceNeeds &instance : needs.instances)
+        instance.isReplaced = isReplaced(context, *context.emitted->instance(instance.names.first()));
+    return process::aside([&]() -> live::Readiness {
+        const auto client = context.clientOf(runtime);
+        if (client && !hasChanges) {
+            const auto compared = cloud::compareRoles(*client, needs);
+            live::Readiness roles =
+                compared.value_or(live::Readiness{cloud::unreadRoleShortfalls(needs), {}});
+            if (!compared && !roles.shortfalls.isEmpty())
+                roles.unchecked.append(
+                    u"`access`, `permissions_boundary` (%1)"_s.arg(compared.error().message));
+            for (live::Shortfall &shortfall : roles.shortfalls)
+                shortfall.isWarning =
+                    shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them
+            roles.shortfalls += cloud::budgetShortfalls(*client, needs);
+            return roles;
+        }
+        const Result<QString> subnet = client.and_then(
+            [&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
+        if (!client)
+            return {{}, {client.error().message}};
+        needs.subnet = subnet.value_or(QString());
+        live::Readiness readiness = cloud::checkReadiness(*client, needs);
+        if (!subnet)
+            readiness.unchecked.append(subnet.error().message);
+        return readiness;
+    });
+}
+
 StageResult checkStoppedInstances(RunContext &context)
 {
     StageResult result = StageResult::Done;
@@ -163,62 +155,28 @@ StageResult checkStoppedInstances(RunContext &context)
     return result;
 }
 
-StageResult surveyAccount(RunContext &context)
+void noteInstancesLeftStopped(RunContext &context)
 {
-    if (context.request.target != Target::Cloud || context.request.isShutdown)
-        return StageResult::Done;
-    QList<live::Shortfall> &blocking = context.shortfalls;
-    for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
-        QList<lifecycle::Root> roots = context.emission.roots;
-        roots.removeIf([&](const lifecycle::Root &root) { return root.runtime != runtime->name; });
-        if (roots.isEmpty())
+    if (!context.stepFailed)
+        return;
+    const QHash<QString, bool> before = context.isStopped;
+    const std::stop_source interrupted =
+        std::exchange(context.stopSource, {}); // Ctrl+C can leave one stopped, too
+    typesOfStoppedInstances(context);
+    context.stopSource = interrupted;
+    for (const events::PendingItem &item : context.forecast.items + context.forecast.drift) {
+        if (item.kind != aws::instancesKind || before.value(item.name, true) ||
+            !context.isStopped.value(item.name) || review::consequenceOf(item) < Consequence::Restart)
             continue;
-        const bool launches =
-            context.request.applies() && std::ranges::any_of(roots, [](const lifecycle::Root &root) {
-                return root.lifecycle == "instance-image"_L1 && root.mayApply;
-            });
-        const live::Readiness readiness =
-            readinessOf(context, *runtime,
-                        std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context))));
-        for (const live::Shortfall &shortfall : readiness.shortfalls) {
-            if (shortfall.stopsEveryPlan() || (launches && !shortfall.isWarning))
-                blocking.append(shortfall);
-            else
-                warnOfShortfall(context, shortfall);
-        }
-        const QString unchecked = tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s));
-        if (!readiness.unchecked.isEmpty() && readiness.areOnlyLimitsUnchecked)
-            context.note(Notice::LimitsUnchecked, unchecked);
-        else if (!readiness.unchecked.isEmpty())
-            context.note(Notice::AccountUnchecked, unchecked, {.advice = {readiness.unchecked.join(u'\n')}});
+        const Remedy start = Remedies::start(item.name);
+        const events::Note note =
+            events::makeNote(Notice::LeftStopped,
+                             tr("The failed change has left instance '%1' stopped. To start it, run `%2`.")
+                                 .arg(item.name, process::mention(start)),
+                             {.item = item.ref(), .advice = {{}, {start}}});
+        if (!std::ranges::contains(context.notes, note.text, &events::Note::text))
+            context.sendNote(note);
     }
-    return std::ranges::any_of(blocking, &live::Shortfall::stopsEveryPlan) ? checkReadiness(context)
-                                                                           : StageResult::Done;
-}
-
-StageResult checkReadiness(RunContext &context)
-{
-    // That explains what the account lacks.
-    if (const auto shutdown = lifecycle::shutdownBlock(*context.emitted, context.tree.meta);
-        shutdown && !context.request.redeploy && !context.shortfalls.isEmpty())
-        return context.blockFor(*shutdown);
-    const QList<live::Shortfall> &blocking = context.shortfalls;
-    if (blocking.isEmpty())
-        return StageResult::Done;
-    QStringList lines{tr("The account is not ready, so nothing was changed.")};
-    QStringList sentences;
-    for (const live::Shortfall &shortfall : blocking) {
-        lines.append(context.conceal(shortfall.message));
-        sentences.append(context.conceal(shortfall.advice.sentenceOr(shortfall.message)));
-    }
-    QList<gate::Remedy> remedies;
-    if (std::ranges::any_of(blocking, &live::Shortfall::needsBootstrap))
-        remedies.append(Remedies::prepareAccount());
-    if (std::ranges::none_of(blocking, &live::Shortfall::stopsEveryPlan)) {
-        lines.append(tr("If this check is wrong for your account, pass --no-readiness-check."));
-        remedies.append({gate::Remedy::Kind::RunAgain, {u"--no-readiness-check"_s}, tr("Continue anyway")});
-    }
-    return context.block({u"account"_s, lines.join(u'\n'), remedies, sentences.join(u'\n')});
 }
 
 QMap<QString, QString> typesOfStoppedInstances(RunContext &context)

@@ -6,16 +6,17 @@
 
 namespace csis::runs {
 
-/// Looks for what the account lacks. Unless a root module or an instance is new or changed, it only warns of
-/// roles that are out of date. It blocks at once only if not even the backends could be read.
-StageResult surveyAccount(RunContext &context);
-/// Stops a run before its first root module if the account lacks something that a later one needs. A run that
-/// only plans has had warnings instead.
-StageResult checkReadiness(RunContext &context);
+/// What the account of these root modules lacks. Unless one of them or an instance is new or changed, only
+/// the roles and the budget are compared.
+live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &runtime,
+                            const QList<lifecycle::Root> &roots);
 
 /// The types that stopped instances have in AWS, where the project declares others. If the request fails,
 /// the plan's check blocks the change instead. It also fills `context.isStopped`.
 QMap<QString, QString> typesOfStoppedInstances(RunContext &context);
+
+/// After a failure, names the instances that ran before their change, and are stopped now.
+void noteInstancesLeftStopped(RunContext &context);
 
 /// Blocks the changes of mounts that an instance has to be running for.
 StageResult checkStoppedInstances(RunContext &context);

@@ -166,7 +166,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     blocks += checks().otherResourceBlocks(m_context.removals) + checks().startBlocks() +
               checks().formatBlocks() + checks().homeBlocks() +
               checks().restorationBlocks(m_context.request.restoredUsers) +
-              missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
+              missingRoleBlocks(m_context, m_root, m_gatedPlan.resources);
     for (gate::Block &block : blocks) {
         block.message = m_context.conceal(block.message);
         block.address = m_context.conceal(block.address);
@@ -366,12 +366,7 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
 // The apply check compares the generated files and the modules.
 Result<void> ProjectRoot::checkStillCurrent()
 {
-    return checkUnedited(m_context.tree, m_context.request.overlays, name())
-        .and_then([this] { return m_context.checkAccount(m_root.runtime, {name()}); })
-        .transform([this] {
-            if (m_context.afterApproval)
-                m_context.afterApproval(m_root);
-        });
+    return m_context.confirmApproval(m_root);
 }
 
 Result<void> ProjectRoot::record()

@@ -11,6 +11,7 @@
 #include "workers/files/atomic.h"
 #include "workers/instances/images.h"
 #include "workers/instances/statequery.h"
+#include "workers/pipeline/accountrecord.h"
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/leftoverreview.h"
 #include "workers/pipeline/pendingreports.h"
@@ -135,6 +136,7 @@ QList<Stage> ProjectRun::stages()
     const auto files = [this](auto function) { return std::bind_front(function, &m_generation); };
     const auto removals = [this](auto function) { return std::bind_front(function, &m_removals); };
     const auto access = [this](auto function) { return std::bind_front(function, &m_access); };
+    const auto accounts = [this](auto function) { return std::bind_front(function, &m_accounts); };
     const RunRequest &r = m_request;
     // A project that does not load goes straight to validation, which says why.
     const bool loads = m_run.tree.loads;
@@ -147,12 +149,12 @@ QList<Stage> ProjectRun::stages()
         {"target",     loads,                        own(&ProjectRun::connectTarget)},
         {"project",    plans,                        of(checkProject)},
         {"accounts",   plans,                        of(checkAccounts)},
-        {"survey",     plans,                        of(surveyAccount)},
-        {"backends",   plans,                        own(&ProjectRun::openBackends)},
+        {"survey",     plans,                        accounts(&AccountReview::check)},
+        {"backends",   plans,                        of(openBackends)},
         {"recovery",   plans,                        of(recoverApplies)},
         {"sync",       plans,                        of(checkBackends)},
         {"project",    plans,                        of(checkProject)}, // against what the backends had
-        {"readiness",  plans,                        of(checkReadiness)},
+        {"readiness",  plans,                        accounts(&AccountReview::requireReadiness)},
         {"renames",    loads,                        of(recordMoves)},
         {"shutdown",   plans && r.isShutdown,        removals(&RemovalReview::requestAll)},
         {"restores",   plans && !r.isShutdown,       of(prepareRestores)},
@@ -174,12 +176,15 @@ QList<Stage> ProjectRun::stages()
         {"intent",     true,                         of(checkIntent)},
         {"power",      plans,                        of(checkStoppedInstances)},
         {"access",     plans && launches,            access(&AccessRevoker::announce)},
+        {"preparation", plans,                       accounts(&AccountReview::prepare)},
         {"roots",      true,                         own(&ProjectRun::runRoots)},
         {"builds",     true,                         of(runBuildLifecycles)},
         {"records",    true,                         files(&Generation::unlock), "accounts"},
         {"revocation", r.applies() && launches,      access(&AccessRevoker::finish), "accounts"},
+        {"sharing",    r.applies() && !r.isShutdown, of(shareAccounts), "preparation"},
         {"revoked",    plans && !r.isSpeculative(),  removals(&RemovalReview::saveRevocations), "accounts"},
         {"sightings",  true,                         removals(&RemovalReview::saveSightings), "evidence"},
+        {"stopped",    r.applies(),                  of(noteInstancesLeftStopped), "preparation"},
         {"remaining",  true,                         of(reportRemaining), "evidence"},
         {"review",     !r.reviewFile.isEmpty(),      own(&ProjectRun::saveReview)},
         {"refresh",    r.applies(),                  files(&Generation::regenerate)},
@@ -209,18 +214,6 @@ StageResult ProjectRun::connectTarget()
     if (m_request.plans())
         m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
     return StageResult::Done;
-}
-
-void ProjectRun::openBackends()
-{
-    const QString runtime = m_request.runtimeScope();
-    m_run.backends = SharedBackend::ofProject(
-        m_run.tree, {m_run.target.environment, runtime, m_request.lockTimeoutSeconds});
-    if (!m_run.backends.isEmpty() && hasBackendErrors(m_run.tree, m_run.target.environment))
-        m_run.backends.clear(); // validation ends the run
-    if (!m_run.backends.isEmpty() && m_request.applies() && m_request.overlays.isEmpty() &&
-        m_request.undeclare.isEmpty())
-        m_run.commit = committedConfiguration(m_run.tree);
 }
 
 // Only a run that plans contacts the account.
@@ -276,16 +269,17 @@ StageResult ProjectRun::runRoots()
 {
     using enum lifecycle::ApplyOutcome;
     using Status = RootRun::Status;
-    RootScheduler scheduler(m_run, m_generation.roots());
+    RootScheduler scheduler(m_run, m_accounts, m_generation.roots());
     if (m_request.plans()) {
         for (const PlannedRoot &planned : m_generation.roots())
             m_run.plannedRoots.append(planned.root->name);
         sendForecast(m_run);
         scheduler.run();
     }
-    bool ok = true;
+    bool ok = !m_accounts.holdsUpRun();
     for (const lifecycle::Lifecycle one : lifecycle::allLifecycles()) {
-        if (!ok && m_request.applies() && !scheduler.reached(u"instance-image"_s))
+        if (!ok && m_request.applies() && !m_run.summary.apply.isEmpty() &&
+            !scheduler.reached(u"instance-image"_s))
             break;
         const QString name = lifecycle::lifecycleName(one);
         lifecycle::ApplyOutcome &outcome = m_run.summary.apply[name] = NotAttempted;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "workers/pipeline/accessrevoker.h"
+#include "workers/pipeline/accountreview.h"
 #include "workers/pipeline/generation.h"
 #include "workers/pipeline/removalreview.h"
 #include "workers/pipeline/stages.h"
@@ -26,7 +27,6 @@ public:
 private:
     QList<Stage> stages();
     StageResult connectTarget();
-    void openBackends();
     void queryState();
     StageResult validate();
     StageResult runRoots();
@@ -39,6 +39,7 @@ private:
     Generation m_generation{m_run};
     RemovalReview m_removals{m_run};
     AccessRevoker m_access{m_run};
+    AccountReview m_accounts{m_run};
     QObject m_timerContext;
 };
 

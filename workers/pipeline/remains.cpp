@@ -16,6 +16,7 @@
 #include "workers/cloud/pricelist.h"
 #include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
+#include "workers/runs/machines.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/removalreview.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
 #include "core/cost/costtext.h"
@@ -72,7 +73,9 @@ void RemovalReview::askForNames()
         const QString &user = revoked.first().user;
         const QString prompt =
             lifecycle::describeRevocations(revoked) + u'\n' +
-            tr("Type the user's name to grant it again, or press Enter for other choices:");
+            (aws::isRoleGrant(revoked.first())
+                 ? tr("Type %1 to grant it again, or press Enter for other choices:").arg(user)
+                 : tr("Type the user's name to grant it again, or press Enter for other choices:"));
         if (!m_run.covers({aws::instancesKind, {}}))
             break;
         if (!m_run.askForName(u"restore."_s + user, prompt, user))

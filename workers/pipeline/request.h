@@ -41,6 +41,7 @@ struct RunRequest : events::RunSettings {
     QStringList restoredUsers; ///< who may get revoked access back
     bool asksForNames = false; ///< a deletion can be confirmed by typing a name
     bool isShutdown = false;   ///< the run of `destroy`
+    bool isReadOnly = false;   ///< what the backends have is not written to meta-state
     bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes
     QString reviewFile; ///< receives the plans of a run that stops after the gate
     std::optional<gate::ReviewedPlans> approved; ///< any other plan is blocked

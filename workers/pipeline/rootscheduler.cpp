@@ -14,8 +14,8 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-RootScheduler::RootScheduler(RunContext &context, const QList<PlannedRoot> &roots)
-    : m_context(context), m_roots(roots)
+RootScheduler::RootScheduler(RunContext &context, AccountReview &accounts, const QList<PlannedRoot> &roots)
+    : m_context(context), m_accounts(accounts), m_roots(roots)
 {
 }
 
@@ -35,7 +35,7 @@ bool RootScheduler::reached(const QString &lifecycle) const
 
 bool RootScheduler::mustStop() const
 {
-    return m_context.stopped() || has(RootRun::Status::Refused) ||
+    return m_context.stopped() || m_accounts.holdsUpRun() || has(RootRun::Status::Refused) ||
            has(RootRun::Status::Failed, u"identity"_s) ||
            std::ranges::any_of(m_runs, [](const ProjectRoot &run) {
                return run.status() == RootRun::Status::Failed && !run.hasFailedAtItem();
@@ -54,8 +54,12 @@ RootScheduler::Batch RootScheduler::rootsOf(QLatin1StringView lifecycle) const
 
 void RootScheduler::run()
 {
+    m_accounts.plan();
+    if (m_context.lacksStateBucket) // nothing else can be planned without it
+        m_accounts.apply();
     finish(plan(rootsOf("identity"_L1)), true);
     m_context.request.applies() ? applyAll() : planAll();
+    m_accounts.close(!mustStop() && !m_context.stepFailed && !m_context.declined);
 }
 
 void RootScheduler::planAll()
@@ -80,6 +84,8 @@ void RootScheduler::applyAll()
     Batch waiting = rootsOf("instance-image"_L1);
     Runs instances = planBeside(storages, waiting);
     instances += plan(takeIndependent(waiting, storages));
+    if (!mustStop())
+        m_accounts.apply();
     const Runs deletions = applyStorages(storages);
     applyInstances(instances + plan(waiting));
     finish(deletions, !m_context.stepFailed && !m_context.declined);
@@ -195,6 +201,8 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
         if (run.status() == RootRun::Status::Declined || hasNewGids)
             producers.append(run.root().name);
     }
+    if (m_context.lacksStateBucket)
+        producers += m_accounts.stateProviders();
     producers.removeDuplicates();
     if (producers.isEmpty())
         return false;

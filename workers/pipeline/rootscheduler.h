@@ -2,19 +2,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "workers/pipeline/accountreview.h"
 #include "workers/pipeline/projectroot.h"
 
 #include <list>
 
 namespace csis::runs {
 
-/// Puts the work of the root modules in order: identities, then storages, then instances, and last the
-/// deletion of storages that were mounted. Whatever can be planned is planned and gated before the first
-/// question.
+/// Puts the work of the root modules in order: identities, then the account, then storages, then instances,
+/// and last the deletion of storages that were mounted. Whatever can be planned is planned and gated before
+/// the first question.
 class RootScheduler
 {
 public:
-    RootScheduler(RunContext &context, const QList<PlannedRoot> &roots);
+    RootScheduler(RunContext &context, AccountReview &accounts, const QList<PlannedRoot> &roots);
 
     void run();
 
@@ -46,6 +47,7 @@ private:
     bool mustStop() const;
 
     RunContext &m_context;
+    AccountReview &m_accounts;
     const QList<PlannedRoot> &m_roots;
     std::list<ProjectRoot> m_runs;
 };

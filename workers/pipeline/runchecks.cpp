@@ -19,6 +19,7 @@
 #include "workers/pipeline/lockrelease.h"
 #include "workers/process/aside.h"
 #include "workers/process/hints.h"
+#include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/team/metastatesync.h"
 
@@ -74,11 +75,16 @@ StageResult checkAccounts(RunContext &context)
         target.accounts.append({context.conceal(context.accounts.value(runtime)), runtime});
     }
     context.events.send(target);
-    return StageResult::Done;
+    const QString account = context.accounts.isEmpty() ? QString() : context.accounts.first();
+    return !account.isEmpty() && lacksAccountId(context.tree)
+               ? context.require(context.assumeAccountId(account))
+               : StageResult::Done;
 }
 
 StageResult recoverApplies(RunContext &context)
 {
+    if (context.lacksStateBucket)
+        return StageResult::Done;
     for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
         ApplyRecorder recorder(context, root);
         if (const StageResult released = releaseLeftLocks(context, recorder); released != StageResult::Done)
@@ -89,12 +95,24 @@ StageResult recoverApplies(RunContext &context)
     return StageResult::Done;
 }
 
+void openBackends(RunContext &context)
+{
+    const RunRequest &request = context.request;
+    context.backends = SharedBackend::ofProject(
+        context.tree, {context.target.environment, request.runtimeScope(), request.lockTimeoutSeconds});
+    if (!context.backends.isEmpty() && hasBackendErrors(context.tree, context.target.environment))
+        context.backends.clear(); // validation ends the run
+    if (!context.backends.isEmpty() && request.applies() && request.overlays.isEmpty() &&
+        request.undeclare.isEmpty())
+        context.commit = committedConfiguration(context.tree);
+}
+
 StageResult checkBackends(RunContext &context)
 {
     QList<std::shared_ptr<SharedBackend>> backends = context.backends;
     backends.removeIf(
         [&](const auto &one) { return context.request.migrateState.contains(one->root().name); });
-    if (backends.isEmpty())
+    if (backends.isEmpty() || context.lacksStateBucket)
         return StageResult::Done;
     MetaStateUpdate update = process::aside([&] { return MetaStateUpdate(backends, context.history()); });
     if (context.stopped())
@@ -128,6 +146,10 @@ StageResult checkBackends(RunContext &context)
                               update.blocks.join(u'\n'),
                               {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}},
                               sentence});
+    }
+    if (context.request.isReadOnly) {
+        context.tree.meta = update.meta();
+        return StageResult::Done;
     }
     const Result<void> written =
         update.write([&](const lifecycle::RecordFiles &files) { return context.writeRecords(*store, files); })
@@ -251,8 +273,10 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
     return blocks;
 }
 
-QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes)
+QList<gate::Block> missingRoleBlocks(RunContext &context, const lifecycle::Root &root,
+                                     const QList<gate::ResourceChange> &changes)
 {
+    const RootInputs inputs = context.inputsOf(root);
     QList<gate::ResourceChange> users = changes;
     users.removeIf([](const gate::ResourceChange &change) {
         return !change.after.isObject() ||
@@ -265,6 +289,13 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
     const QString role = aws::serviceRoleName(inputs.emitted.settings, *runtime,
                                               inputs.root.lifecycle == "storage"_L1 ? aws::backupsPurpose
                                                                                     : aws::schedulesPurpose);
+    const auto changed = std::ranges::find_if(std::as_const(users), [](const gate::ResourceChange &change) {
+        return change.creates() || change.action == gate::PlanAction::Update;
+    });
+    if (context.rolesToCreate.contains(role)) {
+        context.needsNewRole |= changed != users.cend();
+        return {};
+    }
     const Result<bool> exists =
         cloud::clientOf(*runtime, inputs.environment).and_then([&](const cloud::AwsClient &client) {
             return cloud::roleExists(client, role);
@@ -276,15 +307,13 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
     if (exists.value_or(true))
         return {};
     const QString message = tr("%1 needs the role %2. Run `%3` to create it, and apply again.");
-    for (const gate::ResourceChange &change : std::as_const(users)) {
-        if (change.creates() || change.action == gate::PlanAction::Update)
-            return {{u"missing-role"_s,
-                     message.arg(change.address, role, process::mention(Remedies::prepareAccount())),
-                     change.address,
-                     {},
-                     {Remedies::prepareAccount()},
-                     tr("Backups or schedules need the role %1, which does not exist yet.").arg(role)}};
-    }
+    if (changed != users.cend())
+        return {{u"missing-role"_s,
+                 message.arg(changed->address, role, process::mention(Remedies::prepareAccount())),
+                 changed->address,
+                 {},
+                 {Remedies::prepareAccount()},
+                 tr("Backups or schedules need the role %1, which does not exist yet.").arg(role)}};
     inputs.session.warn(
         Notice::RoleMissing,
         message.arg(users.first().address, role, process::mention(Remedies::prepareAccount())),

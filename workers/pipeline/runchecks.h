@@ -15,6 +15,9 @@ StageResult recordMoves(RunContext &context);
 StageResult checkAccounts(RunContext &context);
 /// Finishes recording the applies that earlier runs left unfinished.
 StageResult recoverApplies(RunContext &context);
+/// Finds the shared backends, and the commit that the run applies.
+void openBackends(RunContext &context);
+
 /// Compares meta-state with the backends before a run plans. A checkout whose history lacks a recorded apply
 /// stops the run, unless that was asked to update meta-state. Any other is updated.
 StageResult checkBackends(RunContext &context);
@@ -32,7 +35,8 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
 
 /// Blocks a new or changed backup policy or schedule whose role does not exist. AWS may accept it and then
 /// never run it.
-QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes);
+QList<gate::Block> missingRoleBlocks(RunContext &context, const lifecycle::Root &root,
+                                     const QList<gate::ResourceChange> &changes);
 
 /// What becomes of a removed item. It asks AWS whether a volume still exists.
 events::Note removalNote(const RunContext &context, const lifecycle::RemovalDecision &removal);

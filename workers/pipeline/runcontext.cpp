@@ -2,18 +2,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/runcontext.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/aws/stockimage.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/moves.h"
+#include "core/model/singlefile.h"
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/materialize.h"
+#include "workers/files/system.h"
 #include "workers/process/aside.h"
 #include "workers/process/hints.h"
+#include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 
@@ -62,7 +66,8 @@ lifecycle::RunOptions RunContext::options() const
 
 bool RunContext::covers(const model::ItemRef &item) const
 {
-    return request.lifecycles.contains(item.kind == aws::storagesKind ? lifecycle::Lifecycle::Storage
+    return item.kind == aws::accountsKind ||
+           request.lifecycles.contains(item.kind == aws::storagesKind ? lifecycle::Lifecycle::Storage
                                                                       : lifecycle::Lifecycle::InstanceImage);
 }
 
@@ -167,6 +172,54 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
     }
     accounts.insert(runtime, account.value_or(QString()));
     return {};
+}
+
+Result<void> RunContext::assumeAccountId(const QString &account)
+{
+    return withAccountId({request.root, request.overlays, request.undeclare, request.target}, tree, account)
+        .and_then([](const TreeOptions &edited) { return loadTree(edited, files::SystemClock().now()); })
+        .transform([this](const LoadedTree &loaded) {
+            textsOnDisk = tree.texts;
+            tree = loaded;
+            emitted = configurationForTarget(tree);
+        });
+}
+
+Result<void> RunContext::saveAccountId()
+{
+    if (!textsOnDisk)
+        return {};
+    LoadedTree onDisk = tree;
+    onDisk.texts = *textsOnDisk;
+    return saveFiles(onDisk, {{model::singleFile, tree.texts.value(model::singleFile)}}, {})
+        .transform([this] {
+            textsOnDisk.reset();
+            note(Notice::AccountIdAdded,
+                 tr("Added `account_id` to csis.yaml, which names its buckets. Commit that."),
+                 {.arguments = {{u"digest"_s, tree.configuration->digest}},
+                  .advice = {tr(
+                      "The account's ID was added to csis.yaml, because the buckets are named after it.")}});
+        });
+}
+
+Result<void> RunContext::checkUnedited(const QString &subject) const
+{
+    LoadedTree onDisk = tree;
+    onDisk.texts = textsOnDisk.value_or(tree.texts);
+    return runs::checkUnedited(onDisk, request.overlays, subject);
+}
+
+Result<void> RunContext::confirmApproval(const lifecycle::Root &root,
+                                         const std::function<Result<void>()> &check)
+{
+    return checkUnedited(root.name)
+        .and_then([&] { return checkAccount(root.runtime, {root.name}); })
+        .and_then([&] { return check ? check() : Result<void>(); })
+        .and_then([this] { return saveAccountId(); })
+        .transform([&] {
+            if (afterApproval)
+                afterApproval(root);
+        });
 }
 
 // Only a stop that arrives during the wait ends it. After an earlier one, what was applied must still be

@@ -52,7 +52,11 @@ struct RunContext : RunSession
     QSet<QString> changedOutsidePlans;      ///< IDs; what the run itself did to them is no drift
     review::ApplyProgress progress;
     std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
-    QList<live::Shortfall> shortfalls;                          ///< those that block the run
+    QStringList rolesToCreate; ///< by the plan of an account that is yet to be applied
+    QList<events::PendingItem> accountForecast;
+    std::optional<QMap<QString, QByteArray>> textsOnDisk; ///< set while only `tree` has `account_id`
+    bool lacksStateBucket = false;                        ///< until this run has created it
+    bool needsNewRole = false; ///< a plan that has passed the gate relies on one of `rolesToCreate`
     QMap<model::ItemRef, operations::ValuesInAws> valuesInAws;
     QMap<model::ItemRef, aws::Leftover> leftovers; ///< those that it takes over
     bool followsKilledApply = false;
@@ -64,7 +68,7 @@ struct RunContext : RunSession
     {
         return block({why.reason, why.message, why.remedies, why.sentence});
     }
-    /// Whether the run includes the lifecycle of a storage or an instance.
+    /// Whether the run includes the lifecycle of a storage or an instance. Every run includes the account.
     bool covers(const model::ItemRef &item) const;
     GitHistory history() const;
     /// Signs in, which may block. Stopping the run stops the client.
@@ -82,6 +86,16 @@ struct RunContext : RunSession
     Result<QString> workingCopy(const lifecycle::Root &root) const;
     /// Fails when a runtime's credentials belong to the wrong account.
     Result<void> checkAccount(const QString &runtime, const QStringList &roots);
+
+    /// Goes on as if csis.yaml had the `account_id` that its buckets need. The first approval saves it.
+    Result<void> assumeAccountId(const QString &account);
+    Result<void> saveAccountId();
+
+    Result<void> checkUnedited(const QString &subject) const;
+
+    /// What follows each approval, because a question can stay open for hours. `check` may add conditions.
+    Result<void> confirmApproval(const lifecycle::Root &root,
+                                 const std::function<Result<void>()> &check = {});
 
     Result<RecordStore> takeRecords() const;
     /// Reads meta-state into `tree`. Fails when any of it cannot be read.

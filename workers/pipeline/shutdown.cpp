@@ -10,10 +10,10 @@
 #include "workers/cloud/bootstrapresources.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/files/system.h"
+#include "workers/pipeline/bootstrap.h"
 #include "workers/pipeline/projectrun.h"
 #include "workers/pipeline/speculativeproject.h"
 #include "workers/process/aside.h"
-#include "workers/project/bootstrap.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/team/sharedbackend.h"
@@ -163,17 +163,18 @@ Result<void> Shutdown::deleteImages()
 Result<void> Shutdown::removeBootstrap(const model::AwsRuntime &runtime)
 {
     Events events;
-    RunSession session{{events, m_channels.console}};
+    BootstrapRun removal({.tree = m_request.tree,
+                          .runtime = runtime.name,
+                          .ask = false,
+                          .remove = true,
+                          .allowedChanges = m_request.allowedChanges,
+                          .isShutdown = true},
+                         {events, m_channels.console});
+    RunSession &session = removal.session();
     m_stopStep = [&session] { session.stop(); };
     const auto forget = qScopeGuard([this] { m_stopStep = {}; });
     m_channels.console.say(tr("Removing what bootstrap created for runtime '%1'…").arg(runtime.name));
-    CommandAnswer answer = bootstrapAccount({.tree = m_request.tree,
-                                             .runtime = runtime.name,
-                                             .ask = false,
-                                             .remove = true,
-                                             .allowedChanges = m_request.allowedChanges,
-                                             .isShutdown = true},
-                                            session);
+    CommandAnswer answer = removal.run();
     if (answer.exit != 0 && session.folder)
         answer.err.append(tr("Logs: %1").arg(session.folder->path()));
     return take(answer);

@@ -84,6 +84,13 @@ void RootRun::prepare()
         runStep(*kind);
 }
 
+void RootRun::runToApproval()
+{
+    prepare();
+    for (auto kind = nextKind(); kind && !needsApproval(*kind); kind = nextKind())
+        runStep(*kind);
+}
+
 void RootRun::runRest()
 {
     while (const std::optional<StepKind> kind = nextKind())

@@ -46,6 +46,9 @@ public:
     /// The next step, if it is of this kind and has to run. Pass its outcome to finishStep().
     std::optional<PlannedStep> beginStep(events::StepKind kind);
     void finishStep(const process::Outcome &outcome);
+    /// Runs everything before the approval.
+    void runToApproval();
+
     /// Runs the remaining steps, and asks for approval before the first that changes anything.
     void runRest();
     /// The same, but stops where another pass begins.

@@ -28,6 +28,13 @@ constexpr auto leaseIsHeld = "stateless.lease"_L1;
 
 } // namespace
 
+lifecycle::Author authorOf(const QString &run, const QString &commit)
+{
+    return {{run, recordTime()},
+            u"%1 on %2"_s.arg(qEnvironmentVariable("USER", u"unknown"_s), QSysInfo::machineHostName()),
+            commit};
+}
+
 BackendGuard::BackendGuard(RunSession &session, const RootInputs &inputs,
                            const QList<std::shared_ptr<SharedBackend>> &backends, int lockTimeoutSeconds,
                            bool isMigrating)
@@ -203,10 +210,7 @@ BackendGuard::pendingRecords(const std::optional<lifecycle::RootState> &state, c
     lifecycle::BackendView stored = *m_view;
     if (!stored.state)
         stored.state = state;
-    const lifecycle::Author author{
-        {m_session.id, recordTime()},
-        u"%1 on %2"_s.arg(qEnvironmentVariable("USER", u"unknown"_s), QSysInfo::machineHostName()),
-        commit};
+    const lifecycle::Author author = authorOf(m_session.id, commit);
     std::optional<lifecycle::SharedRecords> next =
         lifecycle::nextRevision(m_inputs.emitted, m_inputs.tree.meta, m_root, stored, author);
     if (next || commit.isEmpty() || !stored.records ||

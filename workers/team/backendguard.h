@@ -9,6 +9,9 @@
 
 namespace csis::runs {
 
+/// This user and computer, now.
+lifecycle::Author authorOf(const QString &run, const QString &commit);
+
 /// One run's hold on the shared backend of a root module. The lease keeps other applies out from the first
 /// check until the result is in the backend, because OpenTofu's lock covers only `tofu apply` itself. Without
 /// a shared backend, every call succeeds and does nothing.

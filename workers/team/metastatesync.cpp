@@ -3,12 +3,14 @@
 #include "workers/team/metastatesync.h"
 
 #include "core/base/names.h"
+#include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/rootname.h"
 #include "core/meta/applied.h"
 #include "core/meta/reread.h"
 #include "workers/files/system.h"
 #include "workers/process/hints.h"
 #include "workers/project/projectcopy.h"
+#include "workers/runs/accountcheck.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -56,12 +58,15 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, bool i
         const lifecycle::Root &root = m_backends[i]->root();
         const Result<void> updated =
             m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
+        lacksBucket |= !updated && updated.error().message.contains("NoSuchBucket"_L1);
         // Validation explains a missing program.
         if (!updated && (isRequested || updated.error().id != "process.not-found"_L1))
             problems.append(
                 tr("Cannot compare meta-state with the backend of '%1': %2")
                     .arg(lifecycle::shownName(*tree.configuration, root.name), updated.error().message));
     }
+    for (const model::AwsRuntime *runtime : aws::accountRuntimes(*tree.configuration))
+        updateAccount(*runtime);
     if (!m_history.problem().isEmpty() && (hasUnseen || !blocks.isEmpty()))
         (blocks.isEmpty() ? reports : blocks).append(m_history.problem());
 }
@@ -144,6 +149,51 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
     return {};
 }
 
+// A change that the configuration agrees with needs no pull, whoever made it.
+void MetaStateUpdate::updateAccount(const model::AwsRuntime &runtime)
+{
+    const yaml::Record file = m_tree.meta.files.value(meta::file::applied);
+    const meta::PreparedAccount own = meta::preparedAccounts(file).value(runtime.name);
+    meta::PreparedAccount newest = own;
+    yaml::Record entry = file[meta::accountsSection][runtime.name];
+    for (const lifecycle::SharedRecords &stored : records()) {
+        const yaml::Record &share = stored.files[meta::file::applied];
+        const auto accounts = meta::preparedAccounts(share);
+        if (accounts.contains(runtime.name) &&
+            (!entry.isMap() || accounts[runtime.name].isNewerThan(newest))) {
+            newest = accounts[runtime.name];
+            entry = share[meta::accountsSection][runtime.name];
+        }
+    }
+    if (newest == own && !own.isUnseen)
+        return;
+
+    const auto fileWith = [&](const yaml::Record &account) {
+        return lifecycle::RecordFiles{
+            {meta::file::applied, yaml::writeRecord(meta::withAccount(file, runtime.name, account))}};
+    };
+    const auto &opened = m_tree.configuration->opened;
+    const meta::MetaState updated =
+        meta::withFiles(m_tree.meta, fileWith(entry), opened ? opened->texts : QMap<QString, QString>())
+            .state;
+    const bool isUnseen = newest.revision > 0 &&
+                          !lifecycle::accountChanges(*m_tree.configuration, updated, runtime).isEmpty() &&
+                          !m_history.contains({.run = newest.run, .commit = newest.commit});
+    const QString change = lifecycle::describeAccountChange(newest);
+    if (newest.isNewerThan(own)) {
+        if (isUnseen && !m_isRequested) {
+            blocks.append(listed(tr("meta-state is behind the account:"), {change}));
+            return;
+        }
+        reports.append(listed(tr("meta-state was behind the account."), {change}));
+        missed.append(change);
+    }
+    hasUnseen |= isUnseen;
+    isUnseen ? entry.set(u"unseen"_s, true) : entry.remove(u"unseen"_s);
+    if (!(entry == file[meta::accountsSection][runtime.name]))
+        take(fileWith(entry));
+}
+
 void MetaStateUpdate::take(const lifecycle::RecordFiles &changed)
 {
     m_files.insert(changed);
@@ -192,7 +242,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
 {
     constexpr int lockTimeoutSeconds = 0; // reading takes no lock
     const Clock::Instant started = files::SystemClock().now();
-    Result<LoadedTree> tree = loadTree(options, started);
+    Result<LoadedTree> tree = loadWithAccountId(options, started);
     if (const auto failed = loadFailure(tree))
         return *failed;
     if (options.target == Target::Sandbox)
@@ -230,7 +280,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     for (const QString &problem : std::as_const(update.problems))
         answer.err.append(tree->configuration->opened ? tree->configuration->opened->conceal(problem)
                                                       : problem);
-    if (update.hasChanges())
+    if (!update.files().isEmpty())
         answer.out.append(dryRun ? tr("Dry run: meta-state was not changed.") : tr("Updated meta-state."));
     else if (answer.err.isEmpty())
         answer.out.append(tr("meta-state is up to date."));

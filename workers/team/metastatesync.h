@@ -7,6 +7,8 @@
 #include "workers/team/githistory.h"
 #include "workers/team/sharedbackend.h"
 
+#include <QCoreApplication>
+
 namespace csis::runs {
 
 /// Works out the new meta-state for all backends of a project, without writing it.
@@ -23,17 +25,21 @@ public:
     Result<void> write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const;
     /// What the backends hold, by root module.
     QMap<QString, lifecycle::SharedRecords> records() const;
-    bool hasChanges() const { return !m_files.isEmpty(); }
+    /// The files of meta-state that change, and all of it afterward.
+    const lifecycle::RecordFiles &files() const { return m_files; }
+    const meta::MetaState &meta() const { return m_tree.meta; }
 
     QStringList reports; ///< one for each root module that is updated
     QStringList missed;  ///< the changes that meta-state is behind by
     QStringList blocks;
     QStringList problems;
     bool hasUnseen = false;
+    bool lacksBucket = false; ///< S3 has answered that it does not exist
 
 private:
     static QString listed(const QString &heading, const QStringList &lines);
     Result<void> update(const lifecycle::Root &root, const lifecycle::BackendView &view);
+    void updateAccount(const model::AwsRuntime &runtime);
     void take(const lifecycle::RecordFiles &changed);
     QList<std::shared_ptr<SharedBackend>> m_backends;
     GitHistory m_history;

@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/bootstraprun.h"
+#include "workers/pipeline/bootstrap.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/runconsole.h"
+#include "app/cli/terminalreview.h"
 
 using namespace Qt::StringLiterals;
 
@@ -15,13 +16,12 @@ class BootstrapCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {
-            "bootstrap",
-            "Create what the AWS account lacks: state bucket, instance profile, security group, route to SSM",
-            CommandGroup::Main,
-            DryRun::supported(tr("Same as --plan.")),
-            {Globals::Project | Globals::Json},
-            "bootstrap --plan\nbootstrap"};
+        return {"bootstrap",
+                "Apply only the account's part: state bucket, roles, security group, endpoints and budget",
+                CommandGroup::Main,
+                DryRun::supported(tr("Same as --plan.")),
+                {Globals::Project | Globals::Json},
+                "bootstrap --plan\nbootstrap"};
     }
 
     void declare(OptionSet &options) override
@@ -36,6 +36,9 @@ public:
             .excludes("--no-endpoints");
         options.list("--allow-change", m_allowChange,
                      "ADDRESS=RULE: allow a change that this gate rule blocks");
+        options.flag("--sync", m_request.sync, "First update meta-state, as `state sync` does");
+        options.list("--restore-access", m_request.restoredAccess,
+                     "Confirm that this withdrawn location or policy is granted again");
         options.text("--events", m_events, eventsHelp);
     }
 
@@ -52,7 +55,17 @@ public:
                 return tell(global, runs::refusal(allowed.error().message));
             m_request.allowedChanges.append(*allowed);
         }
-        return runBootstrap(m_request, global, m_events);
+        RunConsole console;
+        if (!console.open(m_events))
+            return 2;
+        console.answers.acceptShortAnswers();
+        TerminalReview review(console, global);
+        runs::BootstrapRun run(m_request, review.channels());
+        console.onStop([&run] { run.session().stop(); });
+        runs::CommandAnswer answer = run.run();
+        if (console.printsEvents())
+            answer.err += std::exchange(answer.out, {});
+        return tell(global, answer);
     }
 
 private:

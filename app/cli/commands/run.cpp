@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
-#include "app/cli/bootstraprun.h"
 #include "app/cli/console.h"
 #include "app/cli/problemtext.h"
 #include "app/cli/runconsole.h"
@@ -231,7 +230,7 @@ QStringList applyArguments(const RunArguments &arguments, const GlobalOptions &g
     return words;
 }
 
-int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool &needsBootstrap)
+int executeRun(const RunArguments &arguments, const GlobalOptions &global)
 {
     // With --detailed-exitcode, a script takes 2 for changes.
     const int refused = arguments.detailedExit ? 1 : usage;
@@ -308,9 +307,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
         return refused;
     RunDriver driver(console, global, {.isPlanOrApply = arguments.kind == RunKind::Plan || arguments.kind == RunKind::Apply, .writesEvents = !arguments.events.isEmpty(),
                                        .hasDetailedExit = arguments.detailedExit, .applyArguments = applyArguments(arguments, global)});
-    const int exitCode = driver.run(request, std::move(*tree), started);
-    needsBootstrap = exitCode != 0 && driver.canPrepareAccount();
-    return exitCode;
+    return driver.run(request, std::move(*tree), started);
 }
 
 class RunCommand : public Command
@@ -358,7 +355,7 @@ public:
         options.flag("--move", a.move, "Treat an entry that replaced another as a rename");
         options.flag("--no-move", a.noMove, "Treat it as a removal and an addition").excludes("--move");
         options.number("--allow-removals", a.allowRemovals, "Confirm the removal of exactly this many entries", 0, 1000000);
-        options.list("--restore-access", a.restoreAccess, "Confirm that this user gets revoked access back");
+        options.list("--restore-access", a.restoreAccess, "Confirm that this user, location or policy gets revoked access back");
         options.flag("--upgrade-providers", a.upgradeProviders, "Use the newest allowed providers and update the lock files");
         if (!isPlanOrApply()) {
             options.flag("--all", a.all, "Select every lifecycle");
@@ -371,7 +368,7 @@ public:
             return;
         if (a.kind != RunKind::Plan)
             options.flag("--no-wait", a.noWait, "Do not wait for the reports of new instances");
-        options.flag("--no-readiness-check", a.noReadinessCheck, "Do not check the account's roles, routes, zone and quotas first");
+        options.flag("--no-readiness-check", a.noReadinessCheck, "Neither check nor change the account's roles, routes and budget, and skip the zone and quotas");
         options.list("--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.number("--lock-timeout", a.lockTimeoutSeconds, "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
         options.flag("--redeploy", a.redeploy, "Create the resources again after `destroy`");
@@ -417,14 +414,7 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        const RunArguments arguments = withDefaults(global);
-        bool needsBootstrap = false;
-        const int code = executeRun(arguments, global, needsBootstrap);
-        // A script's answers are meant for the root modules.
-        if (!needsBootstrap || !arguments.ask || !arguments.events.isEmpty() || global.json || !::isatty(STDIN_FILENO))
-            return code;
-        return offerBootstrap(global, arguments.onlyRuntime.isEmpty() ? arguments.applyRuntime : arguments.onlyRuntime)
-            ? executeRun(arguments, global, needsBootstrap) : code;
+        return executeRun(withDefaults(global), global);
     }
 
 private:

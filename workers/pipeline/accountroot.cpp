@@ -1,0 +1,201 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/accountroot.h"
+
+#include "core/base/remedies.h"
+#include "core/events/applyprogress.h"
+#include "core/lifecycle/accountchanges.h"
+#include "core/operations/foreigntags.h"
+#include "workers/cloud/toolsignin.h"
+#include "workers/pipeline/accountrecord.h"
+#include "workers/pipeline/reviewfile.h"
+#include "workers/process/hints.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/say.h"
+#include "workers/team/sharedbackend.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+AccountRoot::AccountRoot(RunContext &run, const AccountSurvey &survey, const QString &name)
+    : RootRun(run, RootSteps(u"bootstrap"_s, name)), m_run(run), m_survey(survey)
+{
+    const QProcessEnvironment environment = cloud::environmentFor(survey.runtime(), run.target.environment);
+    for (const terraform::SourcedStep &one :
+         aws::bootstrapSteps(*run.emitted, survey.runtime(), run.request.applies(), survey.options().removes,
+                             survey.planned().dropsEndpoints))
+        m_steps.steps.append(m_steps.describe(one.step, stepCommand(one.step, survey.folder(), environment)));
+}
+
+// Any backend can have a newer record of the account, and every run takes the lease of the first.
+Result<void> AccountRoot::checkStillCurrent()
+{
+    return m_run.confirmApproval({.name = name(), .runtime = m_survey.runtime().name}, [this] {
+        Result<void> unchanged;
+        for (const auto &backend : std::as_const(m_run.backends)) {
+            const lifecycle::Root &root = backend->root();
+            if (m_survey.options().followsInstances || root.runtime != m_survey.runtime().name ||
+                !m_run.sharedRecords.contains(root.name))
+                continue;
+            BackendGuard &guard = m_backends.emplace_back(m_run, m_run.inputsOf(root), m_run.backends,
+                                                          m_run.request.lockTimeoutSeconds, false);
+            unchanged =
+                unchanged.and_then([&] { return m_backends.size() == 1 ? guard.acquire() : Result<void>(); })
+                    .and_then([&] { return guard.checkUnchanged(); });
+        }
+        return unchanged;
+    });
+}
+
+Result<void> AccountRoot::record()
+{
+    const bool isDone = m_run.request.applies() && (status() == Status::Ok || m_hasFailedOnlyAtBudget);
+    Result<void> recorded =
+        isDone && m_isRecorded ? recordSurvey(m_run, m_survey, status() == Status::Ok) : Result<void>();
+    for (BackendGuard &guard : m_backends)
+        guard.release(false);
+    return recorded;
+}
+
+Result<void> AccountRoot::afterStep(const PlannedStep &step, const process::Outcome &outcome)
+{
+    if (outcome.ok() || m_session.stopSource.stop_requested())
+        return {};
+    m_failureLog = QString::fromUtf8(contentsOf(m_session.folder->log(step.id)));
+    if (step.kind != events::StepKind::Apply)
+        return {};
+    QHash<QString, int> completed;
+    for (const events::ResourceProgress &one : events::ApplyProgress(name()).feed(m_failureLog))
+        completed[one.address] += int(one.state == events::ResourceProgress::State::Done);
+    QStringList unfinished;
+    for (const gate::ResourceChange &change : std::as_const(m_gatedPlan.resources)) {
+        if (!change.isData && !change.actions.contains("no-op"_L1) &&
+            completed.value(change.address) < change.actions.size())
+            unfinished.append(change.type);
+    }
+    m_hasFailedOnlyAtBudget = !m_survey.options().removes && unfinished == QStringList{aws::budgetType};
+    return {};
+}
+
+// A role and a bucket also list what their sibling resources add after them, and an adopted one starts
+// without attributes.
+void AccountRoot::readGateResult(const process::Outcome &outcome)
+{
+    RootRun::readGateResult(outcome);
+    const auto isAsDeclared = [this](const QString &address) {
+        return std::ranges::none_of(m_gatedPlan.resources, [&](const gate::ResourceChange &change) {
+            return change.address == address && !change.actions.contains("no-op"_L1);
+        });
+    };
+    if (m_gate.drift) {
+        m_gate.drift->changed.removeIf(isAsDeclared);
+        m_gate.drift->vanished.removeIf(isAsDeclared);
+    }
+}
+
+QList<gate::Block> AccountRoot::reviewPlan()
+{
+    for (const QString &note : operations::foreignTagNotes(m_gatedPlan))
+        m_session.note(Notice::ForeignTags, note);
+    QList<gate::Block> blocks = policyBlocks() + unverifiedBlocks();
+    if (hasChanges()) {
+        const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
+        m_run.plannedTerms.roots.insert(reviewKey(m_run, m_steps.parent.id), terms);
+        blocks += unreviewedBlocks(m_run, {.lifecycle = m_steps.parent.lifecycle, .name = name()}, terms,
+                                   m_gate, runFile(u".plan.json"_s));
+    }
+    return blocks;
+}
+
+// Only the backends know whether a colleague has withdrawn that access.
+QList<gate::Block> AccountRoot::unverifiedBlocks() const
+{
+    if (m_survey.options().removes ||
+        gate::isAllowed(m_run.request.allowedChanges, aws::accountModule, gate::overwriteRule) ||
+        std::ranges::none_of(m_run.notes, [](const events::Note &note) {
+            return events::isOfKind(note, Notice::BackendUnread);
+        }))
+        return {};
+    const QList<meta::Grant> granted = aws::roleGrants(m_survey.settingsInAws({}));
+    if (std::ranges::all_of(aws::roleGrants(m_survey.recordAfter({})),
+                            std::bind_front(aws::coversGrant, granted)))
+        return {};
+    const QString sentence = tr("This widens `access`, and the backend could not be read to see whether a "
+                                "colleague has withdrawn that.");
+    gate::Block block = gate::allowableBlock(
+        u"behind"_s,
+        sentence + u' ' +
+            tr("Fix the backend, or pass --allow-change %1=%2.").arg(aws::accountModule, gate::overwriteRule),
+        aws::accountModule, gate::overwriteRule);
+    block.sentence = sentence;
+    return {block};
+}
+
+QList<gate::Block> AccountRoot::policyBlocks() const
+{
+    const QString address = u"module.bootstrap.aws_iam_role_policy_attachment.access"_s;
+    const QString rule = u"policy"_s;
+    QStringList policies;
+    for (const gate::ResourceChange &change : std::as_const(m_gatedPlan.resources)) {
+        if (change.creates() && change.address.startsWith(address) &&
+            !gate::isAllowed(m_run.request.allowedChanges, change.address, rule))
+            policies.append(change.after["policy_arn"_L1].toString());
+    }
+    if (policies.isEmpty())
+        return {};
+    gate::Block block =
+        gate::allowableBlock(u"loss"_s,
+                             tr("EXPOSURE: every user of the instances would get %1. Check that this does "
+                                "not let them read the state, and then pass --allow-change %2=policy.")
+                                 .arg(policies.join(u", "_s), address),
+                             address, rule);
+    block.sentence =
+        tr("Every user of the instances would get %1. Check that this does not let them read the state.")
+            .arg(policies.join(u", "_s));
+    return {block};
+}
+
+Result<void> recordSurvey(RunContext &run, const AccountSurvey &survey, bool hasBudget)
+{
+    const QString &runtime = survey.runtime().name;
+    const meta::PreparedAccount recorded = aws::recordedAccount(*run.emitted, run.tree.meta, runtime);
+    if (survey.options().removes) {
+        // That withdraws nothing for good, so deploying the project again needs no confirmation.
+        meta::PreparedAccount removed = recorded;
+        removed.settings.clear();
+        removed.roles.clear();
+        return recorded.isEmpty() ? Result<void>() : recordAccountChange(run, runtime, removed, removed);
+    }
+    const meta::PreparedAccount before = recorded.isEmpty() ? survey.settingsInAws(recorded) : recorded;
+    const meta::PreparedAccount after = survey.recordAfter(recorded, hasBudget);
+    if (!aws::changesBetween(before, after).isEmpty())
+        return recordAccountChange(run, runtime, before, after);
+    return after == recorded ? Result<void>() : saveAccount(run, runtime, after);
+}
+
+QList<SettingChange> plannedChanges(const RunContext &run, const AccountSurvey &survey)
+{
+    const meta::PreparedAccount recorded =
+        aws::recordedAccount(*run.emitted, run.tree.meta, survey.runtime().name);
+    return lifecycle::publicChanges(*run.emitted, survey.settingsInAws(recorded),
+                                    survey.recordAfter(recorded));
+}
+
+Error deniedAccountChange(const QString &cause, bool isOnlyBudget)
+{
+    const QString heading = (isOnlyBudget ? tr("The budget was not changed, so do not rely on its mail.")
+                                          : tr("You may not make this change to the account.")) +
+                            u' ' + cause + u' ';
+    return {u"account.denied"_s,
+            heading + tr("Ask your administrator to run `%1` with your version of this project, or to give "
+                         "you the permissions that `%2` prints.")
+                          .arg(process::mention(Remedies::prepareAccount()),
+                               process::mention(Remedies::accountPolicy())),
+            {},
+            {heading + tr("Ask your administrator to apply your version of this project, or to give you the "
+                          "permissions for it."),
+             {Remedies::accountPolicy()}}};
+}
+
+} // namespace csis::runs

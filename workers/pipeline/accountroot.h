@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/accountsurvey.h"
+#include "workers/team/backendguard.h"
+
+#include <list>
+
+namespace csis::runs {
+
+/// The root module of an account, in an apply or in `bootstrap`. It holds a lease while it is applied, and
+/// records the account's settings.
+class AccountRoot : public RootRun
+{
+public:
+    /// The survey must have written its root module.
+    AccountRoot(RunContext &run, const AccountSurvey &survey, const QString &name);
+
+    /// An institution may deny budgets, and the project works without one.
+    bool hasFailedOnlyAtBudget() const { return m_hasFailedOnlyAtBudget; }
+    /// What a failed step printed.
+    const QString &failureLog() const { return m_failureLog; }
+
+    /// Call if the plan leaves something undone that the record would claim.
+    void withholdRecord() { m_isRecorded = false; }
+
+private:
+    Result<QString> workingCopy(const PlannedStep &step) override { return step.process.folder; }
+    Result<void> checkStillCurrent() override;
+    Result<void> afterStep(const PlannedStep &step, const process::Outcome &outcome) override;
+    void readGateResult(const process::Outcome &outcome) override;
+    QList<gate::Block> reviewPlan() override;
+    Result<void> record() override;
+
+    QList<gate::Block> policyBlocks() const;
+    QList<gate::Block> unverifiedBlocks() const;
+
+    RunContext &m_run;
+    const AccountSurvey &m_survey;
+    std::list<BackendGuard> m_backends;
+    QString m_failureLog;
+    bool m_hasFailedOnlyAtBudget = false;
+    bool m_isRecorded = true;
+};
+
+/// Records the settings that a survey has found in effect, or that its plan has put there.
+Result<void> recordSurvey(RunContext &run, const AccountSurvey &survey, bool hasBudget = true);
+
+/// The changes that the plan of a survey makes, by their YAML keys.
+QList<SettingChange> plannedChanges(const RunContext &run, const AccountSurvey &survey);
+
+/// What to ask an administrator for, after AWS has denied a request with this `cause`.
+Error deniedAccountChange(const QString &cause, bool isOnlyBudget = false);
+
+} // namespace csis::runs

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/aws/accountsettings.h"
+#include "workers/pipeline/runcontext.h"
+
+#include <QLockFile>
+
+namespace csis::runs {
+
+/// Finds what a runtime's account has and lacks, and writes the root module in _bootstrap/ that makes up the
+/// difference. That module's state is local, so whatever another checkout created is added to it by its tags.
+class AccountSurvey
+{
+public:
+    struct Options
+    {
+        bool createsEndpoints = true;
+        bool createsClientGroup = false; ///< its ID then has to be written into the configuration
+        bool followsInstances = false;   ///< the plan is applied once the declared instances have `internet`
+        bool removes = false;
+        bool isShutdown = false; ///< the removal keeps endpoints that other projects use
+    };
+
+    AccountSurvey(RunContext &run, const model::AwsRuntime &runtime, const Options &options);
+
+    /// Asks AWS, and changes nothing.
+    Result<void> read();
+
+    /// Whether the root module would have anything to manage.
+    bool needsPlan() const;
+
+    /// Writes the root module, and keeps other runs out of it from then on.
+    Result<void> write();
+
+    /// The record once the plan is applied, without what it leaves out.
+    meta::PreparedAccount recordAfter(const meta::PreparedAccount &before, bool hasBudget = true) const;
+
+    /// The record, or what AWS shows in its place. `access` is always as AWS has it.
+    meta::PreparedAccount settingsInAws(const meta::PreparedAccount &recorded) const;
+
+    const model::AwsRuntime &runtime() const { return m_runtime; }
+    const Options &options() const { return m_options; }
+    const cloud::AwsClient &client() const { return *m_client; }
+    const QString &folder() const { return m_folder; }
+    const aws::BootstrapInputs &needs() const { return m_needs; }
+    /// What the root module has; after a removal, that is what stays.
+    const aws::BootstrapInputs &planned() const { return m_planned; }
+    bool managesNothing() const { return m_state.resources.isEmpty(); }
+    bool lacksStateBucket() const { return m_lacksStateBucket; }
+    /// What the plan leaves undone, in sentences.
+    const QStringList &remarks() const { return m_remarks; }
+    const QString &removedGroup() const { return m_removedGroup; }
+
+private:
+    Result<aws::BootstrapInputs> locateNeeds() const;
+    Result<void> readState();
+    Result<void> adoptTagged(aws::BootstrapInputs &all);
+    bool adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapResource> &found);
+    Result<aws::BootstrapInputs> withBoundaries(aws::BootstrapInputs planned) const;
+    Result<aws::BootstrapInputs> survey();
+    Result<aws::BootstrapInputs> surveyRemoval();
+    Result<void> dropUnusedEndpoints(aws::BootstrapInputs &planned);
+    void reviewRoles(aws::BootstrapInputs &planned, const aws::BootstrapInputs &all);
+
+    RunContext &m_run;
+    const config::ConfigurationPtr m_configuration; ///< it owns m_runtime
+    const model::AwsRuntime &m_runtime;
+    Options m_options;
+    std::optional<cloud::AwsClient> m_client;
+    QString m_folder;
+    QLockFile m_lock;
+    TofuState m_state;
+    QByteArray m_extendedState; ///< with what other checkouts created; empty if that is nothing
+    aws::BootstrapInputs m_needs;
+    aws::BootstrapInputs m_planned;
+    aws::BootstrapInputs m_managed; ///< what a removal starts from
+    live::RoleFacts m_roles;
+    QStringList m_remarks;
+    QString m_removedGroup;
+    bool m_isEncrypted = false;
+    bool m_lacksStateBucket = false;
+    bool m_keepsEndpointsForNow = false; ///< until the project's own instances have `internet`
+};
+
+} // namespace csis::runs
