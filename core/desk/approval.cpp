@@ -57,6 +57,18 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
     return isNew && kind == Alias;
 }
 
+// The gate has found no wider access, so a change of its rules can only close something.
+bool closesListedPorts(const ResourceChange &group, const ExpectedItem &shared)
+{
+    return !shared.settings.isEmpty() && group.action == ReviewAction::Update &&
+           portsOnlyIn(group, &gate::Attribute::after, &gate::Attribute::before).isEmpty() &&
+           std::ranges::all_of(portsOnlyIn(group, &gate::Attribute::before, &gate::Attribute::after),
+                               [&](const QString &port) {
+                                   return std::ranges::contains(shared.settings, port,
+                                                                &SettingChange::before);
+                               });
+}
+
 // The first instance of a root module brings the security group that all of them use, and that group follows
 // their tags.
 bool areSharedChangesExpected(const QList<ExpectedItem> &forecast, ItemChanges planned)
@@ -64,6 +76,17 @@ bool areSharedChangesExpected(const QList<ExpectedItem> &forecast, ItemChanges p
     planned.resources.removeIf(
         [](const ResourceChange &one) { return gate::isPublishedProgram(one.address); });
     const auto isGroup = [](const ResourceChange &one) { return one.type == "aws_security_group"_L1; };
+    if (const auto shared = std::ranges::find(forecast, planned.item, &ExpectedItem::ref);
+        shared != forecast.end()) {
+        for (ResourceChange &one : std::exchange(planned.resources, {})) {
+            const bool hasListedRules = isGroup(one) && closesListedPorts(one, *shared) &&
+                                        one.attributes.removeIf([](const gate::Attribute &rule) {
+                                            return rule.path.startsWith("ingress"_L1);
+                                        }) > 0;
+            if (!hasListedRules || !one.attributes.isEmpty())
+                planned.resources.append(one);
+        }
+    }
     return planned.effects.isEmpty() && std::ranges::all_of(planned.resources, isGroup) &&
            std::ranges::any_of(forecast, [&](const ExpectedItem &one) {
                return one.root == planned.root &&

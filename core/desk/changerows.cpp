@@ -248,7 +248,7 @@ QStringList ChangeRows::partLines(const ResourceChange &change)
     QStringList lines;
     if (change.action == ReviewAction::Update) {
         for (const QString &port : portsOnlyIn(change, &gate::Attribute::before, &gate::Attribute::after))
-            lines.append(tr("closes port %1 where the project does not open it").arg(port));
+            lines.append(RowText::closesPort(port));
         for (const QString &port : portsOnlyIn(change, &gate::Attribute::after, &gate::Attribute::before))
             lines.append(tr("opens port %1").arg(port));
     }

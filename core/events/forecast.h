@@ -55,11 +55,15 @@ struct PendingItem
     }
 };
 
+/// The key of a port that was opened in AWS. Its item has no kind, and the name of its root module.
+inline constexpr QLatin1StringView openedPortKey{"port"};
+
 /// The pending changes when a run begins to plan.
 struct Forecast
 {
     QList<PendingItem> items;
-    /// The items whose type or tags were changed in AWS, compared with those instead of the applied ones.
+    /// The items whose type, tags or ports were changed in AWS, compared with those instead of the applied
+    /// ones.
     QList<PendingItem> drift = {};
 };
 

@@ -81,8 +81,15 @@ QString RowText::task(Verb verb, const QString &names)
     return tr("%1 %2", "a verb and its objects").arg(word(verb), names);
 }
 
+QString RowText::closesPort(const QString &port)
+{
+    return tr("closes port %1 where the project does not open it").arg(port);
+}
+
 ChangeLine RowText::line(const SettingChange &change)
 {
+    if (change.key == events::openedPortKey)
+        return {closesPort(change.before)};
     const QString text = ChangeText::setting(change);
     if (growsVolume(change))
         return {tr("%1. The volume cannot shrink again.").arg(text), ChangeLine::Weight::Irreversible};

@@ -55,6 +55,7 @@ public:
     /// As in "Mon–Fri, 08:00–19:00 (Europe/Berlin)".
     static QString schedule(const model::Schedule &schedule);
     static ChangeLine line(const SettingChange &change);
+    static QString closesPort(const QString &port);
     static QStringList texts(const events::PendingItem &item);
     /// Why an apply does not do all of it, and what helps. Empty if an apply does.
     static Advice advice(const events::PendingItem &item);

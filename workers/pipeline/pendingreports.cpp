@@ -10,6 +10,7 @@
 #include "core/review/changetext.h"
 #include "core/review/forecaster.h"
 #include "core/review/rowtext.h"
+#include "workers/cloud/openedports.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/snapshots.h"
@@ -81,6 +82,36 @@ QList<events::PendingItem> driftForecast(const RunContext &context)
         .items;
 }
 
+// Only instances that wait for their storages are planned after the approval. If AWS does not answer here,
+// their plan asks again.
+QList<events::PendingItem> portForecast(const RunContext &context)
+{
+    QList<events::PendingItem> items;
+    if (!context.request.stateQuery ||
+        !std::ranges::contains(context.forecast.items, aws::storagesKind, &events::PendingItem::kind))
+        return items;
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(*context.emitted)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(*context.emitted, *owner.builder);
+        QStringList ids;
+        for (const model::Instance *instance : owner.instances)
+            ids.append(meta::instanceId(context.tree.meta, instance->name));
+        if (!runtime || ids.join(QString()).isEmpty() || !context.plannedRoots.contains(owner.builder->name))
+            continue;
+        const auto ports = process::aside([&] {
+            return context.clientOf(*runtime).and_then([&](const cloud::AwsClient &client) {
+                return cloud::openedPorts(client, ids,
+                                          std::max<qsizetype>(1, aws::viewOf(*runtime).sshGroups.size()));
+            });
+        });
+        events::PendingItem shared{owner.builder->name, {}, owner.builder->name};
+        for (const QString &port : ports.value_or(QStringList()))
+            shared.settings.append({events::openedPortKey, port, unsetValue});
+        if (!shared.settings.isEmpty())
+            items.append(shared);
+    }
+    return items;
+}
+
 // If that fails, the row has only the snapshot's ID, and a step before the approval checks that it exists.
 void addSnapshotTime(events::PendingItem &item, const LoadedTree &tree)
 {
@@ -105,7 +136,7 @@ void sendForecast(RunContext &context)
     context.forecast.items += context.accountForecast;
     for (const QString &root : std::as_const(context.plannedRoots))
         context.forecastDigests.insert(root, forecastDigest(context, root));
-    context.forecast.drift = driftForecast(context);
+    context.forecast.drift = driftForecast(context) + portForecast(context);
     for (QList<events::PendingItem> *items : {&context.forecast.items, &context.forecast.drift}) {
         for (events::PendingItem &item : *items) {
             if (review::RowText::verbOf(item) == review::Verb::RollBack)
