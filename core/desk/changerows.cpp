@@ -404,6 +404,9 @@ void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
     if (const auto found = std::ranges::find(m_review.resources, row.item, &DeployedResource::item);
         found != m_review.resources.end() && row.state == Done)
         row.result = found->address.isEmpty() ? found->id : u"%1 · %2"_s.arg(found->id, found->address);
+    if (row.state == Done && row.verb == review::Verb::Create && !row.result.isEmpty() &&
+        row.item.kind == "instances"_L1 && !m_review.sandbox)
+        row.remedies.append({Remedies::connect(row.item.name), row.item});
     if (row.state == Failed) {
         const RunBlock &failure = *std::ranges::find(m_review.blocks, row.item, &RunBlock::item);
         row.advice = u"%1. %2"_s.arg(failure.heading, failure.sentences.join(u' '));

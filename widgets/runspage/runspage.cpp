@@ -493,7 +493,10 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         m_workspace->action(u"tools.bootstrap"_s)->trigger();
         break;
     case Command:
-        m_resources->perform(remedy);
+        if (remedy.task == task::connect)
+            Q_EMIT connectionAsked(remedy.itemName);
+        else
+            m_resources->perform(remedy);
         break;
     case ReplaceInstance:
         m_resources->start(Operation::Replace, remedy.item);

@@ -39,6 +39,7 @@ Q_SIGNALS:
     void pageNeeded();
     void runAsked(const csis::run::RunChoice &choice);
     void stopAsked();
+    void connectionAsked(const QString &instance);
     void answerGiven(const csis::events::Ask &asked, bool yes);
     /// Asks to read a run into past(). An empty ID means none.
     void pastRunAsked(const QString &id);

@@ -238,6 +238,7 @@ void MainWindow::connectPages()
         if (current->choice().kind == events::RunKind::Bootstrap && current->state().exitCode == 0)
             m_sharedState->offerMigration();
     });
+    connect(m_runsPage, &RunsPage::connectionAsked, m_statePage->deployed(), &DeployedView::connectTo);
     const auto alert = [this] {
         if (m_preferencesUi->preferences().notify && !isActiveWindow())
             QApplication::alert(this);

@@ -228,9 +228,30 @@ void DeployedView::setWatched(bool watched)
     readIfDue();
 }
 
+void DeployedView::connectTo(const QString &instance)
+{
+    DeployedRow row;
+    row.item = {u"instances"_s, instance};
+    row.type = u"instance"_s;
+    if (const auto known = std::ranges::find(m_model->rows(), row.item, &DeployedRow::item);
+        known != m_model->rows().end())
+        row = *known;
+    if (const Result<CommandRequest> request = RowCommands(m_workspace, {row}).connect())
+        Q_EMIT m_workspace->commandAsked(*request);
+    else
+        m_workspace->message(Topic::Reply)
+            ->showMessage(look::MessageBar::Kind::Info, tr("%1 is not running now.").arg(instance),
+                          {m_workspace->action(u"view.state"_s)});
+}
+
 void DeployedView::readIfDue()
 {
-    if (!m_due || m_runActive || !(isVisible() || m_isWatched) || !m_workspace->configuration())
+    if (!m_due || m_runActive || !m_workspace->configuration())
+        return;
+    const bool readsBackend = std::exchange(m_awaitsBackend, false) &&
+                              m_workspace->target() == run::Target::Cloud &&
+                              hasSharedBackend(*m_workspace->configuration());
+    if (!isVisible() && !m_isWatched && !readsBackend)
         return;
     const meta::MetaState &meta = m_workspace->verdict()->meta;
     // In the cloud, a colleague may have applied what this checkout has no record of.

@@ -45,6 +45,8 @@ public:
     void invalidate();
     /// During a run nothing is read, because its half-recorded apply would look like a colleague's.
     void setRunActive(bool active);
+    void connectTo(const QString &instance);
+
     /// Another page shows the status too.
     void setWatched(bool watched);
 
