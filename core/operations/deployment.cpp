@@ -101,6 +101,11 @@ StorageStatus decodeStorage(const QJsonValue &one)
             one["snapshots_known"_L1].toBool()};
 }
 
+QJsonObject encodeUnrecorded(const UnrecordedResource &one)
+{
+    return {{u"id"_s, one.id}, {u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"text"_s, one.text}};
+}
+
 QJsonObject encodeBilled(const BilledResource &one)
 {
     return {{u"id"_s, one.id},
@@ -128,6 +133,9 @@ QJsonObject toJson(const StatusReport &report)
 {
     return {{u"instances"_s, arrayOf(report.instances, encodeInstance)},
             {u"changes"_s, events::toJson(report.changes)},
+            {u"unrecorded"_s, arrayOf(report.unrecorded, encodeUnrecorded)},
+            {u"applied_elsewhere"_s, QJsonArray::fromStringList(report.appliedElsewhere)},
+            {u"warnings"_s, QJsonArray::fromStringList(report.warnings)},
             {u"problems"_s, QJsonArray::fromStringList(report.problems)}};
 }
 
@@ -136,6 +144,7 @@ QJsonObject toJson(const DeploymentStatus &status)
     QJsonObject object{{u"instances"_s, arrayOf(status.instances, encodeInstanceWithAddress)},
                        {u"storages"_s, arrayOf(status.storages, encodeStorage)},
                        {u"changes"_s, events::toJson(status.changes)},
+                       {u"unrecorded"_s, arrayOf(status.unrecorded, encodeUnrecorded)},
                        {u"applied_elsewhere"_s, QJsonArray::fromStringList(status.appliedElsewhere)},
                        {u"problems"_s, QJsonArray::fromStringList(status.problems)},
                        {u"warnings"_s, QJsonArray::fromStringList(status.warnings)},
@@ -145,6 +154,8 @@ QJsonObject toJson(const DeploymentStatus &status)
         roles.insert(arn, QJsonArray::fromStringList(addresses));
     if (!roles.isEmpty())
         object.insert("roles"_L1, roles);
+    if (!status.age.isEmpty())
+        object.insert("age"_L1, status.age);
     if (status.billed)
         object.insert("billed"_L1, arrayOf(*status.billed, encodeBilled));
     return object;
@@ -156,7 +167,7 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
     const QDateTime read = decodeTime(object["read"_L1]);
     if (!object["instances"_L1].isArray() || !object["storages"_L1].isArray() || !read.isValid())
         return failure(u"status.unreadable"_s, tr("The status command printed no result."));
-    return DeploymentStatus{listOf(object["instances"_L1], decodeInstance),
+    DeploymentStatus status{listOf(object["instances"_L1], decodeInstance),
                             listOf(object["storages"_L1], decodeStorage),
                             object["applied_elsewhere"_L1].toVariant().toStringList(),
                             object["problems"_L1].toVariant().toStringList(),
@@ -165,6 +176,8 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
                             object["billed"_L1].isArray()
                                 ? std::optional(listOf(object["billed"_L1], decodeBilled))
                                 : std::nullopt};
+    status.age = object["age"_L1].toString();
+    return status;
 }
 
 } // namespace csis::operations

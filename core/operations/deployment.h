@@ -62,12 +62,26 @@ struct BilledResource
     bool operator==(const BilledResource &) const = default;
 };
 
+/// An instance or a volume that has the project's tag, and no record.
+struct UnrecordedResource
+{
+    QString id;
+    QString kind; ///< "instance" or "volume"
+    QString name; ///< its Name tag
+    QString text; ///< the same in sentences, with the next step
+
+    bool operator==(const UnrecordedResource &) const = default;
+};
+
 /// The result of plain `status`.
 struct StatusReport
 {
     QList<InstanceStatus> instances;
     QStringList problems; ///< why an instance is missing or unknown
     events::Remaining changes = {};
+    QList<UnrecordedResource> unrecorded = {};
+    QStringList appliedElsewhere = {}; ///< what other checkouts applied, and this one's meta-state lacks
+    QStringList warnings = {};
 };
 
 /// The result of `status --all`: what is deployed, as AWS and the backends report it.
@@ -84,6 +98,9 @@ struct DeploymentStatus
     events::Remaining changes = {}; ///< not read back from JSON: Studio compares the unsaved text
     QMap<QString, QStringList> roles =
         {}; ///< by ARN: the `s3://` addresses that the project declares for it; not read back either
+
+    QList<UnrecordedResource> unrecorded = {}; ///< not read back: Studio has them among what is billed
+    QString age = {}; ///< if a backend could not be read, a sentence on how old the knowledge is
 
     bool operator==(const DeploymentStatus &) const = default;
 };

@@ -245,6 +245,14 @@ private:
             if (!found || found->id != one.id) // otherwise compareStorage() has reported it
                 add(one.item.kind.chopped(1), one.item.name, foreign, u"%1 has its tags but is not recorded: a duplicate, or left by an interrupted apply"_s.arg(one.id));
         }
+        if (!m_reality.unrecorded && m_report.unavailable.isEmpty())
+            m_report.unavailable.append(u"untracked resources: "_s + m_reality.unrecorded.error().message);
+        for (const Untracked &one : m_reality.unrecorded.value_or(QList<Untracked>())) {
+            if (std::ranges::contains(m_reality.untracked.value_or(QList<Untracked>()), one.id, &Untracked::id))
+                continue;
+            add(one.item.kind.chopped(1), one.item.name.isEmpty() ? one.id : one.item.name, foreign, describeUnrecorded(m_configuration, one));
+            m_report.unrecorded.append(m_report.drift.last().detail);
+        }
     }
 
     QString ownerOf(const QString &name) const

@@ -31,6 +31,7 @@ struct StateReport {
     QStringList notes;       ///< what is so on purpose: a machine that is switched off
     QStringList notCompared; ///< what is managed, and only a plan compares
     QMap<model::ItemRef, ValuesInAws> valuesInAws = {};
+    QStringList unrecorded = {}; ///< the details of the resources that no entry and no record has
     bool hasNoAnswer = false; ///< every request failed
     CommandHints hints = {};
 

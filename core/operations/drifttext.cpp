@@ -25,7 +25,7 @@ QStringList DriftText::duringRun(const StateReport &report)
 {
     QStringList lines;
     for (const Drift &drift : report.drift) {
-        if (!drift.hard)
+        if (!drift.hard && !report.unrecorded.contains(drift.detail))
             lines.append(sentence(drift, report.hints));
     }
     for (const QString &reason : report.unavailable)
@@ -35,7 +35,7 @@ QStringList DriftText::duringRun(const StateReport &report)
 
 QStringList DriftText::whole(const StateReport &report)
 {
-    QStringList lines = duringRun(report);
+    QStringList lines = duringRun(report) + report.unrecorded;
     for (const Drift &drift : report.drift) {
         if (drift.hard)
             lines.append(sentence(drift, report.hints));

@@ -37,6 +37,7 @@ struct Reality {
     QMap<QString, Result<std::optional<live::Machine>>> instances;
     bool asked = true; ///< false: nobody was asked, and only the records are compared with each other
     Result<QList<Untracked>> untracked = {};
+    Result<QList<Untracked>> unrecorded = {}; ///< also under names that no entry has
     QMap<QString, QString> newestSnapshots = {}; ///< of the volumes that are missing, by storage
 };
 

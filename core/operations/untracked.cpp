@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/untracked.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
 #include "core/meta/resources.h"
+#include "core/operations/say.h"
 
 using namespace Qt::StringLiterals;
 
@@ -55,6 +57,14 @@ QSet<QString> recordedIds(const meta::MetaState &meta)
     return ids;
 }
 
+bool isOwnResource(const config::Configuration &configuration, const live::Resource &resource)
+{
+    static const QStringList goneStates{u"deleting"_s, u"deleted"_s, u"shutting-down"_s, u"terminated"_s};
+    return !goneStates.contains(resource.state) &&
+           (resource.tags.value(aws::projectTag) == aws::configTag(configuration.settings) ||
+            aws::isOwn(configuration.settings, resource.tags));
+}
+
 // Meta-state of format 1 records a storage without its ID.
 bool isRecordedWithoutId(const meta::MetaState &meta, const model::ItemRef &item)
 {
@@ -70,8 +80,6 @@ Result<QList<Untracked>> findUntracked(const config::Configuration &configuratio
                                        const meta::MetaState &meta, const QList<model::ItemRef> &items,
                                        const ResourceLister &list)
 {
-    static const QStringList goneStates{u"deleting"_s, u"deleted"_s, u"shutting-down"_s, u"terminated"_s};
-    const QString projectTag = aws::configTag(configuration.settings);
     const QSet<QString> recorded = recordedIds(meta);
     QMap<std::pair<QString, QString>, QMultiHash<QString, QString>> idsByName; // by runtime and type
     QList<Untracked> found;
@@ -88,9 +96,7 @@ Result<QList<Untracked>> findUntracked(const config::Configuration &configuratio
                 return std::unexpected(resources.error());
             QMultiHash<QString, QString> &ids = idsByName[listing];
             for (const live::Resource &resource : *resources) {
-                if (!recorded.contains(resource.id) && !goneStates.contains(resource.state) &&
-                    (resource.tags.value(aws::projectTag) == projectTag ||
-                     aws::isOwn(configuration.settings, resource.tags)))
+                if (!recorded.contains(resource.id) && isOwnResource(configuration, resource))
                     ids.insert(resource.tags.value(u"Name"_s), resource.id);
             }
         }
@@ -98,6 +104,51 @@ Result<QList<Untracked>> findUntracked(const config::Configuration &configuratio
             found.append({item, id});
     }
     return found;
+}
+
+Result<QList<Untracked>> findUnrecorded(const config::Configuration &configuration,
+                                        const meta::MetaState &meta, const ResourceLister &list)
+{
+    QSet<QString> known = recordedIds(meta);
+    QList<Untracked> found;
+    for (const model::AwsRuntime *runtime : aws::accountRuntimes(configuration)) {
+        for (const auto &[type, kind] :
+             {std::pair(u"instance"_s, aws::instancesKind), {u"ebs"_s, aws::storagesKind}}) {
+            const Result<QList<live::Resource>> resources = list(runtime->name, type);
+            if (!resources)
+                return std::unexpected(resources.error());
+            for (const live::Resource &resource : *resources) {
+                const model::ItemRef item{kind, resource.tags.value(u"Name"_s)};
+                // A root volume has no name, and counts with its instance.
+                const bool isRootVolume = item.name.isEmpty() && resource.state == "in-use"_L1;
+                if (known.contains(resource.id) || isRootVolume || !resource.tags.contains(aws::projectTag) ||
+                    !isOwnResource(configuration, resource) || isRecordedWithoutId(meta, item))
+                    continue;
+                known.insert(resource.id);
+                found.append({item, resource.id});
+            }
+        }
+    }
+    return found;
+}
+
+QString describeUnrecorded(const config::Configuration &configuration, const Untracked &resource)
+{
+    const bool isInstance = resource.item.kind == aws::instancesKind;
+    const QString label = resource.item.name.isEmpty()
+                              ? resource.id
+                              : u"%1 (%2)"_s.arg(resource.id, resource.item.name.simplified());
+    const QString fact =
+        (isInstance
+             ? tr("The instance %1 has this project's tag and is billed, but no apply has recorded it.")
+             : tr("The volume %1 has this project's tag and is billed, but no apply has recorded it."))
+            .arg(label);
+    return fact + u' ' +
+           (configuration.item(resource.item) ? tr("An apply offers to take it over.")
+            : isInstance ? tr("To manage or delete it, declare an instance of that name and apply. Or "
+                              "terminate it in the AWS console.")
+                         : tr("To manage or delete it, declare a storage of that name and import it. Or "
+                              "delete it in the AWS console."));
 }
 
 } // namespace csis::operations

@@ -27,4 +27,12 @@ Result<QList<Untracked>> findUntracked(const config::Configuration &configuratio
                                        const meta::MetaState &meta, const QList<model::ItemRef> &items,
                                        const ResourceLister &list);
 
+/// Finds every instance and volume that has the project's tag and no record, whether or not an entry has its
+/// name. The item is named after its Name tag.
+Result<QList<Untracked>> findUnrecorded(const config::Configuration &configuration,
+                                        const meta::MetaState &meta, const ResourceLister &list);
+
+/// A sentence on one of those, with the ways to keep or delete it.
+QString describeUnrecorded(const config::Configuration &configuration, const Untracked &resource);
+
 } // namespace csis::operations

@@ -204,6 +204,8 @@ operations::DeploymentStatus queryDeployment(const TreeOptions &options)
     status.instances = instances.instances;
     status.problems = instances.problems;
     status.changes = instances.changes;
+    status.unrecorded = instances.unrecorded;
+    status.warnings = instances.warnings;
     StorageQuery(renamed, status).run();
     checkScheduledWork(renamed, status);
     addRoles(renamed, status);

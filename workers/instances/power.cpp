@@ -2,11 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/power.h"
 
+#include "core/aws/addresses.h"
+#include "core/aws/removalrecords.h"
 #include "core/base/remedies.h"
+#include "core/lifecycle/removals.h"
+#include "core/lifecycle/sharedrecords.h"
 #include "core/live/refusals.h"
+#include "core/meta/applied.h"
 #include "core/review/pendingchanges.h"
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
+#include "workers/instances/snapshots.h"
+#include "workers/instances/statequery.h"
 #include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -75,6 +82,38 @@ operations::StopReason stopReasonOf(const FoundInstance &found, const meta::Reso
         found.machine, cloud::consoleOutputOf(found.access.client, found.machine.id).value_or(QString()));
 }
 
+// Its entry was removed here, or is in a commit that this checkout lacks.
+Result<operations::InstanceStatus> undeclaredStatus(const LoadedTree &tree, const model::ItemRef &item)
+{
+    const QString id = aws::resourceId(tree.meta, item);
+    const model::Builder *builder =
+        tree.configuration->builder(config::BuilderClass::Instance, lifecycle::recordedRoot(tree.meta, item));
+    if (!builder)
+        return failure(u"machine.unknown"_s,
+                       tr("status: instance '%1' and its builder are not declared").arg(item.name));
+    return clientOfBuilder(tree, *builder)
+        .and_then([](const cloud::AwsClient &client) { return client.machinesNamed({}); })
+        .transform([&](const QList<live::Machine> &machines) {
+            const auto found = std::ranges::find(machines, id, &live::Machine::id);
+            const live::Machine machine =
+                found != machines.end() && found->stands() ? *found : live::Machine{.state = u"missing"_s};
+            return operations::InstanceStatus{item.name,  machine.state,
+                                              machine.id, tree.meta.launchParams.value(item.name).hostname,
+                                              {},         machine.settings.value(u"address"_s)};
+        });
+}
+
+void addUnrecorded(operations::StatusReport &report, const LoadedTree &tree)
+{
+    const auto found = askUnrecorded(tree);
+    // A project that was never applied needs no sign-in for its status.
+    if (!found && report.problems.isEmpty() && !meta::appliedRoots(tree.meta).isEmpty())
+        report.warnings.append(tr("It is unknown whether more is billed: %1").arg(found.error().message));
+    for (const operations::Untracked &one : found.value_or(QList<operations::Untracked>()))
+        report.unrecorded.append({one.id, one.item.kind == aws::instancesKind ? u"instance"_s : u"volume"_s,
+                                  one.item.name, operations::describeUnrecorded(*tree.configuration, one)});
+}
+
 /// What differs between the actions.
 struct PowerChange
 {
@@ -126,9 +165,17 @@ QString question(PowerRequest::Action action, const QList<FoundInstance> &instan
 operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names)
 {
     InstanceFinder finder(u"status"_s, tree, SessionUse::None);
-    review::Observations observed;
+    review::Observations observed{.expectsAccount = tree.target == Target::Cloud};
     operations::StatusReport report;
     for (const QString &name : names.isEmpty() ? declaredAndLaunched(tree) : names) {
+        if (const model::ItemRef item{aws::instancesKind, name};
+            !tree.configuration->instance(name) && lifecycle::isDeployed(tree.meta, item)) {
+            const Result<operations::InstanceStatus> status = undeclaredStatus(tree, item);
+            report.instances.append(status.value_or(operations::InstanceStatus{name, u"unknown"_s}));
+            if (!status)
+                report.problems.append(status.error().message);
+            continue;
+        }
         const Result<FoundInstance> found = finder.find(name);
         if (found) {
             const QString &declared = found->access.instance->name;
@@ -159,6 +206,8 @@ operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringLis
         }
     }
     report.problems.removeDuplicates();
+    if (names.isEmpty())
+        addUnrecorded(report, tree);
     const review::PendingChanges pending =
         review::pendingChanges(*configurationForTarget(tree), tree.meta, observed);
     for (operations::InstanceStatus &instance : report.instances) {

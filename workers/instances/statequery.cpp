@@ -204,6 +204,11 @@ public:
         return operations::findUntracked(m_configuration, meta, items, [this](const QString &runtime, const QString &type) { return (*this)(runtime).all(type); });
     }
 
+    Result<QList<operations::Untracked>> unrecorded(const meta::MetaState &meta)
+    {
+        return operations::findUnrecorded(m_configuration, meta, [this](const QString &runtime, const QString &type) { return (*this)(runtime).all(type); });
+    }
+
 private:
     const config::Configuration &m_configuration;
     const QProcessEnvironment &m_environment;
@@ -244,6 +249,7 @@ operations::Reality askReality(const config::Configuration &configuration, const
             declared.append({kind, name});
     }
     reality.untracked = account.untracked(meta, declared);
+    reality.unrecorded = account.unrecorded(meta);
     return reality;
 }
 
@@ -266,6 +272,13 @@ Result<QList<operations::Untracked>> askUntracked(const config::Configuration &c
                                                   const QList<model::ItemRef> &items, const QProcessEnvironment &environment)
 {
     return Accounts(configuration, environment).untracked(meta, items);
+}
+
+Result<QList<operations::Untracked>> askUnrecorded(const LoadedTree &tree)
+{
+    return environmentForTarget(tree, QProcessEnvironment::systemEnvironment()).and_then([&](const QProcessEnvironment &environment) {
+        return Accounts(*tree.configuration, environment).unrecorded(tree.meta);
+    });
 }
 
 Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,

@@ -39,4 +39,7 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
 /// `state import`: records what the accounts have and no record names.
 CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment &environment);
 
+/// See operations::findUnrecorded().
+Result<QList<operations::Untracked>> askUnrecorded(const LoadedTree &tree);
+
 } // namespace csis::runs

@@ -227,6 +227,8 @@ void ProjectRun::queryState()
         return;
     }
     m_run.valuesInAws = report->valuesInAws;
+    for (const QString &sentence : report->unrecorded)
+        m_run.note(Notice::Unrecorded, sentence);
     const QJsonObject counts = report->counts();
     for (auto one = counts.begin(); one != counts.end(); ++one)
         m_run.summary.state.insert(one.key(), one->toInt());

@@ -64,10 +64,30 @@ QStringList changeLines(const events::Remaining &changes)
                              review::ChangeText::conclusion(changes, {}, process::hints()).join(u"\n  "_s)};
 }
 
+QStringList unrecordedLines(const QList<operations::UnrecordedResource> &resources)
+{
+    QStringList lines;
+    for (const operations::UnrecordedResource &one : resources)
+        lines << QString() << one.text;
+    return lines;
+}
+
+QStringList elsewhereLines(const QStringList &changes)
+{
+    if (changes.isEmpty())
+        return {};
+    QStringList lines{
+        tr("Applied from another checkout (pull, or run `%1`):").arg(process::mention(Remedies::sync()))};
+    for (const QString &change : changes)
+        lines << u"  "_s + change;
+    return lines;
+}
+
 QStringList deploymentLines(const operations::DeploymentStatus &status)
 {
     QStringList lines = instanceTable(status.instances, true);
-    lines << QString() << storageTable(status.storages) << changeLines(status.changes) << QString();
+    lines << QString() << storageTable(status.storages) << changeLines(status.changes)
+          << unrecordedLines(status.unrecorded) << QString();
     if (status.billed) {
         QList<QStringList> rows{{u"ALSO BILLED"_s, u"ID"_s, u"NAME"_s, u"USD/MONTH"_s}};
         for (const operations::BilledResource &one : *status.billed)
@@ -77,12 +97,10 @@ QStringList deploymentLines(const operations::DeploymentStatus &status)
     }
     for (const auto &[arn, addresses] : status.roles.asKeyValueRange())
         lines << tr("Role %1, declared for: %2").arg(arn, addresses.join(u", "_s));
-    if (!status.appliedElsewhere.isEmpty())
-        lines << tr("Applied from another checkout (pull, or run `%1`):")
-                     .arg(process::mention(Remedies::sync()));
-    for (const QString &change : status.appliedElsewhere)
-        lines << u"  "_s + change;
-    lines << status.warnings << tr("Read at %1.").arg(status.read.toString(Qt::ISODate));
+    lines << elsewhereLines(status.appliedElsewhere) << status.warnings;
+    if (!status.age.isEmpty())
+        lines << status.age;
+    lines << tr("Read at %1.").arg(status.read.toString(Qt::ISODate));
     return lines;
 }
 
