@@ -65,6 +65,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     });
     m_window.workspace()->chooseKey = std::bind_front(&Controller::chooseKeyFile, this);
     new StatusController(m_window.statePage()->deployed(), invoke);
+    connect(m_window.statePage()->deployed(), &shell::DeployedView::backendsRead, &m_session, &live::Session::rescan);
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
 }

@@ -7,6 +7,7 @@
 #include "widgets/preview/previewview.h"
 #include "widgets/run/historyview.h"
 
+#include <QStandardPaths>
 #include <QTableWidget>
 #include <QTreeWidget>
 
@@ -213,6 +214,75 @@ private Q_SLOTS:
         const QTableWidget *locations = window().statePage()->view()->table(u"locations"_s);
         QTRY_COMPARE(locations->findItems(u"stateless://"_s, Qt::MatchStartsWith).size(), 1);
         QCOMPARE(volumeSizes(), u"[20, 20]"_s);
+    }
+
+    void theReadmeProjectTakesOneReview()
+    {
+        m_aws.reset();
+        QVERIFY(QDir(m_studio->tree()).removeRecursively() && QDir().mkpath(m_studio->tree()));
+        const QByteArray key =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAtxDJHRPDui7bWMs6y1zeIJpG";
+        const QString readme = QString::fromUtf8(fileBytes(sourceDir() + u"/README.md"_s));
+        m_studio->write(u"csis.yaml"_s, readme.section(u"```yaml\n"_s, 1)
+                                            .section(u"```"_s, 0, 0)
+                                            .toUtf8()
+                                            .replace("ssh-ed25519 AAAA…", key));
+        m_aws = std::make_unique<RunningSandbox>(m_studio->tree());
+        QVERIFY(m_aws->endpoint().startsWith("http://127.0.0.1:"_L1));
+        simulateTheCloud();
+        m_aws->query(u"[iam.remove_role_from_instance_profile(InstanceProfileName=p['InstanceProfileName'], "
+                     u"RoleName=r['RoleName']) for p in iam.list_instance_profiles()['InstanceProfiles'] for "
+                     u"r in p['Roles']], "
+                     "[iam.delete_instance_profile(InstanceProfileName=p['InstanceProfileName']) for p in "
+                     "iam.list_instance_profiles()['InstanceProfiles']], "
+                     "[iam.delete_role(RoleName=r['RoleName']) for r in iam.list_roles()['Roles']]"_s);
+        QCOMPARE(
+            m_aws->query(u"iam.list_roles()['Roles'] + iam.list_instance_profiles()['InstanceProfiles']"_s),
+            u"[]"_s);
+        QVERIFY(m_studio->open(run::Target::Cloud));
+
+        planAndApply(Status::AwaitingApproval);
+        CSIS_SHOWS(window(), u"adds the bucket lab-123456789012-us-east-2-state"_s);
+        keepPictures(&window(), u"first-cloud-review"_s);
+        for (const Diagnostic &problem : m_studio->session().verdict()->diagnostics)
+            QVERIFY2(problem.severity != Severity::Error, qPrintable(problem.id + u' ' + problem.message));
+        approve();
+        CSIS_SHOWS(window(), u"Connect to web"_s);
+        keepPictures(&window(), u"first-cloud-result"_s);
+        click(window(), u"Connect to gpu"_s);
+        QTRY_VERIFY(QApplication::activeModalWidget());
+        CSIS_SHOWS(*QApplication::activeModalWidget(), u"Open terminal"_s);
+        QApplication::activeModalWidget()->close();
+
+        // Another checkout applies an edit, and only the edit arrives here.
+        QVERIFY(edit(m_studio->path(u"csis.yaml"_s), "size: 500 GiB", "size: 600 GiB"));
+        const QTemporaryDir other;
+        QCOMPARE(runCommand(u"cp"_s, {u"-r"_s, u"csis.yaml"_s, u"tfmodules"_s, u"meta-state"_s, other.path()},
+                            m_studio->tree())
+                     .exit,
+                 0);
+        const Printed applied = runProgram({u"apply"_s, u"--yes"_s}, other.path());
+        QVERIFY2(applied.exit == 0, qPrintable(applied.all()));
+        const QByteArray records = m_studio->read(u"meta-state/resources.yaml"_s);
+        // Only this process is in Qt's test mode, and `status` has to share its cache.
+        qputenv("XDG_CACHE_HOME",
+                QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation).toUtf8());
+        m_aws->variables.insert(u"XDG_CACHE_HOME"_s, qEnvironmentVariable("XDG_CACHE_HOME")); // for cleanup()
+        Q_EMIT window().workspace()->rescanAsked();
+        QTRY_COMPARE(window().workspace()->configuration()->storage(u"data"_s)->size.value_or(0), 600);
+        window().statePage()->deployed()->invalidate(); // as after two minutes
+        QTRY_VERIFY_WITH_TIMEOUT(window().workspace()->verdict()->pending.items.isEmpty(), runTimeout);
+        QCOMPARE(m_studio->read(u"meta-state/resources.yaml"_s), records);
+
+        qputenv("AWS_ENDPOINT_URL_S3", "http://127.0.0.1:1");
+        qputenv("AWS_MAX_ATTEMPTS", "1");
+        const auto restore = qScopeGuard(
+            [] { std::ranges::for_each(std::array{"AWS_ENDPOINT_URL_S3", "AWS_MAX_ATTEMPTS"}, qunsetenv); });
+        window().statePage()->deployed()->invalidate();
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(window()).contains(u"when the backend was last read"_s),
+                                 runTimeout);
+        QVERIFY(window().workspace()->verdict()->pending.items.isEmpty());
+        keepPictures(&window(), u"backend-unread"_s);
     }
 
     void prepareTheAccount()

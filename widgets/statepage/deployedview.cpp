@@ -25,6 +25,13 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
+bool hasSharedBackend(const config::Configuration &project)
+{
+    return project.settings.config.useStateBackends &&
+           std::ranges::any_of(project.builders.value(config::BuilderClass::StateBackend),
+                               [](const config::BuilderPtr &backend) { return backend->type != "local"_L1; });
+}
+
 /// The first few sentences, so that a message cannot push the table out of the window.
 QString firstSentences(const QStringList &sentences)
 {
@@ -76,15 +83,23 @@ DeployedView::DeployedView(Workspace *workspace) : m_workspace(workspace)
 
     m_expiry.setSingleShot(true);
     m_expiry.setInterval(std::chrono::minutes(2));
-    connect(&m_expiry, &QTimer::timeout, this, &DeployedView::invalidate);
+    connect(&m_expiry, &QTimer::timeout, this, [this] {
+        m_due = true;
+        m_awaitsBackend = false;
+        readIfDue();
+    });
     connect(m_refresh, &QPushButton::clicked, this, [this] { isReading() ? cancel() : read(); });
     m_startSandbox->setText(tr("Start the sandbox"));
     connect(m_startSandbox, &QAction::triggered, this,
             [workspace] { workspace->action(u"sandbox.start"_s)->trigger(); });
     connect(workspace->live(), &LiveStatus::changed, this, &DeployedView::refreshRows);
     connect(workspace, &Workspace::verdictChanged, this, [this] {
-        if (m_isWatched)
+        if (m_isWatched || m_awaitsBackend)
             readIfDue();
+    });
+    connect(workspace, &Workspace::rescanAsked, this, [this] {
+        m_awaitsBackend = true;
+        readIfDue();
     });
     connect(workspace, &Workspace::projectChanged, this, &DeployedView::clear);
     connect(workspace, &Workspace::targetChanged, this, &DeployedView::clear);
@@ -192,7 +207,8 @@ model::ItemRef DeployedView::currentItem() const
 void DeployedView::clear()
 {
     cancel();
-    m_due = true;
+    m_due = m_awaitsBackend = true;
+    m_workspace->message(Topic::Backend)->dismiss();
     m_colleague->dismiss();
     m_problems->dismiss();
     m_model->setRows({}, nullptr);
@@ -209,7 +225,7 @@ void DeployedView::invalidate()
 {
     // A read that is under way may have missed the change.
     cancel();
-    m_due = true;
+    m_due = m_awaitsBackend = true;
     readIfDue();
 }
 
@@ -309,6 +325,18 @@ void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
         m_problems->showMessage(Warning, firstSentences(status->warnings));
     else
         m_problems->dismiss();
+    if (status && !status->age.isEmpty() && m_workspace->verdict() &&
+        !m_workspace->verdict()->meta.files.isEmpty())
+        m_workspace->message(Topic::Backend)
+            ->showMessage(Warning,
+                          tr("What your colleagues have applied could not be read.") + u' ' + status->age,
+                          {m_workspace->action(u"command.sign-in"_s), m_workspace->action(u"view.state"_s)});
+    else if (status)
+        m_workspace->message(Topic::Backend)->dismiss();
+    // Reading the status has renewed what is known about the backends.
+    if (status)
+        Q_EMIT backendsRead();
+
     const QStringList &appliedElsewhere = m_workspace->live()->status().appliedElsewhere;
     if (appliedElsewhere.isEmpty())
         m_colleague->dismiss();

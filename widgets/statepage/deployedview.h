@@ -25,7 +25,8 @@
 namespace csis::shell {
 
 /// Lists the instances, storages and people with their live status, and offers the commands for the selected
-/// rows. It asks for the status only while that is shown.
+/// rows. It asks for the status while that is shown. With a shared backend, it also asks when Studio comes to
+/// the front, because the other pages need what colleagues have applied.
 class DeployedView : public QWidget
 {
     Q_OBJECT
@@ -53,6 +54,7 @@ public:
 Q_SIGNALS:
     void readAsked();
     void cancelAsked();
+    void backendsRead();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -89,6 +91,7 @@ private:
     QPlainTextEdit *m_report = new QPlainTextEdit;
     QTimer m_expiry;
     bool m_due = true;
+    bool m_awaitsBackend = true;
     bool m_runActive = false;
     bool m_isWatched = false;
 };

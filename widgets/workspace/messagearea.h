@@ -17,6 +17,7 @@ enum class Topic {
     Folder,
     DeletedFile,
     Sharing,
+    Backend,
     Command,
     Prepared, ///< a change waits for its review; the message ends with the next run or change of target
     SandboxSnapshot,

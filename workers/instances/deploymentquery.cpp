@@ -8,6 +8,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
+#include "core/lifecycle/sharedrecords.h"
 #include "workers/files/system.h"
 #include "workers/instances/power.h"
 #include "workers/instances/scheduledwork.h"
@@ -17,7 +18,6 @@
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
-#include "workers/team/metastatesync.h"
 
 using namespace Qt::StringLiterals;
 
@@ -180,19 +180,17 @@ void concealSecrets(operations::DeploymentStatus &status, const secrets::Opened 
         storage.id = opened.conceal(storage.id);
         storage.address = opened.conceal(storage.address);
     }
-    for (QStringList *sentences : {&status.appliedElsewhere, &status.problems}) {
-        for (QString &sentence : *sentences)
-            sentence = opened.conceal(sentence);
-    }
+    for (QString &sentence : status.problems)
+        sentence = opened.conceal(sentence);
 }
 
 } // namespace
 
-operations::DeploymentStatus queryDeployment(const TreeOptions &options)
+operations::DeploymentStatus queryDeployment(const DeployedProject &project)
 {
     operations::DeploymentStatus status;
     status.read = QDateTime::currentDateTimeUtc();
-    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    const Result<LoadedTree> tree = loadTree(project.options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree)) {
         status.problems = QStringList{tr("The project does not load, so nothing was read.")} + failed->err;
         return status;
@@ -209,9 +207,9 @@ operations::DeploymentStatus queryDeployment(const TreeOptions &options)
     StorageQuery(renamed, status).run();
     checkScheduledWork(renamed, status);
     addRoles(renamed, status);
-    const BackendComparison backends = compareWithBackends(*tree, options);
-    status.appliedElsewhere = backends.missed;
-    status.problems += backends.problems;
+    status.appliedElsewhere = project.missed;
+    status.problems += project.problems;
+    status.age = project.age;
     status.problems.removeDuplicates();
     if (tree->configuration->opened)
         concealSecrets(status, *tree->configuration->opened);

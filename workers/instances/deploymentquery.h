@@ -4,11 +4,12 @@
 
 #include "core/operations/deployment.h"
 #include "workers/runs/tree.h"
+#include "workers/team/deployedproject.h"
 
 namespace csis::runs {
 
 /// `status --all`: asks AWS and the backends what is deployed. It takes no lock and writes nothing in the
 /// project. Every failure, even a project that does not load, is a sentence in `problems`.
-operations::DeploymentStatus queryDeployment(const TreeOptions &options);
+operations::DeploymentStatus queryDeployment(const DeployedProject &project);
 
 } // namespace csis::runs

@@ -7,6 +7,7 @@
 #include "core/lifecycle/sandboxed.h"
 #include "core/model/singlefile.h"
 #include "workers/files/atomic.h"
+#include "workers/files/backendcache.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/storedfiles.h"
 
@@ -177,6 +178,8 @@ void TreeDisk::read(bool first)
     }
     if (m_sandbox)
         config::useSandboxRecords(*tree, config::readTree(disk, m_root + u'/' + lifecycle::sandboxFolder).value_or(config::SourceTree()));
+    else if (const auto backends = files::BackendCache::load(m_root, tree->files))
+        tree->files.insert(backends->files);
     Q_EMIT treeRead(*tree, readStored(), first);
     watch();
     if (!first)

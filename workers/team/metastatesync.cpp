@@ -9,7 +9,6 @@
 #include "core/meta/reread.h"
 #include "workers/files/system.h"
 #include "workers/process/hints.h"
-#include "workers/project/projectcopy.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
@@ -208,34 +207,6 @@ bool hasBackendErrors(const LoadedTree &tree, const QProcessEnvironment &environ
         return problem.severity == Severity::Error &&
                (problem.id.startsWith("backend."_L1) || problem.id == "state.collision"_L1);
     });
-}
-
-BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions &options)
-{
-    if (SharedBackend::ofProject(tree, {}).isEmpty())
-        return {};
-    const auto failed = [](const QString &cause) {
-        return BackendComparison{{}, {tr("Cannot compare meta-state with the backends: %1").arg(cause)}};
-    };
-    // Reading a backend needs an initialized working directory, which a run may be using.
-    const Result<ProjectCopy> copy = ProjectCopy::create(*tree.configuration);
-    if (!copy)
-        return failed(copy.error().message);
-    const Clock::Instant now = files::SystemClock().now();
-    const Result<LoadedTree> copied =
-        loadTree({copy->root(), options.overlays, options.undeclare, options.target}, now);
-    if (const auto unloadable = loadFailure(copied))
-        return failed(unloadable->err.join(u' '));
-    const Result<TargetEnvironment> target = prepareTarget(copy->root(), options.target, *copied, false);
-    if (!target)
-        return failed(target.error().message);
-    if (hasBackendErrors(*copied, target->environment))
-        return failed(tr("The backend settings have errors. Run `%1` to see them.")
-                          .arg(process::mention(Remedies::validate())));
-    MetaStateUpdate update(SharedBackend::ofProject(*copied, {target->environment, {}, 0}),
-                           GitHistory({options.root}));
-    update.compute(*copied, runId(now), true);
-    return {update.missed, update.problems};
 }
 
 CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)

@@ -53,16 +53,6 @@ private:
 /// `state sync`: updates meta-state from the backends. With `dryRun` it only says what has changed.
 CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun);
 
-struct BackendComparison
-{
-    QStringList missed;   ///< what was applied since meta-state was last updated, one sentence each
-    QStringList problems; ///< why a backend could not be compared
-};
-
-/// What `state sync` would find. Takes no lock and writes nothing in the project. The sentences can contain
-/// decrypted values.
-BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions &options);
-
 /// Whether validation finds the backend settings wrong or unsafe. They must not be used then.
 bool hasBackendErrors(const LoadedTree &tree, const QProcessEnvironment &environment);
 

@@ -65,7 +65,7 @@ public:
                           .arg(text)}});
             m_request.forwards.append(*forward);
         }
-        m_request.tree = treeOptions(global);
+        m_request.tree = deployedTreeOptions(global, runs::DeployedProject::Scope::Instances);
         m_request.printOnly = m_request.printOnly || global.dryRun;
         if (!m_command.isEmpty())
             m_request.command = {m_command};

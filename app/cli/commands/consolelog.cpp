@@ -28,7 +28,9 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        return tell(global, runs::readConsoleLog(treeOptions(global), m_instance));
+        return tell(global,
+                    runs::readConsoleLog(deployedTreeOptions(global, runs::DeployedProject::Scope::Instances),
+                                         m_instance));
     }
 
 private:

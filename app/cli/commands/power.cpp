@@ -41,8 +41,9 @@ public:
                 complain(line);
         };
         const auto approves = [this](const QString &question) { return m_yes || confirm(question); };
-        return tell(global, runs::changePower({treeOptions(global), m_action, m_instances, global.dryRun,
-                                               approves, progress, wait}));
+        return tell(global,
+                    runs::changePower({deployedTreeOptions(global, runs::DeployedProject::Scope::Instances),
+                                       m_action, m_instances, global.dryRun, approves, progress, wait}));
     }
 
 private:

@@ -186,7 +186,7 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        m_request.tree = treeOptions(global);
+        m_request.tree = action() == "query"_L1 ? deployedTreeOptions(global) : treeOptions(global);
         const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         if (action() == "sync"_L1)
             return tell(global, runs::syncMetaState(m_request.tree, global.dryRun));

@@ -2,7 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "core/lifecycle/removals.h"
+#include "core/meta/applied.h"
 #include "core/model/itemname.h"
+#include "workers/files/system.h"
+#include "workers/instances/statequery.h"
 #include "workers/project/itemcommands.h"
 
 using namespace Qt::StringLiterals;
@@ -45,10 +49,32 @@ public:
     {
         for (const QString &word : std::as_const(m_words))
             m_removal.items.append(model::parseItemName(word, m_kinds));
-        return tell(global, runs::removeResources(treeOptions(global), m_removal));
+        const runs::TreeOptions options = deployedTreeOptions(global);
+        const Result<runs::LoadedTree> before = runs::loadTree(options, files::SystemClock().now());
+        runs::CommandAnswer answer = runs::removeResources(options, m_removal);
+        if (answer.exit == 0 && before)
+            answer.out += unrecordedLaunches(*before, options);
+        return tell(global, answer);
     }
 
 private:
+    // A launch that was interrupted during its request is in no state, so no apply would delete it.
+    QStringList unrecordedLaunches(const runs::LoadedTree &before, const runs::TreeOptions &options) const
+    {
+        const bool wasAttempted = std::ranges::any_of(m_removal.items, [&](const model::ItemRef &item) {
+            return before.meta.launchParams.contains(item.name) &&
+                   !lifecycle::isDeployed(before.meta, {u"instances"_s, item.name});
+        });
+        if (!wasAttempted || meta::appliedRoots(before.meta).isEmpty())
+            return {};
+        QStringList lines;
+        const Result<runs::LoadedTree> after = runs::loadTree(options, files::SystemClock().now());
+        for (const operations::Untracked &one :
+             after.and_then(runs::askUnrecorded).value_or(QList<operations::Untracked>()))
+            lines.append(operations::describeUnrecorded(*after->configuration, one));
+        return lines;
+    }
+
     const QStringList m_kinds{u"storages"_s, u"instances"_s, u"users"_s};
     QStringList m_words;
     runs::Removal m_removal;

@@ -71,9 +71,10 @@ public:
         if (action() == "create"_L1)
             return tell(global, create(global));
         if (action() == "restore"_L1 && m_isInPlace)
-            return tell(global, runs::restoreSnapshotInPlace(treeOptions(global), m_names.value(0)));
+            return tell(global, runs::restoreSnapshotInPlace(deployedTreeOptions(global), m_names.value(0)));
         if (action() == "restore"_L1)
-            return tell(global, runs::restoreSnapshot(treeOptions(global), m_names.value(0), m_newName));
+            return tell(global,
+                        runs::restoreSnapshot(deployedTreeOptions(global), m_names.value(0), m_newName));
         if (action() == "delete"_L1) {
             m_names.removeDuplicates();
             return tell(global,
@@ -93,7 +94,8 @@ private:
         storages.removeDuplicates();
         runs::CommandAnswer all;
         for (const QString &storage : std::as_const(storages)) {
-            const runs::CommandAnswer one = runs::createSnapshot(treeOptions(global), storage, complain);
+            const runs::CommandAnswer one =
+                runs::createSnapshot(deployedTreeOptions(global), storage, complain);
             all.exit = std::max(all.exit, one.exit);
             all.out += one.out;
             for (const QString &line : one.err)
@@ -104,7 +106,7 @@ private:
 
     int list(const GlobalOptions &global) const
     {
-        const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+        const auto tree = runs::loadTree(deployedTreeOptions(global), files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
         const model::ItemRef item = model::parseItemName(m_names.value(0), m_kinds);

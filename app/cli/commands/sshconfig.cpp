@@ -59,7 +59,7 @@ public:
     int execute(const GlobalOptions &global) override
     {
         const bool isForWindows = m_system == "windows"_L1;
-        m_request.tree = treeOptions(global);
+        m_request.tree = deployedTreeOptions(global, runs::DeployedProject::Scope::Instances);
         m_request.isDryRun = global.dryRun;
         if (!m_member.isNull())
             m_request.member = m_member;

@@ -144,19 +144,26 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
+        const runs::DeployedProject project = runs::DeployedProject::read(treeOptions(global));
         if (m_all) {
-            operations::DeploymentStatus status = runs::queryDeployment(treeOptions(global));
+            operations::DeploymentStatus status = runs::queryDeployment(project);
             if (m_billed)
-                runs::addBilledResources(treeOptions(global), status);
+                runs::addBilledResources(project.options, status);
             return printStatus(global, toJson(status), deploymentLines(status), status.problems);
         }
-        const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+        const auto tree = runs::loadTree(project.options, files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
-        const operations::StatusReport report = runs::instanceStatus(*tree, m_names);
-        const int code = printStatus(global, toJson(report),
-                                     instanceTable(report.instances, false) + changeLines(report.changes),
-                                     report.problems);
+        operations::StatusReport report = runs::instanceStatus(*tree, m_names);
+        report.appliedElsewhere = project.missed;
+        if (!project.problems.isEmpty())
+            report.warnings << project.problems.first() << project.age;
+        const int code = printStatus(
+            global, toJson(report),
+            instanceTable(report.instances, false) + changeLines(report.changes) +
+                unrecordedLines(report.unrecorded) +
+                (project.hasUnseen ? elsewhereLines(project.missed) : QStringList()) + report.warnings,
+            report.problems);
         const bool hasLaunched =
             std::ranges::any_of(tree->meta.launchParams, [](const auto &one) { return one.launched; });
         if (global.target == runs::Target::Cloud && !hasLaunched && !runs::launchedInSandbox(*tree).isEmpty())
