@@ -11,6 +11,7 @@ import re
 import boto3
 import botocore.exceptions
 
+ACCOUNT = "123456789012"
 ID = re.compile(r"\b(i|vol|fs|fsap|sg|subnet)-[0-9a-f]{8,}\b")
 
 
@@ -26,6 +27,7 @@ class AccountView:
         self.ec2, self.efs, self.s3, self.ssm, self.dlm, self.scheduler = (
             session.client(name, endpoint_url=endpoint) for name in ("ec2", "efs", "s3", "ssm", "dlm", "scheduler")
         )
+        self.iam, self.budgets = (session.client(name, endpoint_url=endpoint) for name in ("iam", "budgets"))
         self.renamed, self.names, self.facts = renamed, {}, {}
         self.read_volumes()
         self.read_file_systems()
@@ -40,6 +42,46 @@ class AccountView:
                 self.named(schedule["Name"]),
                 schedule=[found[key] for key in ("ScheduleExpression", "ScheduleExpressionTimezone", "Target")],
             )
+
+    def read_everything(self):
+        """Adds the item `account`, and the tags of what belongs to no item by its name."""
+        for role in (one["RoleName"] for one in self.iam.list_roles()["Roles"] if one["RoleName"].startswith("csis-")):
+            self.read_role(role)
+        for budget in self.budgets.describe_budgets(AccountId=ACCOUNT).get("Budgets", []):
+            this = {"AccountId": ACCOUNT, "BudgetName": budget["BudgetName"]}
+            notification = {"NotificationType": "ACTUAL", "ComparisonOperator": "GREATER_THAN", "Threshold": 100}
+            mails = self.budgets.describe_subscribers_for_notification(**this, Notification=notification)["Subscribers"]
+            tags = self.budgets.list_tags_for_resource(ResourceARN=f"arn:aws:budgets::{ACCOUNT}:budget/{budget['BudgetName']}")
+            self.put("account", budget=[float(budget["BudgetLimit"]["Amount"]), sorted(one["Address"] for one in mails)])
+            self.put("account", budget_tags=tags_of(tags["ResourceTags"]))
+        endpoints = [one for one in self.ec2.describe_vpc_endpoints()["VpcEndpoints"] if one["State"].lower() != "deleted"]
+        self.put("account", endpoints={one["ServiceName"]: tags_of(one["Tags"]) for one in endpoints})
+        for bucket in (one["Name"] for one in self.s3.list_buckets()["Buckets"] if one["Name"].endswith("-state")):
+            self.put("account", **{bucket: tags_of(self.bucket_part("get_bucket_tagging", bucket, "TagSet"))})
+
+        groups = [one for one in self.ec2.describe_security_groups()["SecurityGroups"] if "csis_config" in tags_of(one.get("Tags"))]
+        parameters = self.ssm.get_paginator("get_parameters_by_path").paginate(Path="/csis", Recursive=True).search("Parameters")
+        parts = {
+            "groups": [one["Tags"] for one in groups],
+            "points": [one["Tags"] for one in self.efs.describe_access_points()["AccessPoints"]],
+            "parameters": [self.ssm.list_tags_for_resource(ResourceType="Parameter", ResourceId=one["Name"])["TagList"] for one in parameters],
+        }
+        for kind, listed in parts.items():
+            self.put("(common)", **{kind: sorted({json.dumps(tags_of(tags) | {"Name": None}, sort_keys=True) for tags in listed})})
+        self.put("(common)", ports=sorted({rule.get("FromPort") for one in groups for rule in one["IpPermissions"]}))
+        return self
+
+    def read_role(self, role):
+        this = {"RoleName": role}
+        found = self.iam.get_role(**this)["Role"]
+        names = self.iam.list_role_policies(**this)["PolicyNames"]
+        values = {f"policy {name}": self.iam.get_role_policy(**this, PolicyName=name)["PolicyDocument"] for name in names}
+        values["attached"] = sorted(one["PolicyArn"] for one in self.iam.list_attached_role_policies(**this)["AttachedPolicies"])
+        values["boundary"] = found.get("PermissionsBoundary", {}).get("PermissionsBoundaryArn")
+        values["tags"] = tags_of(found.get("Tags"))
+        for profile in self.iam.list_instance_profiles_for_role(**this)["InstanceProfiles"]:
+            values["profile"] = tags_of(profile.get("Tags"))
+        self.put("account", **{f"role {role} {key}": value for key, value in values.items()})
 
     def named(self, text):
         return ID.sub(lambda match: self.names.get(match[0], match[1]), text)
@@ -124,6 +166,7 @@ class AccountView:
             image=self.ec2.describe_images(ImageIds=[one["ImageId"]])["Images"][0]["Name"],
             machine_type=one["InstanceType"],
             root_volume_size=root["Size"],
+            root_volume_tags=tags_of(root.get("Tags")),
             availability_zone=one["Placement"]["AvailabilityZone"],
             internet=bool(one.get("PublicIpAddress")),
             security_groups=len(one["SecurityGroups"]),

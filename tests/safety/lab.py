@@ -6,8 +6,11 @@ import base64
 import contextlib
 import os
 import pathlib
+import signal
 import subprocess
 import sys
+import threading
+import time
 
 from project import PROGRAM
 from team import GIT, kill_with_children
@@ -16,11 +19,12 @@ sys.path.append(str(pathlib.Path(__file__).parents[1] / "boot"))
 from refusals import REFUSALS  # noqa: E402
 from strictaws import StrictAccount, error  # noqa: E402
 
-__all__ = ["REFUSALS", "Lab"]
+__all__ = ["REFUSALS", "Lab", "error"]
 
 
 class Lab(StrictAccount):
     free_plan = False
+    source = pathlib.Path(__file__).parents[2]
 
     def setUp(self):
         super().setUp()
@@ -36,6 +40,38 @@ class Lab(StrictAccount):
     def commit(self):
         self.git("add -A")
         self.git("commit -q --allow-empty -m Change")
+
+    @contextlib.contextmanager
+    def clone(self, name):
+        """Works in a clone that has just pulled, and has discarded whatever it had changed."""
+        origin, self.project = self.project, self.home / name
+        self.project.mkdir(exist_ok=True)
+        try:
+            for words in ("init -q", f"fetch -q {origin} HEAD", "reset -q --hard FETCH_HEAD", "clean -dfq"):
+                self.git(words)
+            yield
+        finally:
+            self.project = origin
+
+    def changed_files(self):
+        return subprocess.check_output(["git", "status", "--porcelain"], cwd=self.project, text=True).splitlines()
+
+    def interrupt_apply(self, is_moment, *arguments):
+        """Presses Ctrl+C once, when an apply sends the request that `is_moment` accepts. AWS still answers it."""
+        earlier, pressed = self.intercept, threading.Lock()
+        pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+        with subprocess.Popen([PROGRAM, "apply", "--yes", *arguments], cwd=self.project, env=self.env, text=True, **pipes) as run:
+
+            def intercept(request):
+                if is_moment(request) and pressed.acquire(blocking=False):
+                    run.send_signal(signal.SIGINT)
+                    time.sleep(1)
+                return earlier(request)
+
+            self.intercept = intercept
+            text = "".join(run.communicate())
+        self.intercept = earlier
+        return text if pressed.locked() else None
 
     def instances(self):
         found = [one for reservation in self.ec2.describe_instances()["Reservations"] for one in reservation["Instances"]]

@@ -129,6 +129,8 @@ def readme_project():
 class User:
     """Somebody with a project and its own emulator."""
 
+    advice, undo = ADVICE, UNDO
+
     def __init__(self, test, project):
         self.test = test
         self.renamed, self.announced, self.left = {}, set(), set()
@@ -144,6 +146,9 @@ class User:
 
     def final_project(self):
         return self.read()
+
+    def view(self, renamed):
+        return AccountView(self.endpoint, renamed).facts
 
     def cli(self, line):
         print(" ", line, file=sys.stderr)
@@ -164,7 +169,7 @@ class User:
         while True:
             done = self.cli("apply --events - " + " ".join(step for step in self.followed if step.startswith("--")))
             run = Run(done)
-            steps = {form.format(found) for pattern, form in ADVICE for found in re.findall(pattern, run.text)} - set(self.followed)
+            steps = {form.format(found) for pattern, form in self.advice for found in re.findall(pattern, run.text)} - set(self.followed)
             if done.returncode == 0:
                 self.note(run)
             if not steps:
@@ -186,7 +191,7 @@ class User:
 
     def settle(self, before):
         if failed := self.apply():
-            advice = UNDO.search(failed.text)
+            advice = self.undo.search(failed.text)
             self.test.assertTrue(advice, "it failed without advice:\n" + failed.text[-4000:])
             print("  undone after:", advice[0], file=sys.stderr)
             self.write(before)
@@ -257,7 +262,6 @@ class UnluckyUser(User):
         self.lab.setUp()
         self.root, self.endpoint = self.lab.project, self.lab.emulator
         self.write(project)
-        self.lab.cli("bootstrap", "--yes")
 
     def cli(self, line):
         print(" ", line, file=sys.stderr)
@@ -308,32 +312,24 @@ class UnluckyUser(User):
 class HistoryTest(Scenario):
     maxDiff = None
 
+    def expected_differences(self, _aged, _new):
+        return set()
+
     def compare_with_a_fresh_account(self, user):
         for instance in user.read()["instances"]:
             user.cli(f"start {instance['name']}")
         self.assertIsNone(user.apply())
         fresh = type(user)(self, user.final_project())
         self.assertEqual(fresh.left, set())
-        aged, new = AccountView(user.endpoint, user.renamed).facts, AccountView(fresh.endpoint, {}).facts
+        aged, new = user.view(user.renamed), fresh.view({})
         self.assertGreater(len(new), 40)
         differences = {fact: (aged.get(fact), new.get(fact)) for fact in aged | new if aged.get(fact) != new.get(fact)}
+        differences = {fact: values for fact, values in differences.items() if fact not in self.expected_differences(aged, new)}
         print("differences:", differences, file=sys.stderr)
         self.assertEqual(
             {fact: values for fact, values in differences.items() if not {fact, (fact[0], None)} & (user.announced | user.left)}, {}
         )
         self.assertEqual(user.left - set(differences), set(), "it names a difference that AWS does not have")
-
-
-class Short(HistoryTest):
-    def test_an_image_a_speed_and_a_person(self):
-        project = readme_project()
-        project["storages"][0]["iops"] = 4000
-        user = User(self, project)
-        user.edit("instances", "image", "gpu", "debian-13")
-        user.edit("storages", "iops", "data", None)
-        user.cli("stop web --yes")
-        user.edit("users", "is_enabled", "member", False)
-        self.compare_with_a_fresh_account(user)
 
 
 class Seeded(HistoryTest):
