@@ -221,6 +221,13 @@ std::optional<QJsonObject> withResources(const TofuState &state, const QList<Boo
     const QString provider =
         resources.isEmpty() ? uR"(provider["hashicorp/aws"])"_s : resources.first().provider;
     bool isChanged = resources.removeIf([&](const StateResource &one) { return one.type == forgotten; }) > 0;
+    // A replacement could hit what another checkout has finished since, and an update completes it as well.
+    for (StateResource &resource : resources) {
+        for (StateInstance &instance : resource.instances) {
+            isChanged |= instance.isTainted;
+            instance.json.remove("status"_L1);
+        }
+    }
     for (const BootstrapResource &one : found) {
         auto resource = std::ranges::find_if(resources, [&](const StateResource &known) {
             return known.type == one.type && known.name == one.name;
@@ -341,7 +348,9 @@ QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &config
 
 gate::Guards bootstrapGuards(const BootstrapInputs &inputs, const QList<gate::GuardSanction> &allowed)
 {
-    return {.account = inputs.account, .sanctions = allowed};
+    const gate::GuardSanction endpoints{u"module.bootstrap.aws_security_group.endpoints"_s, u"ingress"_s,
+                                        u"the VPC has to reach its endpoints"_s};
+    return {.account = inputs.account, .sanctions = allowed + QList{endpoints}};
 }
 
 } // namespace csis::aws

@@ -105,7 +105,7 @@ struct BootstrapResource
 };
 
 /// `state` with the resources that it lacks, or has under another ID, and without those of the type
-/// `forgotten`. Nothing if that changes nothing.
+/// `forgotten`. None is tainted. Nothing if that changes nothing.
 std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found,
                                          const QString &forgotten = {});
 

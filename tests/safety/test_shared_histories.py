@@ -85,8 +85,7 @@ COMMANDS = ["move", "restore", "undelete"]
 def project_edits():
     """Fails if the schema has a key of the project that no history would change."""
     schema = json.loads(subprocess.check_output([PROGRAM, "schema", "csis.yaml"]))
-    config = schema["properties"]["config"]
-    config = schema["$defs"][config["$ref"].rpartition("/")[2]] if "$ref" in config else config
+    config = schema["$defs"]["config"]
     manual = (Lab.source / "docs/reference/csis-yaml.md").read_text().partition("## Compatibility keys")[0]
     for keys, cases in ((schema["properties"], PROJECT_KEYS), (config["properties"], CONFIG_KEYS)):
         missing = {key for key in keys if f"| `{key}`" in manual} - set(cases) - {"users", "storages", "instances", "config"}
@@ -158,7 +157,7 @@ class Member(User):
         if line.startswith("apply"):
             return self.apply_somewhere(shlex.split(line))
         if line.split()[0] in ("replace", "move", "undelete"):  # they write meta-state
-            self.lab.cli("state", "sync")
+            self.lab.cli("state", "sync", code=None)
         return self.lab.cli(*shlex.split(line), code=None, answers="yes\n" * 8)
 
     def status(self):
@@ -305,7 +304,7 @@ class Short(SharedHistory):
 
 
 class Faults(SharedHistory):
-    """Each of these histories is the shortest that shows one fault of version 0.5.0."""
+    """Each of these histories is the shortest that shows one fault."""
 
     def test_status_after_ci(self):
         user = Member(self, team_project())
@@ -320,6 +319,16 @@ class Faults(SharedHistory):
     def test_withdrawn_access(self):
         Member(self, team_project()).return_to_old_commit()
 
+    def test_ctrl_c_while_the_account_changes(self):
+        user = Member(self, team_project())
+        project = user.read()
+        project["instances"].append({"name": "extra", "image": "linux", "internet": False})
+        user.write(project)
+        self.assertTrue(user.lab.interrupt_apply(lambda request: request.action == "ec2:RevokeSecurityGroupEgress"))
+        self.assertIn('"tainted"', user.lab.read("_bootstrap/*/terraform.tfstate"))
+        self.assertIsNone(user.apply())
+        self.compare_with_a_fresh_account(user)
+
 
 class Shared(SharedHistory):
     test_histories = Seeded.test_histories
@@ -327,11 +336,11 @@ class Shared(SharedHistory):
     def history(self, seed):
         """The first 20 seeds share out the keys of the project. Each also edits an entry or runs a command."""
         chance = random.Random(seed)
-        user = Member(self, team_project(), chance)
-        user.checks_predictions, user.ci_share, user.ctrl_c_share = True, 0.5, 0.3
         others = [*ITEM_EDITS, *COMMANDS, "old commit"]
         steps = [*project_edits()[seed % HISTORIES :: HISTORIES], others[seed % len(others)], "meddle"]
         chance.shuffle(steps)
+        user = Member(self, team_project(), chance)
+        user.checks_predictions, user.ci_share, user.ctrl_c_share = True, 0.5, 0.3
         for step in copy.deepcopy(steps):
             if step == "meddle":
                 user.meddle()
