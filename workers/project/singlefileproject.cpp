@@ -105,7 +105,7 @@ Result<void> replaceSingleFile(const LoadedTree &tree, const QMap<QString, QByte
 bool lacksImpliedModules(const config::Configuration &configuration)
 {
     return config::isSingleFile(configuration) &&
-           configuration.settings.config.moduleSourceBase == impliedModuleFolder &&
+           QDir::cleanPath(configuration.settings.config.moduleSourceBase) == impliedModuleFolder &&
            !QDir(configuration.root).exists(impliedModuleFolder);
 }
 
