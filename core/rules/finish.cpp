@@ -30,8 +30,8 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
                         .opened = !opened || opened->unopened.isEmpty()};
     QList<Silenced> silenced = silence(found, texts, documents, looked);
     config::dropConsequences(found);
-    if (isSingleFile)
-        wordForSingleFile(found, written);
+    if (isSingleFile) // a script may look for any rule
+        wordForSingleFile(found, written, subject.isForStudio || subject.configuration.hints.isForStudio);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {
         return std::tie(a.where.file, a.where.range.begin.offset) < std::tie(b.where.file, b.where.range.begin.offset);
     });

@@ -292,7 +292,7 @@ QList<Rule> misleadingInputRules()
         {u"config.unread-key"_s, Severity::Warning, checkUnreadKeys},
         {u"config.surprising-value"_s, Severity::Warning, checkSurprisingValues},
         {u"config.unusable-value"_s, Severity::Warning, checkUnusableValues},
-        {u"project.id"_s, Severity::Error, checkProjectId},
+        {u"project.id"_s, Severity::Warning, checkProjectId},
         {u"project.state-bucket"_s, Severity::Warning, checkStateBucket},
         {u"project.empty-key"_s, Severity::Warning, checkEmptyKeys},
         {u"user.joined-keys"_s, Severity::Warning, checkJoinedKeys},

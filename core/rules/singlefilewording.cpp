@@ -101,7 +101,7 @@ bool repeats(const Diagnostic &problem, const Diagnostic &earlier)
 
 } // namespace
 
-void wordForSingleFile(QList<Diagnostic> &problems, const yaml::Node &singleFile)
+void wordForSingleFile(QList<Diagnostic> &problems, const yaml::Node &singleFile, bool dropsRepeats)
 {
     QHash<const void *, QList<qsizetype>> byValue;
     for (qsizetype i = 0; i < problems.size(); ++i) {
@@ -122,6 +122,8 @@ void wordForSingleFile(QList<Diagnostic> &problems, const yaml::Node &singleFile
             path.removeLast();
         byValue[yaml::at(singleFile, path).identity()].append(i);
     }
+    if (!dropsRepeats)
+        return;
     QList<qsizetype> dropped;
     for (const QList<qsizetype> &all : std::as_const(byValue)) {
         std::ranges::copy_if(all, std::back_inserter(dropped), [&](qsizetype one) {

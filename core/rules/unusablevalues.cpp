@@ -184,11 +184,9 @@ void checkProjectId(const Subject &subject, Findings &findings)
         id.contains("{{"_L1))
         return;
     if (written.isNull() || written.text().trimmed().isEmpty()) {
-        findings
-            .add(terraform::settingsRef(), key,
-                 ValueChecker::tr("`id` is empty, so no tag tells this project's resources from others. "
-                                  "Write a name such as lab."))
-            .severity = Severity::Warning;
+        findings.add(terraform::settingsRef(), key,
+                     ValueChecker::tr("`id` is empty, so no tag tells this project's resources from others. "
+                                      "Write a name such as lab."));
         return;
     }
     const QString name = superSafeName(id);
@@ -205,7 +203,6 @@ void checkProjectId(const Subject &subject, Findings &findings)
         terraform::settingsRef(), key,
         ValueChecker::tr("`%1` becomes part of names in AWS, which allow only a to z, digits and hyphens.")
             .arg(key));
-    found.severity = breaksRole && !isDeployed ? Severity::Error : Severity::Warning;
     // Another ID would make a deployed project a different one.
     if (const QString clean = hostLabel(id);
         !isDeployed && !clean.isEmpty() && lifecycle::isPublicValue(project, id)) {

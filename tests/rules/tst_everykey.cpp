@@ -6,6 +6,7 @@
 #include "core/rules/fixes.h"
 #include "core/schema/shorthand.h"
 #include "core/yaml/edits.h"
+#include "tests/rules/treefixture.h"
 #include "tests/support/testmain.h"
 
 #include <QRegularExpression>
@@ -148,13 +149,13 @@ private Q_SLOTS:
         QTest::addColumn<QString>("expected");
         // The key, its value, a pattern for the problem, and the keys that it contradicts.
         const QList<QByteArrayList> rows{
-            {"id", "Labor München", "error.*Write labor-munchen"},
-            {"id", "R&D Lab", "error.*Write r-d-lab"},
-            {"id", "lab (2027)", "error.*Write lab-2027"},
+            {"id", "Labor München", "warning.*Write labor-munchen"},
+            {"id", "R&D Lab", "warning.*Write r-d-lab"},
+            {"id", "lab (2027)", "warning.*Write lab-2027"},
             {"id", "Smith's lab", "warning.*Write smith-s-lab", "instances: [{name: web, home: none}]"},
             {"id", "", "warning.*is empty"},
             {"id", "My Lab_2.0", "^$"},
-            {"original_id", "R&D", "error.*Write r-d"},
+            {"original_id", "R&D", "warning.*Write r-d"},
             {"availability_zone", "us-east-1bb", "warning.*not a zone"},
             {"subnet_id", "subnet-0a1", "warning.*cut off"},
             {"network", "vpc-0a1b2c3d", "error.*needs the `subnet_id`"},
@@ -220,6 +221,18 @@ private Q_SLOTS:
                 QCOMPARE(listing(problemsOfTyped(QString::fromUtf8(fixed))), QString());
             }
         }
+    }
+
+    // Studio shows only the cause. A script may look for any rule that version 0.5.0 reported.
+    void theCommandLineKeepsTheProblemsThatAnotherExplains()
+    {
+        const QString text = projectWith(u"instances.name"_s, u"a/b"_s);
+        test::TreeFixture commandLine;
+        commandLine.tree.files = {{model::singleFile, text.toUtf8()}};
+        const test::TreeFixture::Judged reported = commandLine.judge();
+        QCOMPARE(reported.of(u"names.characters"_s).size(), 1);
+        QCOMPARE(reported.of(u"instance.hostname"_s).size(), 1);
+        QCOMPARE(problemsOfTyped(text).size(), 1);
     }
 };
 
