@@ -124,18 +124,24 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
         const QString zone = net.defaultAvailabilityZone();
         if (subnet.subnetId == "default"_L1
             && (&subnet != net.defaultSubnet() || !isReservedWord(net.network) || subnet.availabilityZone.isEmpty()
-                || (!zone.isEmpty() && zone != subnet.availabilityZone)))
+                || (!zone.isEmpty() && zone != subnet.availabilityZone))) {
             state.error(u"runtime.default-subnet"_s,
                         Say::tr("runtime '%1': `subnet_id: default` selects a zone's subnet in the default VPC. Specify a subnet ID, or use it with "
                                 "`network: default`, `is_default: true` and the default `availability_zone`.").arg(runtime.name),
                         runtime.placeOf(node.find(u"network").isMissing() ? node : node.find(u"network")));
+            if (state.isSingleFile && !isReservedWord(net.network))
+                setPlainMessage(state.diagnostics.last(), Say::tr("`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`."));
+        }
     }
-    if (net.additionalSecurityGroups.size() > 5)
+    if (net.additionalSecurityGroups.size() > 5) {
         state.error(u"runtime.security-groups"_s,
                     Say::tr("runtime '%1' names %2 additional security groups; at most five are allowed")
                         .arg(runtime.name)
                         .arg(net.additionalSecurityGroups.size()),
                     state.isSingleFile ? runtime.placeOf(node.find(u"addl_security_groups")) : placeOf(u"addl_security_groups"));
+        if (state.isSingleFile)
+            setPlainMessage(state.diagnostics.last(), Say::tr("`security_groups` can have five entries at most."));
+    }
 }
 
 /// Follows source images; a circle never reaches a base image.

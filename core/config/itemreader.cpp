@@ -54,11 +54,13 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
     const yaml::Node name = entry.node.find(u"name");
     if (!entry.node.isMapping() || name.isMissing() || name.isNull() || !name.isScalar()) {
         // A name that is there but empty of meaning was reported with the reserved words.
-        if (name.isMissing() || !name.isScalar())
+        if (name.isMissing() || !name.isScalar()) {
             out.append({u"items.no-name"_s, Severity::Error,
                         u"Item in %1 is missing 'name' field: "_s.arg(state.fullPath(entry.file))
                             + Say::tr("every entry of `%1` needs one").arg(key),
                         {entry.file, namePlace(entry.node)}, {}, {}});
+            setPlainMessage(out.last(), Say::tr("Each entry needs a name. Begin it with `- name:`."));
+        }
         return;
     }
     const QString canonical = isReservedWord(name.text()) ? QString() : safeName(name.text());
@@ -69,7 +71,14 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
     item.overlaid = overlaidNodes(entry);
     binder.setForeign(item.overlaid.get());
     item.node = schema::longForm(*model::itemKind(key), entry.node);
+    const qsizetype known = out.size();
     binder.bind(*model::itemKind(key), &item, item.node);
+    for (qsizetype i = known; state.isSingleFile && i < out.size(); ++i) {
+        if (out[i].id == "schema.no-effect"_L1) // its message points to a builder
+            setPlainMessage(out[i], out[i].arguments.value(u"key"_s) == "min_size"_L1
+                                        ? Say::tr("`min_size` has no effect. Set the `size` of the storage instead.")
+                                        : Say::tr("This key is not needed in csis.yaml. Remove it."));
+    }
     if constexpr (std::is_same_v<T, model::Instance>)
         model::addImpliedMounts(item);
     item.kind = key;

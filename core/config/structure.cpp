@@ -3,6 +3,7 @@
 #include "core/config/structure.h"
 
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/model/singlefile.h"
 #include "core/template/syntax.h"
 #include "core/config/say.h"
@@ -137,13 +138,25 @@ private:
         }
     }
 
+    void reportReserved(const yaml::Node &name, const QString &form)
+    {
+        report(u"names.reserved"_s, name, form.arg(source(), here(), shown(name)));
+        setPlainMessage(result.diagnostics.last(), Say::tr("This name is empty or reserved. Write another."));
+    }
+
+    void reportSlash(const yaml::Node &name)
+    {
+        report(u"names.characters"_s, name, u"Name '%1' contains invalid characters"_s.arg(name.text()));
+        setPlainMessage(result.diagnostics.last(), Say::tr("A name cannot contain a slash or a backslash."));
+    }
+
     void checkName(const yaml::Node &node)
     {
         const QString &text = node.text();
         if ((isReservedWord(text) || node.isNull()) && !isMarker(text)) {
-            report(u"names.reserved"_s, node, u"%1: %2: a name may not be '%3'"_s.arg(source(), here(), shown(node)));
+            reportReserved(node, u"%1: %2: a name may not be '%3'"_s);
         } else if (isItemName() && hasSlash(text)) {
-            report(u"names.characters"_s, node, u"Name '%1' contains invalid characters"_s.arg(text));
+            reportSlash(node);
         } else if (isItemName() && node.isScalar() && (templates::isTemplate(text) || text.contains("{{"_L1) || text.contains("}}"_L1))) {
             report(u"names.template"_s, node,
                    u"Name '%1' in list for key '%2' contains template markers."_s.arg(text, *m_steps.first().key));
@@ -155,9 +168,9 @@ private:
         if (!node.isScalar() && !node.isNull())
             return;
         if (node.isNull() || isReservedWord(node.text()))
-            report(u"names.reserved"_s, node, u"%1: %2: an alias may not be '%3'"_s.arg(source(), here(), shown(node)));
+            reportReserved(node, u"%1: %2: an alias may not be '%3'"_s);
         else if (hasSlash(node.text()))
-            report(u"names.characters"_s, node, u"Name '%1' contains invalid characters"_s.arg(node.text()));
+            reportSlash(node);
     }
 
     /// True in `<list>[n].name`: the name of an item, not that of a subnet or a file test.

@@ -66,14 +66,18 @@ void readStorages(Instance &instance, const yaml::Node &node, const Field &field
         StorageMapping &mapping = instance.storages.emplaceBack();
         mapping.node = entry;
         binder.bind(storageMappingKind(), &mapping, entry);
-        if (mapping.mountPoint.trimmed().isEmpty())
+        if (mapping.mountPoint.trimmed().isEmpty()) {
             binder.report(u"instance.mount-point-missing"_s, Severity::Error,
                           u"StorageMapping '%1' must have a mount_point specified."_s.arg(mapping.storage), entry.find(u"mount_point"));
-        if (mapping.minSize <= 0)
+            binder.reword(Say::tr("`mount_point` is empty. Write a path such as /data, or remove the key."));
+        }
+        if (mapping.minSize <= 0) {
             binder.report(u"instance.min-size"_s, Severity::Error,
                           u"StorageMapping '%1' must have a positive min_size specified. Got: %2"_s.arg(mapping.storage)
                               .arg(mapping.minSize),
                           entry.find(u"min_size"));
+            binder.reword(Say::tr("`min_size` must be above 0, and has no effect. Remove it, and set the `size` of the storage instead."));
+        }
     });
 }
 

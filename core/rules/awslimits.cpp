@@ -133,10 +133,13 @@ void checkMemberTagSettings(const Subject &subject, Findings &findings)
     const config::Configuration &configuration = subject.configuration;
     if (!configuration.settings.config.memberTags)
         return;
-    if (!configuration.settings.config.csisConfigTag)
+    if (!configuration.settings.config.csisConfigTag) {
         findings.add(
             terraform::settingsRef(), u"member_tags"_s,
             u"`member_tags` needs `csis_config_tag: true`, which limits a member's policy to this project"_s);
+        findings.rewordForSingleFile(RuleText::tr(
+            "Members' policies need this tag. Remove the key, or also write `member_tags: false`."));
+    }
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
         for (int uid = 0; uid < aws::memberTagCount; ++uid) {
             if (!aws::ignoresTag(*runtime, aws::memberTagKey(uid)))
@@ -145,6 +148,8 @@ void checkMemberTagSettings(const Subject &subject, Findings &findings)
                 runtime->ref(), u"ignore_tags"_s,
                 u"runtime '%1': `ignore_tags` covers the tag %2, so removing a member would not revoke their access; use a longer prefix or exact keys"_s
                     .arg(runtime->name, aws::memberTagKey(uid)));
+            findings.rewordForSingleFile(RuleText::tr(
+                "`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys."));
             break;
         }
     }
@@ -205,11 +210,15 @@ void checkMemberTagLimits(const Subject &subject, Findings &findings)
 void checkGroupQuota(const Subject &subject, Findings &findings)
 {
     for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration)) {
-        if (runtime->networking && runtime->networking->additionalSecurityGroups.size() == 5)
+        if (runtime->networking && runtime->networking->additionalSecurityGroups.size() == 5) {
             findings.add(
                 runtime->ref(), u"networking.addl_security_groups"_s,
                 u"runtime '%1': five security groups and the generated one exceed AWS's default quota of five; remove one or raise the quota"_s
                     .arg(runtime->name));
+            findings.rewordForSingleFile(
+                RuleText::tr("With the project's own group, these exceed AWS's default quota of five. Remove "
+                             "one, or raise the quota."));
+        }
     }
 }
 

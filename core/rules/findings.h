@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/rules/rules.h"
+#include "core/rules/ruletext.h"
 
 namespace csis::rules {
 
@@ -19,6 +20,10 @@ public:
     Diagnostic &add(const model::Item &item, const yaml::Node &node, const QString &message);
     /// Without a place in the tree.
     Diagnostic &add(const QString &message);
+
+    /// Gives the problem that was added last a plain message, if the project is a csis.yaml. Its author never
+    /// sees the builders and runtimes that the problem's own message names.
+    void rewordForSingleFile(const QString &sentence);
 
     /// Another claimant of a finding.
     Related claimant(const model::ItemRef &item, const QString &key, const QString &message) const;

@@ -7,8 +7,8 @@
 
 #include "core/config/syntaxerrors.h"
 #include "core/model/singlefile.h"
+#include "core/rules/repeatedproblems.h"
 #include "core/rules/singlefilerules.h"
-#include "core/rules/singlefilewording.h"
 #include "core/rules/unusablevalues.h"
 
 namespace csis::rules {
@@ -30,8 +30,9 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
                         .opened = !opened || opened->unopened.isEmpty()};
     QList<Silenced> silenced = silence(found, texts, documents, looked);
     config::dropConsequences(found);
-    if (isSingleFile) // a script may look for any rule
-        wordForSingleFile(found, written, subject.isForStudio || subject.configuration.hints.isForStudio);
+    // A script may look for any rule, so only Studio gets fewer.
+    if (isSingleFile && (subject.isForStudio || subject.configuration.hints.isForStudio))
+        dropRepeatedProblems(found, written);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {
         return std::tie(a.where.file, a.where.range.begin.offset) < std::tie(b.where.file, b.where.range.begin.offset);
     });

@@ -140,9 +140,11 @@ void judgeImages(const Subject &subject, Findings &findings)
     for (const model::Instance *const each : subject.facts->withoutImage()) {
         const model::Instance &instance = *each;
         const yaml::Node written = instance.node.find(u"image");
-        if (written.isScalar() && !written.isNull()) // else the loader has said so
+        if (written.isScalar() && !written.isNull()) { // else the loader has said so
             findings.add(instance.ref(), u"image"_s,
                          u"Instance '%1' cannot be finalized without an image specified."_s.arg(instance.name));
+            findings.rewordForSingleFile(RuleText::tr("`image` needs a name, such as linux."));
+        }
     }
 }
 
@@ -154,10 +156,12 @@ void judgeMachineTypes(const Subject &subject, Findings &findings)
             continue;
         const auto *runtime
             = subject.configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance.runtime);
-        if (runtime)
+        if (runtime) {
             findings.add(instance.ref(), u"machine_type"_s,
                          u"instance '%1': the machine type is empty, so it becomes the runtime's '%2'"_s
                              .arg(instance.name, runtime->defaultMachineType));
+            findings.rewordForSingleFile(RuleText::tr("`machine_type` is empty. Write a type such as t3.large, or remove the key."));
+        }
     }
 }
 

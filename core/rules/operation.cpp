@@ -59,17 +59,22 @@ void checkIgnoredTagsOf(const Subject &subject, Findings &findings, const model:
                 runtime.ref(), u"ignore_tags"_s,
                 u"runtime '%1': `ignore_tags` covers the tag %2, which CSIS Studio manages; use a longer prefix or exact keys"_s
                     .arg(runtime.name, key));
+            findings.rewordForSingleFile(RuleText::tr(
+                "`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys."));
             return;
         }
     }
     const auto check = [&](const model::Item &item, const model::Tags &tags, const model::Builder *builder) {
         for (const QString &key : tags.keys()) {
             if (aws::ignoresTag(runtime, key) && builder &&
-                aws::runtimeOf(configuration, *builder) == &runtime)
+                aws::runtimeOf(configuration, *builder) == &runtime) {
                 findings.add(
                     item.ref(), u"tags"_s,
                     u"'%1' declares the tag %2, which runtime '%3' ignores; remove it from `tags` or from `ignore_tags`"_s
                         .arg(item.name, key, runtime.name));
+                findings.rewordForSingleFile(RuleText::tr("`ignore_tags` covers a tag that this project "
+                                                          "sets. Use a longer prefix, or other keys."));
+            }
         }
     };
     for (const model::Instance &instance : configuration.instances)

@@ -72,8 +72,10 @@ void judgeNames(const Subject &subject, Findings &findings)
             findings.add(group.ref(), u"name"_s, text.arg(u"group"_s, group.name));
     }
     for (const model::User &user : subject.configuration.users) {
-        if (isPosix(subject, user) && !isMachineName(user.name))
+        if (isPosix(subject, user) && !isMachineName(user.name)) {
             findings.add(user.ref(), u"name"_s, text.arg(u"user"_s, user.name));
+            findings.rewordForSingleFile(RuleText::tr("A user's name starts with a letter or _, and has up to 32 of a to z, digits and . _ -"));
+        }
     }
 }
 
@@ -87,11 +89,13 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
         const yaml::Node written = person.node.find(key);
         const bool unread = written.isScalar() && !written.isNull() && written.text() != "0"_L1
             && written.text().trimmed().compare("default"_L1, Qt::CaseInsensitive) != 0;
-        if (person.*number)
+        if (person.*number) {
             byNumber[*(person.*number)].append(&person);
-        else if (!unread) // else the loader has said what is wrong with it
+        } else if (!unread) { // else the loader has said what is wrong with it
             findings.add(person.ref(), subject.configuration.defaultsVersion > 0 ? key : QString(),
                          u"%1 %2: no side supplies its id (the configuration); declare one (`%3:`)"_s.arg(kind, person.name, key));
+            findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
+        }
     }
     for (auto it = byNumber.cbegin(); it != byNumber.cend(); ++it) {
         if (it->size() < 2)
@@ -103,6 +107,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
         Diagnostic &found = findings.add(it->last()->ref(), key,
                                          u"%1s %2 all have id %3 -- a machine could not tell them apart"_s
                                              .arg(kind, names.join(u", "_s)).arg(it.key()));
+        findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         for (const Person *person : *it) {
             if (person != it->last())
                 found.related.append(findings.claimant(person->ref(), key, u"%1 %2 has it too"_s.arg(kind, person->name)));

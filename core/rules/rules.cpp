@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/rules.h"
 
+#include "core/base/plainmessage.h"
 #include "core/review/pendingchanges.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -38,6 +39,12 @@ Diagnostic &Findings::add(const QString &message)
 {
     m_out.append({m_rule.id, m_rule.severity, message, {}, {}, {}});
     return m_out.last();
+}
+
+void Findings::rewordForSingleFile(const QString &sentence)
+{
+    if (m_subject.configuration.defaultsVersion > 0)
+        setPlainMessage(m_out.last(), sentence);
 }
 
 Related Findings::claimant(const model::ItemRef &item, const QString &key, const QString &message) const

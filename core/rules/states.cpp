@@ -348,6 +348,7 @@ void judgeBackendsOff(const Subject &subject, Findings &findings)
                 u"config.use_state_backends is false, but the root '%1' reads %2 through terraform remote state, which the flag "
                 "turns off; set use_state_backends: true (with a declared state backend) or remove what it reads"_s
                     .arg(builder->name, names.join(u", "_s)));
+            findings.rewordForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
             for (auto it = reads.producers.begin(); it != reads.producers.end(); ++it) {
                 const terraform::Source &first = it->first();
                 found.related.append(findings.claimant(first.item, first.key, u"reads '%1'"_s.arg(it.key())));

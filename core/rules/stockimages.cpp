@@ -56,8 +56,12 @@ void checkBakes(const Subject &subject, Findings &findings)
     QSet<QString> reported;
     for (const packer::Series &series : all) {
         for (const packer::Problem &problem : packer::problemsOf(subject.configuration, series, all)) {
-            if (!reported.contains(problem.message))
+            if (!reported.contains(problem.message)) {
                 findings.add(*problem.item, problem.node, problem.message);
+                findings.rewordForSingleFile(
+                    RuleText::tr("Not all standard images can be baked. Remove `bake_images`, or convert the "
+                                 "project to separate files and declare your own."));
+            }
             reported.insert(problem.message);
         }
         if (!series.image || series.image->modifications.size() == 0 ||

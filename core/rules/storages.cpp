@@ -177,10 +177,12 @@ void judgeUseless(const Subject &subject, Findings &findings)
 {
     for (const model::Storage &storage : subject.configuration.storages) {
         const model::StorageTraits *traits = subject.facts->of(storage).traits;
-        if (traits && storage.groups.isEmpty() && !storage.publicRead && storage.state == "active"_L1 && !hasUnreadGroups(storage))
+        if (traits && storage.groups.isEmpty() && !storage.publicRead && storage.state == "active"_L1 && !hasUnreadGroups(storage)) {
             findings.add(storage.ref(), subject.configuration.defaultsVersion > 0 ? u"groups"_s : QString(),
                          u"storage '%1' allows no group and is not public_read, so no instance may attach it; name groups "
                          "under `groups:`"_s.arg(storage.name));
+            findings.rewordForSingleFile(RuleText::tr("With no `groups`, no instance can attach it. Remove the key."));
+        }
     }
 }
 
@@ -209,6 +211,7 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
                      isImplied ? u"mount_targets"_s : QString(),
                      u"storage builder '%1': its file systems get no mount target, so nothing can mount them; runtime '%2' "
                      "needs a private subnet and `addl_security_groups:` under `networking:`, or its storages `mount_targets: attached`"_s.arg(builder->name, runtime->name));
+        findings.rewordForSingleFile(RuleText::tr("With this value, no mount target is created for it. Write `attached`, or remove the key."));
     }
 }
 

@@ -21,11 +21,15 @@ using namespace Qt::StringLiterals;
 namespace csis::rules {
 namespace {
 
-void warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &mapping, QStringView key,
+/// Returns whether the key is set.
+bool warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &mapping, QStringView key,
                QStringView reason)
 {
-    if (const yaml::Entry *entry = mapping.entry(key); entry && !entry->value.isNull())
-        findings.add(item, entry->key, u"'%1': `%2` has no effect: %3"_s.arg(item.name, key, reason));
+    const yaml::Entry *entry = mapping.entry(key);
+    if (!entry || entry->value.isNull())
+        return false;
+    findings.add(item, entry->key, u"'%1': `%2` has no effect: %3"_s.arg(item.name, key, reason));
+    return true;
 }
 
 /// Collects the keys that only a bake reads. A project that does not bake gets one warning for all of them.
@@ -177,8 +181,11 @@ void checkApplyFlags(const config::Configuration &configuration, Findings &findi
 {
     const model::ConfigMap &config = configuration.settings.config;
     const auto warn = [&](const model::ApplyFlag &flag, const QString &key, const QString &reason) {
-        if (flag.allows({}, {}))
-            findings.add(terraform::settingsRef(), key, u"`%1` has no effect: %2"_s.arg(key, reason));
+        if (!flag.allows({}, {}))
+            return;
+        findings.add(terraform::settingsRef(), key, u"`%1` has no effect: %2"_s.arg(key, reason));
+        if (key == "apply_identity"_L1)
+            findings.rewordForSingleFile(RuleText::tr("This key is not needed in csis.yaml. Remove it."));
     };
     if (std::ranges::none_of(
             configuration.builders.value(config::BuilderClass::Group),
@@ -268,8 +275,10 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
     }
     for (const model::Instance &instance : configuration.instances) {
         checkOwnRuntime(configuration, findings, instance, config::BuilderClass::Instance);
-        for (const model::StorageMapping &mapping : instance.storages)
-            warnIfSet(findings, instance, mapping.node, u"type", u"the storage's own builder is used");
+        for (const model::StorageMapping &mapping : instance.storages) {
+            if (warnIfSet(findings, instance, mapping.node, u"type", u"the storage's own builder is used"))
+                findings.rewordForSingleFile(RuleText::tr("This key is not needed in csis.yaml. Remove it."));
+        }
         if (instance.ephemeral)
             warnIfSet(findings, instance, instance.node, u"schedule",
                       u"an ephemeral instance is destroyed in the same run");

@@ -123,11 +123,13 @@ void Binder::bind(const Kind &kind, void *target, const yaml::Node &node)
         if (entry.value.isNull())
             continue;
         before = true;
-        if (field->effect == Effect::None)
+        if (field->effect == Effect::None) {
             report(u"schema.no-effect"_s, Severity::Warning,
                    Say::tr("%1: `%2` is accepted, but nothing reads it").arg(subject(), pathTo(*field))
                        + (field->governedBy.isEmpty() ? QString() : u"; "_s + field->governedBy),
                    entry.key);
+            m_out.last().arguments = {{u"key"_s, field->name}};
+        }
         const Inside inside(*this, *field);
         if (!checkShorthand(entry.value, *field))
             continue;
