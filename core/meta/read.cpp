@@ -131,7 +131,7 @@ Examined examine(const QString &path, const QString &name, const QByteArray &byt
         return only(u"meta.syntax"_s, Places(path, bytes).broken(),
                     Meta::tr("meta-state file %1 cannot be read: %2; restore it from the last commit").arg(path, record.error().message));
     if (!record->isMap() && !record->isNull())
-        return only(u"meta.not-a-mapping"_s, {path, {}}, u"Meta-state file %1 must hold a mapping at the top level"_s.arg(path));
+        return only(u"meta.not-a-mapping"_s, {path, {}}, Meta::tr("Meta-state file %1 must hold a mapping at the top level").arg(path));
     const yaml::Record version = (*record)[u"version"_s];
     if (!version.isNull() && version.integer(0) != version.integer(1))
         return only(u"meta.type"_s, Places(path, bytes).of({u"version"_s}),
