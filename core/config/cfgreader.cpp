@@ -40,7 +40,7 @@ bool hasName(LoadState &state, const QString &file, const QString &key, const ya
     if (entry.isMapping() && !name.isMissing() && !name.isNull())
         return !entryName(entry).isEmpty();
     state.error(u"builder.shape"_s,
-                u"Each item in '%1' must have a 'name' and 'type' field. "_s.arg(key) + Say::tr("This one has no name."),
+                Say::tr("Each item in '%1' must have a 'name' and 'type' field. ").arg(key) + Say::tr("This one has no name."),
                 {file, namePlace(entry)});
     return false;
 }
@@ -57,7 +57,7 @@ public:
             m_places.insert(name, where);
             return true;
         }
-        m_state.report(u"names.duplicate"_s, Severity::Error, u"Duplicate name '%1' found in list for key '%2'"_s.arg(name, m_key), where,
+        m_state.report(u"names.duplicate"_s, Severity::Error, Say::tr("Duplicate name '%1' found in list for key '%2'").arg(name, m_key), where,
                        {{*taken, Say::tr("first declared here")}});
         return false;
     }
@@ -95,10 +95,10 @@ const model::BuilderModel &modelOf(LoadState &state, const QString &file, const 
     const Location where{file, typeNode.isMissing() ? namePlace(entry) : typeNode.range()};
     if (type.isEmpty()) {
         state.error(u"builder.shape"_s,
-                    u"Each item in '%1' must have a 'name' and 'type' field. "_s.arg(key) + Say::tr("'%1' has no type.").arg(entryName(entry)),
+                    Say::tr("Each item in '%1' must have a 'name' and 'type' field. ").arg(key) + Say::tr("'%1' has no type.").arg(entryName(entry)),
                     where);
     } else if (templates::isTemplate(type)) {
-        state.error(u"names.template"_s, u"Type '%1' in list for key '%2' contains template markers."_s.arg(type, key), where);
+        state.error(u"names.template"_s, Say::tr("Type '%1' in list for key '%2' contains template markers.").arg(type, key), where);
     } else if (const model::BuilderModel *known = model::builderModel(key, type)) {
         return *known;
     } else if (key == "storage_builders"_L1 && type == "tf-aws"_L1) {
@@ -174,7 +174,7 @@ void checkDefaults(LoadState &state, const QString &key)
                                                       .arg(first->name, builder->name, key));
     }
     if (!first)
-        state.report(u"builder.no-default"_s, Severity::Error, u"No default builder found in %1 list."_s.arg(model::className(key)),
+        state.report(u"builder.no-default"_s, Severity::Error, Say::tr("No default builder found in %1 list.").arg(model::className(key)),
                      {list.first()->file, namePlace(list.first()->node)});
 }
 
@@ -277,7 +277,7 @@ void readBuilders(LoadState &state)
     for (const QString &key : model::builderClassKeys())
         checkDefaults(state, key);
     if (state.builders[u"runtime_builders"_s].isEmpty() && !state.cfgFiles.isEmpty())
-        state.error(u"builder.no-runtime"_s, u"No runtime providers configured."_s, state.cfgPlace());
+        state.error(u"builder.no-runtime"_s, Say::tr("No runtime providers configured."), state.cfgPlace());
 }
 
 } // namespace csis::config

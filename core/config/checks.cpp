@@ -84,7 +84,7 @@ void checkRootGroup(LoadState &state)
         const yaml::Entry *entry = group.node.entry(u"is_root");
         return entry ? group.placeOf(*entry) : Location{group.file, namePlace(group.node)};
     };
-    const QString message = u"Expected exactly one root group (is_root: true), found %1"_s.arg(roots.size());
+    const QString message = Say::tr("Expected exactly one root group (is_root: true), found %1").arg(roots.size());
     if (roots.isEmpty()) {
         const auto &groups = state.configuration.groups;
         const Location where = groups.isEmpty() ? state.cfgPlace() : Location{groups.first().file, namePlace(groups.first().node)};
@@ -118,7 +118,7 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
                     placeOf(u"subnets"));
         setPlainMessage(state.diagnostics.last(), Say::tr("Runtime '%1' has no subnets. Add one under `subnets`.").arg(runtime.name));
     } else if (!net.defaultSubnet()) {
-        state.error(u"runtime.no-default-subnet"_s, u"No default subnet defined for network %1."_s.arg(net.network), placeOf(u"subnets"));
+        state.error(u"runtime.no-default-subnet"_s, Say::tr("No default subnet defined for network %1.").arg(net.network), placeOf(u"subnets"));
     }
     for (const model::AwsSubnet &subnet : net.subnets) {
         const QString zone = net.defaultAvailabilityZone();
@@ -160,7 +160,7 @@ void checkImageChains(LoadState &state)
         }
         if (chain.size() > 1 && chain.last() == image.name && !(chain.size() == 2 && c.builder(BuilderClass::Os, image.name))) {
             state.error(u"image.cycle"_s,
-                        u"image '%1' does not chain to a base image (source_image='%2')"_s.arg(image.name, image.sourceImage)
+                        Say::tr("image '%1' does not chain to a base image (source_image='%2')").arg(image.name, image.sourceImage)
                             + Say::tr(": the images form a cycle, %1").arg(chain.join(u" → "_s)),
                         image.placeOf(image.node.find(u"source_image")));
         }

@@ -35,7 +35,7 @@ yaml::Node listOf(const LoadState &state, const CachedFile &cached, const QStrin
         return {};
     if (!root.isMapping()) {
         out.append({u"items.shape"_s, Severity::Error,
-                    u"YAML file %1 does not contain a top-level dictionary to extract '%2' from."_s.arg(state.fullPath(file), key),
+                    Say::tr("YAML file %1 does not contain a top-level dictionary to extract '%2' from.").arg(state.fullPath(file), key),
                     {file, root.range()}, {}, {}});
         return {};
     }

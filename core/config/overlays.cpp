@@ -35,7 +35,7 @@ void readOverlay(LoadState &state, const QString &overlay)
     const QString path = state.fullPath(overlay);
     if (!state.tree.files.contains(overlay)) {
         const auto unreadable = state.tree.unreadable.constFind(overlay);
-        const QString message = unreadable == state.tree.unreadable.constEnd() ? u"Overlay %1 does not exist"_s.arg(path) : unreadable->message;
+        const QString message = unreadable == state.tree.unreadable.constEnd() ? Say::tr("Overlay %1 does not exist").arg(path) : unreadable->message;
         state.error(u"overlay.missing"_s, message, {overlay, {}});
         return;
     }
@@ -43,7 +43,7 @@ void readOverlay(LoadState &state, const QString &overlay)
     if (root.isMissing() || root.isNull())
         return;
     if (!root.isMapping()) {
-        state.error(u"overlay.shape"_s, u"Overlay %1 must be a mapping at the top level"_s.arg(path), {overlay, root.range()});
+        state.error(u"overlay.shape"_s, Say::tr("Overlay %1 must be a mapping at the top level").arg(path), {overlay, root.range()});
         return;
     }
     QStringList unknown;
@@ -53,7 +53,7 @@ void readOverlay(LoadState &state, const QString &overlay)
         const QString &key = entry.key.text();
         if (key == "config"_L1) {
             if (!entry.value.isMapping() && !entry.value.isNull()) {
-                state.error(u"overlay.shape"_s, u"Overlay %1: 'config' must be a mapping"_s.arg(path), {overlay, entry.value.range()});
+                state.error(u"overlay.shape"_s, Say::tr("Overlay %1: 'config' must be a mapping").arg(path), {overlay, entry.value.range()});
                 sound = false;
             }
         } else if (key == "base_images"_L1) {
@@ -69,7 +69,7 @@ void readOverlay(LoadState &state, const QString &overlay)
                 || (entry.value.isSequence()
                     && std::ranges::all_of(entry.value.items(), [](const yaml::Node &item) { return item.find(u"name").isScalar(); }));
             if (!named) {
-                state.error(u"overlay.shape"_s, u"Overlay %1: '%2' must be a list of named entries"_s.arg(path, key),
+                state.error(u"overlay.shape"_s, Say::tr("Overlay %1: '%2' must be a list of named entries").arg(path, key),
                             {overlay, entry.value.range()});
                 sound = false;
             }
@@ -149,13 +149,13 @@ void apply(LoadState &state, const QString &key, QList<RawEntry> &entries, const
             return;
         }
         entries.erase(own);
-        state.report(u"overlay.applied"_s, Severity::Info, u"Overlay %1: %2 '%3' undeclared for this invocation"_s.arg(file, singular, name),
+        state.report(u"overlay.applied"_s, Severity::Info, Say::tr("Overlay %1: %2 '%3' undeclared for this invocation").arg(file, singular, name),
                      where);
         return;
     }
     if (own == entries.end()) {
         entries.append({file, withoutKeys(change, {u"undeclare"}), true, {}});
-        state.report(u"overlay.applied"_s, Severity::Info, u"Overlay %1: %2 '%3' declared (transient)"_s.arg(file, singular, name), where);
+        state.report(u"overlay.applied"_s, Severity::Info, Say::tr("Overlay %1: %2 '%3' declared (transient)").arg(file, singular, name), where);
         return;
     }
     QStringList keys;
@@ -167,7 +167,7 @@ void apply(LoadState &state, const QString &key, QList<RawEntry> &entries, const
     }
     own->node = yaml::overlaid(own->node, laid);
     state.report(u"overlay.applied"_s, Severity::Info,
-                 u"Overlay %1: %2 '%3' updated (%4)"_s.arg(file, singular, name, keys.join(u", "_s)), where);
+                 Say::tr("Overlay %1: %2 '%3' updated (%4)").arg(file, singular, name, keys.join(u", "_s)), where);
 }
 
 } // namespace

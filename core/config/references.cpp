@@ -116,33 +116,40 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
     }
     const auto &[declared, near] = *hint;
     QString message = sentence;
+    QString plain;
     if (message.isEmpty()) {
         QString holder = item.kind.endsWith(u's') ? item.kind.chopped(1) : item.kind;
         holder.replace(u'_', u' ');
         holder = holder.startsWith("os "_L1) ? u"OS"_s + holder.sliced(2) : holder[0].toUpper() + holder.sliced(1);
         QString target = kind == "source_images"_L1 ? u"image or OS builder"_s : model::className(kind).replace(u'_', u' ');
         message = u"%1 '%2': field '%3' names '%4', which is no %5 (declared: %6)"_s.arg(holder, item.name, field, value, target, declared);
+        QString advice;
         if (isNone(value))
-            message += u" -- `none` names nothing and is not this field's default: leave the field out (or write `default`) for the "
-                       "default"_s;
+            advice = Say::tr(" -- `none` names nothing and is not this field's default: leave the field out (or write `default`) for the "
+                     "default");
         if (kind == "images"_L1 && value.startsWith("ami-"_L1))
-            message += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
+            advice += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
                        + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(m_state.options.hints.mention(Remedies::separateFiles())) : QString());
+        message += advice;
+        plain = Say::tr("'%1': `%2` names '%3', which is not declared (declared: %4)").arg(item.name, field, value, declared) + advice;
     }
     QList<Fix> fixes;
     const Location where = at.isMissing() ? Location{item.file, namePlace(item.node)} : item.placeOf(at);
     if (!near.isEmpty() && at.isScalar()) {
-        message += message.endsWith(u'.') ? Say::tr(" Did you mean '%1'?").arg(near.first()) : didYouMeanText(near);
+        const QString suggestion = message.endsWith(u'.') ? Say::tr(" Did you mean '%1'?").arg(near.first()) : didYouMeanText(near);
+        message += suggestion;
+        if (!plain.isEmpty())
+            plain += suggestion;
         fixes.append(schema::replaceFix(Say::tr("Write '%1'").arg(near.first()), where.file, at.range(), near.first()));
     }
     m_state.report(u"reference.unresolved"_s, severity, message, where, {}, std::move(fixes));
-    if (!m_state.isSingleFile || !kind.endsWith("_builders"_L1))
-        return;
-    QString plain = Say::tr("`%1` is not needed here. Remove it.").arg(field);
-    if (kind == "storage_builders"_L1)
+    if (m_state.isSingleFile && kind.endsWith("_builders"_L1))
+        plain = Say::tr("`%1` is not needed here. Remove it.").arg(field);
+    if (m_state.isSingleFile && kind == "storage_builders"_L1)
         plain = m_c.defaultsVersion < 2 ? Say::tr("With `defaults: 1`, every storage is an EBS volume. Remove `type`, or upgrade the defaults.")
                                         : Say::tr("`type` must be ebs, efs or s3.");
-    setPlainMessage(m_state.diagnostics.last(), plain);
+    if (!plain.isEmpty())
+        setPlainMessage(m_state.diagnostics.last(), plain);
 }
 
 QString Resolver::reference(const model::Item &item, const QString &field, const QString &kind, const QString &value,
@@ -177,7 +184,7 @@ QString Resolver::owner(const model::Item &item, const QString &value, const QSt
         return value;
     }
     return reference(item, u"type"_s, kind, value,
-                     [&] { return u"%1 builder '%2' specified for '%3' not configured"_s.arg(singular, value, item.name); });
+                     [&] { return Say::tr("%1 builder '%2' specified for '%3' not configured").arg(singular, value, item.name); });
 }
 
 void Resolver::list(const model::Item &item, const QString &field, const QString &kind, QStringList &values,
@@ -214,13 +221,13 @@ void Resolver::builders()
                 b.executable = u"tofu"_s;
             if (!b.executable.isEmpty())
                 b.executable = reference(b, u"executable"_s, u"executables"_s, b.executable, [&] {
-                    return u"Executable %1 specified for provider %2 not found in executables list."_s.arg(b.executable, b.name);
+                    return Say::tr("Executable %1 specified for provider %2 not found in executables list.").arg(b.executable, b.name);
                 }, severity);
             if (meansDefault(b.stateConfiguration) && !isNone(b.stateConfiguration)) {
                 b.stateConfiguration.clear();
             } else {
                 b.stateConfiguration = reference(b, u"state_configuration"_s, u"state_backends"_s, b.stateConfiguration, [&] {
-                    return hasTool ? u"workspace '%1' names state backend '%2', which is not declared"_s.arg(b.name, b.stateConfiguration)
+                    return hasTool ? Say::tr("workspace '%1' names state backend '%2', which is not declared").arg(b.name, b.stateConfiguration)
                                    : QString();
                 }, severity);
             }
@@ -250,7 +257,7 @@ void Resolver::imageRuntimes(const model::Item &item, QList<model::ImageRuntime>
         if (seen.contains(runtime.imageBuilder))
             m_state.report(u"image.runtime-twice"_s, Severity::Error,
                            Say::tr("%1 '%2' has two runtimes with image builder '%3'; each needs another")
-                               .arg(item.kind.chopped(1).replace(u'_', u' '), item.name, runtime.imageBuilder),
+                               .arg(item.kind == "images"_L1 ? Say::tr("image") : Say::tr("os builder"), item.name, runtime.imageBuilder),
                            where, {{item.placeOf(seen.value(runtime.imageBuilder)), Say::tr("the first one")}});
         else
             seen.insert(runtime.imageBuilder, runtime.node);
@@ -297,10 +304,10 @@ void Resolver::groups()
     for (model::Group &group : m_c.groups) {
         group.type = owner(group, group.type, u"group_builders"_s);
         list(group, u"members"_s, u"users"_s, group.members, [&](const QString &user) {
-            return u"Group %1 has member %2 which is not in the list of defined users"_s.arg(group.name, user);
+            return Say::tr("Group %1 has member %2 which is not in the list of defined users").arg(group.name, user);
         });
         list(group, u"admins"_s, u"users"_s, group.admins, [&](const QString &user) {
-            return u"posix group %1: %2 has no posix account -- declare it as a user of a `type: posix` user builder, with a `uid:`"_s
+            return Say::tr("posix group %1: %2 has no posix account -- declare it as a user of a `type: posix` user builder, with a `uid:`")
                 .arg(group.name, user);
         });
     }
@@ -312,7 +319,7 @@ void Resolver::storages()
         storage.type = owner(storage, storage.type, u"storage_builders"_s);
         storage.runtime = reference(storage, u"runtime"_s, u"runtime_builders"_s, storage.runtime);
         list(storage, u"groups"_s, u"groups"_s, storage.groups, [&](const QString &group) {
-            return u"storage '%1' allows unknown group '%2'"_s.arg(storage.name, group);
+            return Say::tr("storage '%1' allows unknown group '%2'").arg(storage.name, group);
         });
     }
 }
@@ -325,12 +332,12 @@ void Resolver::images()
             image.sourceImage = defaultOf(u"os_builders"_s);
         } else {
             image.sourceImage = reference(image, u"source_image"_s, u"source_images"_s, image.sourceImage, [&] {
-                return u"image '%1' does not chain to a base image (source_image='%2')"_s.arg(image.name, image.sourceImage);
+                return Say::tr("image '%1' does not chain to a base image (source_image='%2')").arg(image.name, image.sourceImage);
             });
         }
         if (!image.group.isEmpty())
             image.group = reference(image, u"group"_s, u"groups"_s, image.group, [&] {
-                return u"image '%1' names unknown owning group '%2'"_s.arg(image.name, image.group);
+                return Say::tr("image '%1' names unknown owning group '%2'").arg(image.name, image.group);
             });
         imageRuntimes(image, image.runtimes);
     }

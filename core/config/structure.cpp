@@ -74,7 +74,7 @@ private:
         for (const yaml::Entry &entry : node.entries()) {
             const QString &key = entry.key.text();
             if (mayHoldMarker(key) && key.contains("ENC[age:"_L1))
-                report(u"secrets.key"_s, entry.key, u"%1: %2: a mapping KEY may not be encrypted"_s.arg(source(), here()));
+                report(u"secrets.key"_s, entry.key, Say::tr("%1: %2: a mapping KEY may not be encrypted").arg(source(), here()));
             if (isConfig && (isRefusedConfigKey(key) || entry.key.isNull()))
                 report(u"config.key"_s, entry.key, Say::tr("config: the key '%1' is reserved; choose another").arg(key));
             m_steps.append({&key, 0});
@@ -106,8 +106,8 @@ private:
         if (!isMarker(text)) {
             if (secrets::embedsMarker(text))
                 report(u"secrets.embedded"_s, node,
-                       u"%1: %2: an encrypted value is embedded in a longer string; make the marker the ENTIRE value (a composite "
-                       "carries no ciphertext, so the emission would write the secret in clear)"_s.arg(source(), here()));
+                       Say::tr("%1: %2: an encrypted value is embedded in a longer string; make the marker the ENTIRE value (a composite "
+                       "carries no ciphertext, so the emission would write the secret in clear)").arg(source(), here()));
             return;
         }
         result.markers.append({node.range(), here()});
@@ -126,14 +126,14 @@ private:
             uR"(\.stock_image\.distribution$|^instances\[\d+\]\.(schedule\.(start|stop|days)|packages|updates|idle_stop)\b)"_s);
         const QString path = m_steps.isEmpty() ? QString() : here();
         if (converted.match(path).hasMatch()) {
-            report(u"secrets.early"_s, node, u"%1: %2: this value cannot be encrypted; write it in plaintext"_s.arg(source(), here()));
+            report(u"secrets.early"_s, node, Say::tr("%1: %2: this value cannot be encrypted; write it in plaintext").arg(source(), here()));
         } else if (early.match(path).hasMatch()) {
             report(u"secrets.early"_s, node,
-                   u"%1: %2: this value may not be encrypted -- it is read before the configuration loads, with no identity available"_s
+                   Say::tr("%1: %2: this value may not be encrypted -- it is read before the configuration loads, with no identity available")
                        .arg(source(), here()));
         } else if (const auto match = naming.match(path); m_isCfg && match.hasMatch()) {
             report(u"secrets.naming"_s, node,
-                   u"%1: %2: a declaration's '%3' may not be encrypted -- it names and dispatches the entry"_s.arg(source(), here(),
+                   Say::tr("%1: %2: a declaration's '%3' may not be encrypted -- it names and dispatches the entry").arg(source(), here(),
                                                                                                                 match.captured(1)));
         }
     }
@@ -159,7 +159,7 @@ private:
             reportSlash(node);
         } else if (isItemName() && node.isScalar() && (templates::isTemplate(text) || text.contains("{{"_L1) || text.contains("}}"_L1))) {
             report(u"names.template"_s, node,
-                   u"Name '%1' in list for key '%2' contains template markers."_s.arg(text, *m_steps.first().key));
+                   Say::tr("Name '%1' in list for key '%2' contains template markers.").arg(text, *m_steps.first().key));
         }
     }
 

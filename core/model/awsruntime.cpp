@@ -21,7 +21,7 @@ QString sessionFault(const QString &name, const QString &value)
     const QString word = sessionWord(value);
     return word.isEmpty() || word == "ssm"_L1
         ? QString()
-        : u"AWS runtime %1: unknown session mechanism '%2' (supported: ssm)"_s.arg(name, value);
+        : Say::tr("AWS runtime %1: unknown session mechanism '%2' (supported: ssm)").arg(name, value);
 }
 
 void readSession(AwsRuntime &runtime, const yaml::Node &node, const Field &field, schema::Binder &binder)
@@ -181,7 +181,7 @@ const Kind &awsRuntimeKind()
                                           .doc = Say::tr("Retention disposes of every image baked here. Storages are untouched.")})
             .add(&AwsRuntime::retentionKeep, {.name = u"retention_keep"_s, .type = FieldType::Integer, .effect = Effect::Gate,
                                               .doc = Say::tr("How many images of a series are kept."),
-                                              .check = atLeast(0, u"runtime '%1': retention_keep must be a non-negative int, got %2"_s)})
+                                              .check = atLeast(0, Say::tr("runtime '%1': retention_keep must be a non-negative int, got %2"))})
             .add(&AwsRuntime::onFailure, {.name = u"on_failure"_s, .type = FieldType::Choice, .choices = {u"keep"_s, u"teardown"_s},
                                           .effect = Effect::Gate,
                                           .doc = Say::tr("What happens to an ephemeral instance that fails its check.")})

@@ -103,7 +103,7 @@ QString pathFault(const QString &name, const QString &path)
     if (segments.isEmpty())
         return Say::tr("state backend '%1': `path: %2` is the root of the disk; name a folder below it").arg(name, path);
     if (segments.contains(u"."_s) || segments.contains(u".."_s))
-        return u"state backend '%1': `path: %2` has a `.` or `..` segment; write the directory once, without them"_s.arg(name, path);
+        return Say::tr("state backend '%1': `path: %2` has a `.` or `..` segment; write the directory once, without them").arg(name, path);
     return {};
 }
 

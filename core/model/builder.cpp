@@ -21,7 +21,7 @@ schema::Check duration(const QString &what)
         static const QRegularExpression form(u"^[0-9]+[mhd]$"_s);
         return form.match(value.trimmed()).hasMatch()
             ? QString()
-            : u"%1 '%2': teardown_after: duration '%3' must be <number><m|h|d>"_s.arg(what, name, value);
+            : Say::tr("%1 '%2': teardown_after: duration '%3' must be <number><m|h|d>").arg(what, name, value);
     };
 }
 

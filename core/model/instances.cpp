@@ -91,7 +91,7 @@ const Kind &instanceKind()
         describeItem(d);
         d.add(&Instance::image, {.name = u"image"_s, .type = FieldType::Reference, .required = true, .refersTo = u"images"_s,
                                  .doc = Say::tr("The image to launch. Its group owns the instance."),
-                                 .whenMissing = u"Instance '%1' cannot be finalized without an image specified."_s,
+                                 .whenMissing = Say::tr("Instance '%1' cannot be finalized without an image specified."),
                                  .form = {Say::tr("Image"), Section::General}})
             .add(&Instance::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                    .refersTo = u"instance_builders"_s, .doc = Say::tr("The instance builder, whose root module creates it."),
@@ -142,9 +142,9 @@ const Kind &instanceKind()
                                       .synonyms = {u"script"_s, u"startup_script"_s},
                                        .form = {.label = Say::tr("First-boot script"), .control = Control::Script}})
             .checked({.name = u"groups"_s, .type = FieldType::TextList,
-                      .retired = u"Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
-                                 "owning group lives on the instance image (DESIGN \u00a73F2, rev 12). Set 'group:' on the image "
-                                 "instead."_s,
+                      .retired = Say::tr("Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
+                                 "owning group lives on the instance image (DESIGN §3F2, rev 12). Set 'group:' on the image "
+                                 "instead."),
                       .governedBy = Say::tr("an instance belongs to the `group` of its image")});
         describeRemovalPolicy(d);
         return d.done();

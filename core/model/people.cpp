@@ -34,13 +34,13 @@ void readGid(Group &group, const yaml::Node &node, const Field &field, schema::B
 {
     if (node.isScalar() && (node.text().trimmed().compare(u"default"_s, Qt::CaseInsensitive) == 0 || node.text() == u"0"_s))
         return;
-    readId(group.gid, u"group.gid"_s, u"Group %1 has gid %2; gid must be at least 1024 (or 'default'/0/None to defer it)."_s,
+    readId(group.gid, u"group.gid"_s, Say::tr("Group %1 has gid %2; gid must be at least 1024 (or 'default'/0/None to defer it)."),
            node, field, binder);
 }
 
 void readUid(User &user, const yaml::Node &node, const Field &field, schema::Binder &binder)
 {
-    readId(user.uid, u"user.uid"_s, u"User %1 has uid %2; uid must be at least 1024."_s, node, field, binder);
+    readId(user.uid, u"user.uid"_s, Say::tr("User %1 has uid %2; uid must be at least 1024."), node, field, binder);
 }
 
 } // namespace
@@ -147,7 +147,7 @@ const Kind &userKind()
                      if (aliases.isEmpty())
                          return;
                      binder.report(u"user.aliases"_s, Severity::Error,
-                                   u"Aliases are not allowed for User items. Found aliases: {%1} in %2."_s
+                                   Say::tr("Aliases are not allowed for User items. Found aliases: {%1} in %2.")
                                        .arg(aliases.join(u", "_s), binder.itemName()),
                                    node);
                      binder.reword(Say::tr("User '%1' cannot have aliases. Remove `aliases`.").arg(binder.itemName()));

@@ -96,8 +96,8 @@ void readGroups(Storage &storage, const yaml::Node &node, const Field &field, sc
         if (group.trimmed() == u"ALL"_s) {
             const auto at = std::ranges::find_if(node.items(), [](const yaml::Node &item) { return item.text().trimmed() == u"ALL"_s; });
             binder.report(u"storage.groups-all"_s, Severity::Error,
-                          u"Storage '%1' uses the retired 'ALL' group value; declare the specific allowed groups, or 'public_read: "
-                          "true' for an open mount (DESIGN Q3/N3)"_s.arg(binder.itemName()),
+                          Say::tr("Storage '%1' uses the retired 'ALL' group value; declare the specific allowed groups, or 'public_read: "
+                          "true' for an open mount (DESIGN Q3/N3)").arg(binder.itemName()),
                           at != node.items().end() ? *at : node);
             binder.reword(Say::tr("Storage '%1': the group ALL is no longer supported. List the groups, or set `public_read: true`.")
                               .arg(binder.itemName()));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/packer/collector.h"
 
+#include "core/packer/say.h"
 #include "core/terraform/versions.h"
 
 #include <algorithm>
@@ -72,7 +73,7 @@ void compareSources(const Workspace &workspace, QList<Conflict> &conflicts)
     for (auto it = plugins.begin(); it != plugins.end(); ++it) {
         if (it->folded.size() > 1)
             conflicts.append({u"packer.sources"_s,
-                              u"Packer plugin '%1' requested with different sources: %2 (requested by %3)"_s.arg(
+                              tr("Packer plugin '%1' requested with different sources: %2 (requested by %3)").arg(
                                   it.key(), terraform::listOfNames(it->spellings), terraform::listOfNames(it->askers)),
                               it->sources});
     }
@@ -96,7 +97,7 @@ void Workspace::declareVariable(VariableDeclaration variable)
         m_variables.append(std::move(variable));
     else if (!sameDeclaration(*known, variable))
         m_conflicts.append({u"packer.variable-redefined"_s,
-                            u"Packer variable '%1' redefined with different attributes in workspace '%2'"_s.arg(variable.name, m_name),
+                            tr("Packer variable '%1' redefined with different attributes in workspace '%2'").arg(variable.name, m_name),
                             known->sources + variable.sources});
 }
 

@@ -46,16 +46,16 @@ void judgePool(const Subject &subject, Findings &findings)
         const QString folded = name.toLower();
         QString fault = hostnameFault(name);
         if (fault.isEmpty() && free.contains(folded))
-            fault = u"repeats an earlier free line"_s;
+            fault = RuleText::tr("repeats an earlier free line");
         if (fault.isEmpty() && taken.contains(folded))
-            fault = u"is a name the configuration already gives an instance"_s;
+            fault = RuleText::tr("is a name the configuration already gives an instance");
         free.insert(folded);
         if (fault.isEmpty())
             continue;
-        Diagnostic &found = findings.add(u"alias pool aliases.txt: line %1: '%2' %3"_s.arg(number).arg(name, fault));
+        Diagnostic &found = findings.add(RuleText::tr("alias pool aliases.txt: line %1: '%2' %3").arg(number).arg(name, fault));
         if (!hostnameFault(name).isEmpty())
-            setPlainMessage(found, u"The alias '%1' is not a valid host name. Use at most 63 letters, digits and hyphens, and no "
-                                   "hyphen at either end."_s.arg(name));
+            setPlainMessage(found, RuleText::tr("The alias '%1' is not a valid host name. Use at most 63 letters, digits and hyphens, and no "
+                                   "hyphen at either end.").arg(name));
         found.where = {u"meta-state/aliases.txt"_s,
                        {{line, 0, begin}, {line, int(QString::fromUtf8(bytes).size()), begin + bytes.size()}}};
     }

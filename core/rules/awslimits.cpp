@@ -33,14 +33,15 @@ QString bucketNameProblem(const QString &name)
     static const QRegularExpression reserved(
         uR"(^(xn--|sthree-|amzn-s3-demo-)|(-s3alias|--ol-s3|\.mrap|--x-s3|--table-s3)$)"_s);
     if (name.size() < 3 || name.size() > 63)
-        return u"must have 3 to 63 characters"_s;
+        return RuleText::tr("must have 3 to 63 characters");
     if (!form.match(name).hasMatch())
-        return u"must consist of lowercase letters, digits, periods and hyphens, and begin and end with a letter or digit"_s;
+        return RuleText::tr("must consist of lowercase letters, digits, periods and hyphens, and begin and "
+                            "end with a letter or digit");
     if (name.contains(".."_L1))
-        return u"must not contain two adjacent periods"_s;
+        return RuleText::tr("must not contain two adjacent periods");
     if (address.match(name).hasMatch())
-        return u"must not look like an IP address"_s;
-    return reserved.match(name).hasMatch() ? u"must not use a prefix or suffix that AWS reserves"_s
+        return RuleText::tr("must not look like an IP address");
+    return reserved.match(name).hasMatch() ? RuleText::tr("must not use a prefix or suffix that AWS reserves")
                                            : QString();
 }
 
@@ -57,9 +58,10 @@ void checkBucketNames(const Subject &subject, Findings &findings)
                 storage->placeOf(storage->node.find(u"bucket_name")).file == model::impliedFile;
             if (const QString problem = bucketNameProblem(name);
                 !problem.isEmpty() && !name.isEmpty() && !secrets::isMarker(name) && !isPlaceholder)
-                findings.add(own || builder->file == model::impliedFile ? storage->ref() : builder->ref(),
-                             u"bucket_name"_s,
-                             u"storage '%1': bucket name '%2' %3"_s.arg(storage->name, name, problem));
+                findings.add(
+                    own || builder->file == model::impliedFile ? storage->ref() : builder->ref(),
+                    u"bucket_name"_s,
+                    RuleText::tr("storage '%1': bucket name '%2' %3").arg(storage->name, name, problem));
         }
     }
 }
@@ -72,14 +74,14 @@ QString tagProblem(const QString &key, const QString &value, bool ec2)
         return text.size() > limit && text.toUcs4().size() > limit;
     };
     if (key.isEmpty() || exceeds(key, 128))
-        return u"the key must have 1 to 128 characters"_s;
+        return RuleText::tr("the key must have 1 to 128 characters");
     if (key.startsWith("aws:"_L1, Qt::CaseInsensitive))
-        return u"the prefix aws: is reserved"_s;
+        return RuleText::tr("the prefix aws: is reserved");
     QString problem;
     if (exceeds(value, longestTagValue))
-        problem = u"the value must have at most 256 characters"_s;
+        problem = RuleText::tr("the value must have at most 256 characters");
     else if (!ec2 && forbidden.match(key + value).hasMatch())
-        problem = u"S3 and EFS allow only letters, digits, spaces and _ . : / = + - @"_s;
+        problem = RuleText::tr("S3 and EFS allow only letters, digits, spaces and _ . : / = + - @");
     return problem.isEmpty() || secrets::isMarker(value) ? QString() : problem;
 }
 
@@ -100,10 +102,11 @@ void checkTags(const Subject &subject, Findings &findings)
         QStringList keys = item.tags.keys() + added;
         keys.removeDuplicates();
         if (keys.size() > maxTags)
-            findings.add(item.ref(), u"tags"_s,
-                         u"'%1' would have %2 tags, including generated and inherited ones; AWS allows 50"_s
-                             .arg(item.name)
-                             .arg(keys.size()));
+            findings.add(
+                item.ref(), u"tags"_s,
+                RuleText::tr("'%1' would have %2 tags, including generated and inherited ones; AWS allows 50")
+                    .arg(item.name)
+                    .arg(keys.size()));
     };
     const QStringList common =
         subject.configuration.settings.config.csisConfigTag ? QStringList{u"csis_config"_s} : QStringList();
@@ -134,9 +137,9 @@ void checkMemberTagSettings(const Subject &subject, Findings &findings)
     if (!configuration.settings.config.memberTags)
         return;
     if (!configuration.settings.config.csisConfigTag) {
-        findings.add(
-            terraform::settingsRef(), u"member_tags"_s,
-            u"`member_tags` needs `csis_config_tag: true`, which limits a member's policy to this project"_s);
+        findings.add(terraform::settingsRef(), u"member_tags"_s,
+                     RuleText::tr("`member_tags` needs `csis_config_tag: true`, which limits a member's "
+                                  "policy to this project"));
         findings.rewordForSingleFile(RuleText::tr(
             "Members' policies need this tag. Remove the key, or also write `member_tags: false`."));
     }
@@ -144,10 +147,10 @@ void checkMemberTagSettings(const Subject &subject, Findings &findings)
         for (int uid = 0; uid < aws::memberTagCount; ++uid) {
             if (!aws::ignoresTag(*runtime, aws::memberTagKey(uid)))
                 continue;
-            findings.add(
-                runtime->ref(), u"ignore_tags"_s,
-                u"runtime '%1': `ignore_tags` covers the tag %2, so removing a member would not revoke their access; use a longer prefix or exact keys"_s
-                    .arg(runtime->name, aws::memberTagKey(uid)));
+            findings.add(runtime->ref(), u"ignore_tags"_s,
+                         RuleText::tr("runtime '%1': `ignore_tags` covers the tag %2, so removing a member "
+                                      "would not revoke their access; use a longer prefix or exact keys")
+                             .arg(runtime->name, aws::memberTagKey(uid)));
             findings.rewordForSingleFile(RuleText::tr(
                 "`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys."));
             break;
@@ -159,8 +162,9 @@ void checkMemberTagSettings(const Subject &subject, Findings &findings)
             if (key.startsWith(aws::memberTagPrefix, Qt::CaseInsensitive))
                 findings.add(
                     instance.ref(), u"tags"_s,
-                    u"instance '%1': the tag %2 is generated from its accounts; remove it from `tags`"_s.arg(
-                        instance.name, key));
+                    RuleText::tr(
+                        "instance '%1': the tag %2 is generated from its accounts; remove it from `tags`")
+                        .arg(instance.name, key));
         }
     }
 }
@@ -173,7 +177,8 @@ void checkMemberTagsOf(Findings &findings, const aws::InstanceRootView &root, co
         if (value.size() > longestTagValue)
             findings.add(
                 view.ref(), u"image"_s,
-                u"instance '%1': the tag %2 would list %3 uids in %4 characters, and AWS allows 256; give the instance fewer accounts, or set `config.member_tags: false`"_s
+                RuleText::tr("instance '%1': the tag %2 would list %3 uids in %4 characters, and AWS allows "
+                             "256; give the instance fewer accounts, or set `config.member_tags: false`")
                     .arg(view.name, key, QString::number(value.count(u':') - 1),
                          QString::number(value.size())));
     }
@@ -181,10 +186,10 @@ void checkMemberTagsOf(Findings &findings, const aws::InstanceRootView &root, co
     all.insert(u"Name"_s, view.name);
     const qsizetype count = all.size() + (view.schedule ? 1 : 0) + ownershipTags;
     if (count > maxTags && !members.isEmpty())
-        findings.add(
-            view.ref(), u"tags"_s,
-            u"instance '%1' would have %2 tags, %3 of them for its members, and AWS allows 50; remove some from `tags`"_s
-                .arg(view.name, QString::number(count), QString::number(members.size())));
+        findings.add(view.ref(), u"tags"_s,
+                     RuleText::tr("instance '%1' would have %2 tags, %3 of them for its members, and AWS "
+                                  "allows 50; remove some from `tags`")
+                         .arg(view.name, QString::number(count), QString::number(members.size())));
 }
 
 void checkMemberTagLimits(const Subject &subject, Findings &findings)
@@ -211,10 +216,10 @@ void checkGroupQuota(const Subject &subject, Findings &findings)
 {
     for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration)) {
         if (runtime->networking && runtime->networking->additionalSecurityGroups.size() == 5) {
-            findings.add(
-                runtime->ref(), u"networking.addl_security_groups"_s,
-                u"runtime '%1': five security groups and the generated one exceed AWS's default quota of five; remove one or raise the quota"_s
-                    .arg(runtime->name));
+            findings.add(runtime->ref(), u"networking.addl_security_groups"_s,
+                         RuleText::tr("runtime '%1': five security groups and the generated one exceed AWS's "
+                                      "default quota of five; remove one or raise the quota")
+                             .arg(runtime->name));
             findings.rewordForSingleFile(
                 RuleText::tr("With the project's own group, these exceed AWS's default quota of five. Remove "
                              "one, or raise the quota."));
@@ -239,7 +244,9 @@ void checkBackupQuota(const Subject &subject, Findings &findings)
             if (++count == maxPolicies + 1)
                 findings.add(
                     storage->ref(), u"backup"_s,
-                    u"storage '%1': more than 100 volumes in %2 have a `backup`, and AWS allows 100 lifecycle policies in a region by default; remove some or raise the quota"_s
+                    RuleText::tr(
+                        "storage '%1': more than 100 volumes in %2 have a `backup`, and AWS allows 100 "
+                        "lifecycle policies in a region by default; remove some or raise the quota")
                         .arg(storage->name, runtime->region));
         }
     }
@@ -255,7 +262,9 @@ void checkProfileNames(const Subject &subject, Findings &findings)
         if (name.contains(notInParameters) && !secrets::isMarker(name) && !secrets::embedsMarker(name))
             findings.add(
                 item.ref(), key,
-                u"'%1': Parameter Store does not allow + = , @ in a name, so instances with the profile '%2' cannot fetch their accounts at boot; use a profile without these characters"_s
+                RuleText::tr(
+                    "'%1': Parameter Store does not allow + = , @ in a name, so instances with the profile "
+                    "'%2' cannot fetch their accounts at boot; use a profile without these characters")
                     .arg(item.name, name));
     };
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
@@ -272,17 +281,19 @@ QString basicScriptWarning(const Subject &subject, const aws::InstanceView &view
     qsizetype keys = 0;
     for (const aws::Login &login : view.firstBoot.value_or(aws::FirstBoot()).accounts.logins)
         keys += login.keys.join(u'\n').size();
-    QString fix = keys > view.userdata.size() ? u"use live updates or declare fewer or shorter SSH keys"_s
-                                              : u"use live updates or shorten `userdata`"_s;
+    QString fix = keys > view.userdata.size()
+                      ? RuleText::tr("use live updates or declare fewer or shorter SSH keys")
+                      : RuleText::tr("use live updates or shorten `userdata`");
     if (!canCompress)
-        fix = u"run `%1`"_s.arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
+        fix = RuleText::tr("run `%1`").arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
     QString limits;
     if (kind != aws::BasicScript::Complete)
-        limits =
-            u"; it hides the image's files at a mount point, does not make new files writable for the group, and sets aside the SSH keys in a kept home"_s;
+        limits = RuleText::tr("; it hides the image's files at a mount point, does not make new files "
+                              "writable for the group, and sets aside the SSH keys in a kept home");
     if (kind == aws::BasicScript::Smallest && std::ranges::any_of(view.mounts, &aws::MountView::mayFormat))
-        limits += u"; it also formats a new volume without sampling it for data"_s;
-    return u"instance '%1': its launch script has no room for the reconciler, so a basic script sets it up once%2; to get the reconciler, %3"_s
+        limits += RuleText::tr("; it also formats a new volume without sampling it for data");
+    return RuleText::tr("instance '%1': its launch script has no room for the reconciler, so a basic script "
+                        "sets it up once%2; to get the reconciler, %3")
         .arg(view.name, limits, fix);
 }
 
@@ -325,14 +336,15 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
                 continue;
             const QString fix =
                 size <= aws::maxUserDataSize
-                    ? u"run `%1`, so that it can be compressed"_s.arg(
-                          subject.configuration.hints.mention(Remedies::upgradeModules()))
-                : view.fetchesAccounts()
-                    ? u"shorten `userdata`"_s
-                    : u"shorten `userdata`, or set `config.live_updates: true`, so that the instance fetches its SSH keys"_s;
+                    ? RuleText::tr("run `%1`, so that it can be compressed")
+                          .arg(subject.configuration.hints.mention(Remedies::upgradeModules()))
+                : view.fetchesAccounts() ? u"shorten `userdata`"_s
+                                         : RuleText::tr("shorten `userdata`, or set `config.live_updates: "
+                                                        "true`, so that the instance fetches its SSH keys");
             Diagnostic &problem = findings.add(
                 instance->ref(), u"userdata"_s,
-                u"instance '%1': the launch script has %2 bytes (%3 compressed) and EC2 allows 16384; %4"_s
+                RuleText::tr(
+                    "instance '%1': the launch script has %2 bytes (%3 compressed) and EC2 allows 16384; %4")
                     .arg(instance->name, QString::number(script.size()), QString::number(size), fix));
             if (view.launched && !view.replaced)
                 problem.severity = Severity::Warning;
@@ -348,10 +360,10 @@ void checkUserDataFormat(const Subject &subject, Findings &findings)
     for (const model::Instance &instance : subject.configuration.instances) {
         const QStringView text = QStringView(instance.userdata).trimmed();
         if (!text.isEmpty() && initials.contains(text.front()) && header.match(instance.userdata).hasMatch())
-            findings.add(
-                instance.ref(), u"userdata"_s,
-                u"instance '%1': `userdata` is appended to a bash script, so only shell commands work here, not cloud-config or other languages"_s
-                    .arg(instance.name));
+            findings.add(instance.ref(), u"userdata"_s,
+                         RuleText::tr("instance '%1': `userdata` is appended to a bash script, so only shell "
+                                      "commands work here, not cloud-config or other languages")
+                             .arg(instance.name));
     }
 }
 
@@ -374,10 +386,10 @@ void checkLockfileSupport(const Subject &subject, Findings &findings)
         if (!backend || !backend->useLockfile || reported.contains(backend))
             continue;
         reported.insert(backend);
-        findings.add(
-            backend->ref(), u"use_lockfile"_s,
-            u"state backend '%1': use_lockfile requires version 1.10, but %2 is %3; upgrade it, or set `use_lockfile: false` and `dynamodb_table`"_s
-                .arg(backend->name, tool.binary, tool.version));
+        findings.add(backend->ref(), u"use_lockfile"_s,
+                     RuleText::tr("state backend '%1': use_lockfile requires version 1.10, but %2 is %3; "
+                                  "upgrade it, or set `use_lockfile: false` and `dynamodb_table`")
+                         .arg(backend->name, tool.binary, tool.version));
     }
 }
 

@@ -62,12 +62,12 @@ void checkLiveUpdates(const Subject &subject, Findings &findings)
         },
         [&](const aws::InstanceView &view, const model::AwsRuntime &) {
             if (!view.isLive)
-                findings.add(
-                    view.ref(), upkeepKeyOf(view),
-                    (view.ephemeral
-                         ? u"instance '%1' is ephemeral, so it cannot have `%2`"_s
-                         : u"instance '%1': `%2` needs `config.live_updates: true` and `session_mechanism: ssm`"_s)
-                        .arg(view.name, upkeepKeyOf(view)));
+                findings.add(view.ref(), upkeepKeyOf(view),
+                             (view.ephemeral
+                                  ? RuleText::tr("instance '%1' is ephemeral, so it cannot have `%2`")
+                                  : RuleText::tr("instance '%1': `%2` needs `config.live_updates: true` and "
+                                                 "`session_mechanism: ssm`"))
+                                 .arg(view.name, upkeepKeyOf(view)));
         });
 }
 
@@ -79,7 +79,8 @@ void checkInstanceUsers(const Subject &subject, Findings &findings)
             if (!view.firstBoot || view.firstBoot->accounts.group.isEmpty()) {
                 findings.add(
                     view.ref(), u"users"_s,
-                    u"instance '%1': `users` cannot limit accounts that this project does not manage; use a stock or baked image with a posix group, or remove the key"_s
+                    RuleText::tr("instance '%1': `users` cannot limit accounts that this project does not "
+                                 "manage; use a stock or baked image with a posix group, or remove the key")
                         .arg(view.name));
                 return;
             }
@@ -90,7 +91,8 @@ void checkInstanceUsers(const Subject &subject, Findings &findings)
                     !std::ranges::contains(view.firstBoot->accounts.logins, name, &aws::Login::name))
                     findings.add(
                         view.ref(), u"users"_s,
-                        u"instance '%1': user '%2' is not in its group; add them to the `members` of '%3'"_s
+                        RuleText::tr(
+                            "instance '%1': user '%2' is not in its group; add them to the `members` of '%3'")
                             .arg(view.name, name, group.name));
             }
         });
@@ -110,7 +112,9 @@ void checkUnmanagedAccounts(const Subject &subject, Findings &findings)
             project.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group->type))
             findings.add(
                 view.ref(), u"image"_s,
-                u"instance '%1' has only the accounts of its AMI, so changes to group '%2' neither grant nor revoke access there; name the AMI under `stock_image`, and replace the instance"_s
+                RuleText::tr(
+                    "instance '%1' has only the accounts of its AMI, so changes to group '%2' neither grant "
+                    "nor revoke access there; name the AMI under `stock_image`, and replace the instance")
                     .arg(view.name, view.group));
     });
 }
@@ -124,17 +128,18 @@ void checkAdminKeys(const Subject &subject, Findings &findings)
             continue;
         if (version >= 2 && !schema::booleanWord(text) && text != u'0' && text != u'1')
             findings.add(user.ref(), u"admin"_s,
-                         u"user '%1': `admin` must be true or false"_s.arg(user.name));
+                         RuleText::tr("user '%1': `admin` must be true or false").arg(user.name));
         else if (version < 2)
             findings
-                .add(
-                    user.ref(), u"admin"_s,
-                    (version == 1
-                         ? u"user '%1': `admin` has no effect with `defaults: 1`, where everyone has sudo; run `%2`"_s
-                               .arg(user.name,
-                                    subject.configuration.hints.mention(Remedies::upgradeDefaults()))
-                         : u"user '%1': `admin` has no effect in a project with separate files; list administrators under a group's `admins`"_s
-                               .arg(user.name)))
+                .add(user.ref(), u"admin"_s,
+                     (version == 1
+                          ? RuleText::tr("user '%1': `admin` has no effect with `defaults: 1`, where "
+                                         "everyone has sudo; run `%2`")
+                                .arg(user.name,
+                                     subject.configuration.hints.mention(Remedies::upgradeDefaults()))
+                          : RuleText::tr("user '%1': `admin` has no effect in a project with separate files; "
+                                         "list administrators under a group's `admins`")
+                                .arg(user.name)))
                 .severity = Severity::Warning;
     }
 }
@@ -149,16 +154,16 @@ void checkDocker(const Subject &subject, Findings &findings)
         [&](const aws::InstanceView &view, const model::AwsRuntime &) {
             const QString os = view.firstBoot ? view.firstBoot->osType : QString();
             if (view.docker && os != "amazon"_L1 && !aws::usesApt(os))
-                findings.add(
-                    view.ref(), u"docker"_s,
-                    u"instance '%1': `docker` needs a stock or baked image of Amazon Linux, Debian or Ubuntu; use one, or install Docker in `userdata`"_s
-                        .arg(view.name));
+                findings.add(view.ref(), u"docker"_s,
+                             RuleText::tr("instance '%1': `docker` needs a stock or baked image of Amazon "
+                                          "Linux, Debian or Ubuntu; use one, or install Docker in `userdata`")
+                                 .arg(view.name));
             else if (view.packages.contains("docker"_L1) && aws::usesApt(os))
                 findings
-                    .add(
-                        view.ref(), u"packages"_s,
-                        u"instance '%1': on %2, the package `docker` is not Docker; remove it, and set `docker: true`"_s
-                            .arg(view.name, os))
+                    .add(view.ref(), u"packages"_s,
+                         RuleText::tr("instance '%1': on %2, the package `docker` is not Docker; remove it, "
+                                      "and set `docker: true`")
+                             .arg(view.name, os))
                     .severity = Severity::Warning;
         });
 }
@@ -168,10 +173,10 @@ void checkShells(const Subject &subject, Findings &findings)
     for (const model::User &user : subject.configuration.users) {
         if (const yaml::Entry *entry = user.node.entry(u"shell");
             entry && !entry->value.isNull() && user.shell.isEmpty())
-            findings.add(
-                user.ref(), u"shell"_s,
-                u"user '%1': `shell` is ignored, because it is not a shell's name or path, such as zsh or /bin/zsh"_s
-                    .arg(user.name));
+            findings.add(user.ref(), u"shell"_s,
+                         RuleText::tr("user '%1': `shell` is ignored, because it is not a shell's name or "
+                                      "path, such as zsh or /bin/zsh")
+                             .arg(user.name));
     }
 }
 
@@ -197,14 +202,14 @@ void checkGpuDrivers(const Subject &subject, Findings &findings)
         if (!view.firstBoot || !lacksGpuDriver(view.firstBoot->image) ||
             (build && aws::originOf(*build) != "stock"_L1))
             return;
-        const QString fix = configuration.defaultsVersion >= 2 ? u"set `image: gpu`"_s
+        const QString fix = configuration.defaultsVersion >= 2 ? RuleText::tr("set `image: gpu`")
                             : configuration.defaultsVersion == 1
-                                ? u"run `%1` and set `image: gpu`"_s.arg(
-                                      subject.configuration.hints.mention(Remedies::upgradeDefaults()))
-                                : u"use `stock_image: {distribution: gpu}`"_s;
+                                ? RuleText::tr("run `%1` and set `image: gpu`")
+                                      .arg(subject.configuration.hints.mention(Remedies::upgradeDefaults()))
+                                : RuleText::tr("use `stock_image: {distribution: gpu}`");
         findings.add(view.ref(), u"machine_type"_s,
-                     u"instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4"_s.arg(
-                         view.name, view.machineType, view.image, fix));
+                     RuleText::tr("instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4")
+                         .arg(view.name, view.machineType, view.image, fix));
     });
 }
 
@@ -221,10 +226,10 @@ void checkRepositories(const Subject &subject, Findings &findings)
         [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
             if (view.firstBoot && view.firstBoot->osType != "amazon"_L1 &&
                 aws::viewOf(runtime).subnet == "default"_L1)
-                findings.add(
-                    view.ref(), u"internet"_s,
-                    u"instance '%1' cannot install packages, because %2 needs the internet for that; set `internet: true`"_s
-                        .arg(view.name, view.firstBoot->osType));
+                findings.add(view.ref(), u"internet"_s,
+                             RuleText::tr("instance '%1' cannot install packages, because %2 needs the "
+                                          "internet for that; set `internet: true`")
+                                 .arg(view.name, view.firstBoot->osType));
         });
 }
 
@@ -243,12 +248,12 @@ void checkGroupCount(const Subject &subject, Findings &findings)
         const qsizetype count = 1 + network.additionalGroups.size() +
                                 std::ranges::count(view.mounts, true, &aws::MountView::joinsSecurityGroup);
         if (count > mostGroups)
-            findings.add(
-                view.ref(), u"storages"_s,
-                u"instance '%1' needs %2 security groups, one of them for each file system, but AWS allows %3 by default; attach fewer file systems"_s
-                    .arg(view.name)
-                    .arg(count)
-                    .arg(mostGroups));
+            findings.add(view.ref(), u"storages"_s,
+                         RuleText::tr("instance '%1' needs %2 security groups, one of them for each file "
+                                      "system, but AWS allows %3 by default; attach fewer file systems")
+                             .arg(view.name)
+                             .arg(count)
+                             .arg(mostGroups));
     });
 }
 

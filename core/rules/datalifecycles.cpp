@@ -7,7 +7,6 @@
 
 #include <algorithm>
 
-#include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
 
@@ -20,11 +19,10 @@ struct Judge {
     const model::Storage &storage;
     Findings &findings;
 
-    void add(const yaml::Node &at, const QString &what, const QString &plain = {}) const
+    void add(const yaml::Node &at, const QString &what, const QString &plain) const
     {
         Diagnostic &found = findings.add(storage, at, u"storage '%1': %2"_s.arg(storage.name, what));
-        if (!plain.isEmpty())
-            setPlainMessage(found, u"Storage '%1': %2."_s.arg(storage.name, plain));
+        setPlainMessage(found, RuleText::tr("Storage '%1': %2.").arg(storage.name, plain));
     }
     bool knownKeys(const QStringList &known, const QString &token) const
     {
@@ -37,7 +35,7 @@ struct Judge {
         if (!unknown.isEmpty())
             add(storage.lifecycle.entry(unknown.first())->key,
                 u"unknown lifecycle keys %1 (%2: %3)"_s.arg(listText(unknown), token, known.join(u", "_s)),
-                u"`lifecycle` has no key %1. It accepts %2"_s.arg(plainList(unknown), plainList(known)));
+                RuleText::tr("`lifecycle` has no key %1. It accepts %2").arg(plainList(unknown), plainList(known)));
         return unknown.isEmpty();
     }
     void oneOf(const QString &key, std::initializer_list<int> allowed) const
@@ -53,7 +51,7 @@ struct Judge {
         for (const int one : allowed)
             texts.append(QString::number(one));
         add(value, u"lifecycle.%1 must be one of [%2], got %3"_s.arg(key, texts.join(u", "_s), shown(value)),
-            u"`lifecycle.%1` must be one of %2"_s.arg(key, texts.join(u", "_s)));
+            RuleText::tr("`lifecycle.%1` must be one of %2").arg(key, texts.join(u", "_s)));
     }
     void positive(const QString &key) const
     {
@@ -63,7 +61,8 @@ struct Judge {
         bool number = false;
         const int days = value.text().toInt(&number);
         if (!number || days <= 0)
-            add(value, u"lifecycle.%1 must be a positive int, got %2"_s.arg(key, shown(value)));
+            add(value, u"lifecycle.%1 must be a positive int, got %2"_s.arg(key, shown(value)),
+                RuleText::tr("`lifecycle.%1` must be a number above 0").arg(key));
     }
     void later(const QString &key, const QString &earlierKey) const
     {
@@ -71,7 +70,8 @@ struct Judge {
         const int days = value.text().toInt();
         const int earlier = storage.lifecycle.find(earlierKey).text().toInt();
         if (days > 0 && days <= earlier)
-            add(value, u"lifecycle.%1 must be greater than %2 (%3)"_s.arg(key, earlierKey).arg(earlier));
+            add(value, u"lifecycle.%1 must be greater than %2 (%3)"_s.arg(key, earlierKey).arg(earlier),
+                RuleText::tr("`lifecycle.%1` must be greater than `%2`, which is %3").arg(key, earlierKey).arg(earlier));
     }
 
     static QString shown(const yaml::Node &value)
@@ -97,9 +97,9 @@ void judgeLifecycles(const Subject &subject, Findings &findings)
             Diagnostic &found = findings.add(storage.ref(), u"lifecycle"_s,
                          u"storage '%1' (%2) declares a data lifecycle, which its builder does not realize (no lifecycle on "
                          "ebs storages)"_s.arg(storage.name, builder->name));
-            setPlainMessage(found, QCoreApplication::translate("csis::rules", "`lifecycle` applies only to EFS and S3. Remove it."));
+            setPlainMessage(found, RuleText::tr("`lifecycle` applies only to EFS and S3. Remove it."));
         } else if (!storage.lifecycle.isMapping()) {
-            judge.add(storage.lifecycle, u"lifecycle must be a map"_s);
+            judge.add(storage.lifecycle, u"lifecycle must be a map"_s, RuleText::tr("`lifecycle` must be a mapping"));
         } else if (token == "efs"_L1) {
             static const QStringList keys{u"ia_days"_s, u"archive_days"_s};
             judge.knownKeys(keys, token);
@@ -119,12 +119,13 @@ void judgeLifecycles(const Subject &subject, Findings &findings)
             if (classed && !classes.contains(storageClass.text()))
                 judge.add(storageClass, u"lifecycle.storage_class must be one of %1, got '%2'"_s
                                             .arg(listText(classes), storageClass.text()),
-                          u"`lifecycle.storage_class` must be one of %1"_s.arg(classes.join(u", "_s)));
+                          RuleText::tr("`lifecycle.storage_class` must be one of %1").arg(classes.join(u", "_s)));
             const bool transitions = !storage.lifecycle.find(u"transition_days").isMissing();
             if (classed && !transitions)
-                judge.add(storageClass, u"lifecycle.storage_class needs transition_days"_s);
+                judge.add(storageClass, u"lifecycle.storage_class needs transition_days"_s, u"`lifecycle.storage_class` needs `transition_days`"_s);
             if (!transitions && storage.lifecycle.find(u"expire_days").isMissing())
-                judge.add(storage.lifecycle, u"lifecycle declares neither transition_days nor expire_days"_s);
+                judge.add(storage.lifecycle, u"lifecycle declares neither transition_days nor expire_days"_s,
+                          RuleText::tr("`lifecycle` needs `transition_days` or `expire_days`"));
         }
     }
 }

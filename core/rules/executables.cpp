@@ -45,7 +45,7 @@ void judgeVersion(const Subject &subject, Findings &findings)
     eachExecutable(subject, [&](const model::Executable &executable, const live::ExecutableAnswer &answer) {
         if (answer.found && !answer.version.isEmpty() && !live::meetsVersion(answer.version, executable.version))
             findings.add(executable.ref(), u"version"_s,
-                         u"%1 %2 does not meet its requirement %3 (cfg/executables.yml)"_s.arg(executable.name, answer.version, executable.version));
+                         RuleText::tr("%1 %2 does not meet its requirement %3 (cfg/executables.yml)").arg(executable.name, answer.version, executable.version));
     });
 }
 

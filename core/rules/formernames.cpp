@@ -26,8 +26,10 @@ void checkFormerNameClaims(const Subject &subject, Findings &findings)
                 else if (first != &item)
                     findings.add(
                         item.ref(), u"moved_from"_s,
-                        u"'%1' and '%2' both claim to be the former '%3', but only one can get its "
-                        u"resource; remove `moved_from` from the copy"_s.arg(first->name, item.name, former));
+                        RuleText::tr(
+                            "'%1' and '%2' both claim to be the former '%3', but only one can get its "
+                            "resource; remove `moved_from` from the copy")
+                            .arg(first->name, item.name, former));
             }
         }
     };

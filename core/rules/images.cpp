@@ -86,7 +86,7 @@ void judgeOwners(const Subject &subject, Findings &findings)
 {
     for (const model::Image &image : subject.configuration.images) {
         if (!image.group.isEmpty() && !subject.configuration.group(image.group))
-            findings.add(image.ref(), u"group"_s, u"image '%1': group '%2' has no identity builder"_s.arg(image.name, image.group));
+            findings.add(image.ref(), u"group"_s, RuleText::tr("image '%1': group '%2' has no identity builder").arg(image.name, image.group));
     }
     for (const model::Instance &instance : subject.configuration.instances) {
         const model::Image *image = subject.facts->imageOf(instance);
@@ -95,8 +95,8 @@ void judgeOwners(const Subject &subject, Findings &findings)
                 instance.ref(), u"image"_s,
                 u"instance '%1' uses image '%2' which has no owning group; every instance image belongs to exactly one group (Q4)"_s
                     .arg(instance.name, image->name));
-            setPlainMessage(found, u"Instance '%1' uses image '%2', which has no group. Add `group` to the image."_s.arg(instance.name, image->name));
-            found.related.append(findings.claimant(image->ref(), u"name"_s, u"add `group:` to this image"_s));
+            setPlainMessage(found, RuleText::tr("Instance '%1' uses image '%2', which has no group. Add `group` to the image.").arg(instance.name, image->name));
+            found.related.append(findings.claimant(image->ref(), u"name"_s, RuleText::tr("add `group:` to this image")));
         }
     }
 }
@@ -117,9 +117,9 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
                 u"image '%1' (group '%2' -> identity type '%3') uses an identity type its base '%4' does not declare "
                 "(declared: %5, via %6); the cycle is broken"_s
                     .arg(image.name, group->name, token, base->name, listText(able.identityTypes), able.source));
-            found.related.append(findings.claimant(base->ref(), u"identity_types"_s, u"declared here"_s));
+            found.related.append(findings.claimant(base->ref(), u"identity_types"_s, RuleText::tr("declared here")));
             found.arguments = {{u"base"_s, base->name}, {u"key"_s, u"identity_types"_s}, {u"type"_s, token}, {u"source"_s, able.source}};
-            setPlainMessage(found, u"Image '%1' belongs to a %2 group, but its base '%3' supports only these identity types: %4 (from %5)."_s.arg(
+            setPlainMessage(found, RuleText::tr("Image '%1' belongs to a %2 group, but its base '%3' supports only these identity types: %4 (from %5).").arg(
                                        image.name, token, base->name, plainList(able.identityTypes), able.source));
         }
     }
@@ -149,9 +149,9 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
                 "%6, via %7); the cycle is broken"_s
                     .arg(instance.name, image->name, storage->name, traits->capability, base->name, listText(able.storageTypes),
                          able.source));
-            fault.related.append(findings.claimant(base->ref(), u"storage_types"_s, u"declared here"_s));
+            fault.related.append(findings.claimant(base->ref(), u"storage_types"_s, RuleText::tr("declared here")));
             fault.arguments = {{u"base"_s, base->name}, {u"key"_s, u"storage_types"_s}, {u"type"_s, traits->capability}, {u"source"_s, able.source}};
-            setPlainMessage(fault, u"Instance '%1' attaches %2 storage '%3', but its base '%4' supports only these storage types: %5 (from %6)."_s.arg(
+            setPlainMessage(fault, RuleText::tr("Instance '%1' attaches %2 storage '%3', but its base '%4' supports only these storage types: %5 (from %6).").arg(
                                        instance.name, traits->capability, storage->name, base->name, plainList(able.storageTypes), able.source));
         }
     }
@@ -188,7 +188,7 @@ void judgeBases(const Subject &subject, Findings &findings)
                              u"base image '%1' declares storage type '%2' but no storage plugin of that type is configured "
                              "(known: %3)"_s.arg(base->name, token, listText(storageTypes)));
                 found.arguments = {{u"type"_s, token}};
-                setPlainMessage(found, u"OS builder '%1' lists the storage type '%2', but no builder provides it. Available: %3."_s.arg(
+                setPlainMessage(found, RuleText::tr("OS builder '%1' lists the storage type '%2', but no builder provides it. Available: %3.").arg(
                                            base->name, token, plainList(storageTypes)));
             }
         }
@@ -198,13 +198,13 @@ void judgeBases(const Subject &subject, Findings &findings)
                              u"base image '%1' declares identity type '%2' but no identity plugin of that type is configured "
                              "(known: %3)"_s.arg(base->name, token, listText(identityTypes)));
                 found.arguments = {{u"type"_s, token}};
-                setPlainMessage(found, u"OS builder '%1' lists the identity type '%2', but no builder provides it. Available: %3."_s.arg(
+                setPlainMessage(found, RuleText::tr("OS builder '%1' lists the identity type '%2', but no builder provides it. Available: %3.").arg(
                                            base->name, token, plainList(identityTypes)));
             }
         }
         if (base->adminUser.trimmed().isEmpty())
             findings.add(base->ref(), u"admin_user"_s,
-                         u"base image '%1': admin_user may not be empty (the local admin user is mandatory)"_s.arg(base->name));
+                         RuleText::tr("base image '%1': admin_user may not be empty (the local admin user is mandatory)").arg(base->name));
     }
 }
 
@@ -223,7 +223,7 @@ void judgeWaysIn(const Subject &subject, Findings &findings)
         if (fault.isEmpty())
             continue;
         Diagnostic &found = findings.add(terraform::settingsRef(), u"admin_public_keys"_s,
-                                         u"config.admin_public_keys: admin public key rejected: %1"_s.arg(fault));
+                                         RuleText::tr("config.admin_public_keys: admin public key rejected: %1").arg(fault));
         if (const yaml::Node node = keyNode(settings.configNode.find(u"admin_public_keys"), i); !node.isMissing())
             found.where.range = node.range();
     }
@@ -234,7 +234,7 @@ void judgeWaysIn(const Subject &subject, Findings &findings)
         for (qsizetype i = 0; i < base->adminPublicKeys.size(); ++i) {
             if (const QString fault = publicKeyFault(base->adminPublicKeys[i]); !fault.isEmpty())
                 findings.add(*base, keyNode(base->node.find(u"admin_public_keys"), i),
-                             u"base image '%1': admin public key rejected: %2"_s.arg(base->name, fault));
+                             RuleText::tr("base image '%1': admin public key rejected: %2").arg(base->name, fault));
         }
         if (!shared.isEmpty() || !base->adminPublicKeys.isEmpty())
             continue;
@@ -247,8 +247,8 @@ void judgeWaysIn(const Subject &subject, Findings &findings)
                 continue;
             told.append(runtime->name);
             findings.add(base->ref(), u"runtimes"_s,
-                         u"base image '%1' on runtime '%2' has NO debug path: no admin public key (config.admin_public_keys / "
-                         "admin_public_keys) and no session mechanism on the runtime (N9 dead end)"_s.arg(base->name, runtime->name))
+                         RuleText::tr("base image '%1' on runtime '%2' has NO debug path: no admin public key (config.admin_public_keys / "
+                         "admin_public_keys) and no session mechanism on the runtime (N9 dead end)").arg(base->name, runtime->name))
                 .arguments = {{u"runtime"_s, runtime->name}};
         }
     }
@@ -273,12 +273,12 @@ void judgeRuntimeNames(const Subject &subject, Findings &findings)
     for (auto name = byName.cbegin(); name != byName.cend(); ++name) {
         for (qsizetype i = 1; i < name->size(); ++i) {
             Diagnostic &found = findings.add(*name->at(i).base, name->at(i).at,
-                                             u"Duplicate OS runtime configuration name found: %1. Global ids must be unique across all "
-                                             "builders."_s.arg(name.key()));
+                                             RuleText::tr("Duplicate OS runtime configuration name found: %1. Global ids must be unique across all "
+                                             "builders.").arg(name.key()));
             for (qsizetype other = 0; other < name->size(); ++other) {
                 if (other != i)
                     found.related.append({{name->at(other).base->file, name->at(other).at.range()},
-                                          u"of base image '%1'"_s.arg(name->at(other).base->name)});
+                                          RuleText::tr("of base image '%1'").arg(name->at(other).base->name)});
             }
         }
     }

@@ -95,7 +95,7 @@ template<class Items> bool mayCollide(const Items &items)
     return std::ranges::adjacent_find(labels) != labels.end();
 }
 
-template<class Items> void collide(Findings &findings, const Items &items, const QString &kind)
+template<class Items> void collide(Findings &findings, const Items &items)
 {
     if (!mayCollide(items))
         return;
@@ -119,11 +119,14 @@ template<class Items> void collide(Findings &findings, const Items &items, const
         for (qsizetype i = 1; i < label->size(); ++i) {
             const model::Item &item = *label->at(i);
             Diagnostic &found = findings.add(item.ref(), u"name"_s,
-                                             u"%1s '%2' and '%3' both become the label '%4' in generated files; rename one of them"_s
-                                                 .arg(kind, label->first()->name, item.name, label.key()));
+                                             (item.kind == "instances"_L1
+                                                  ? RuleText::tr("instances '%1' and '%2' both become the label '%3' in generated files; rename one of them")
+                                                  : RuleText::tr("storages '%1' and '%2' both become the label '%3' in generated files; rename one of them"))
+                                                 .arg(label->first()->name, item.name, label.key()));
+            const QString same = item.kind == "instances"_L1 ? RuleText::tr("instance '%1' becomes it too") : RuleText::tr("storage '%1' becomes it too");
             for (const model::Item *other : *label) {
                 if (other != &item)
-                    found.related.append(findings.claimant(other->ref(), u"name"_s, u"%1 '%2' becomes it too"_s.arg(kind, other->name)));
+                    found.related.append(findings.claimant(other->ref(), u"name"_s, same.arg(other->name)));
             }
         }
     }
@@ -131,8 +134,8 @@ template<class Items> void collide(Findings &findings, const Items &items, const
 
 void judgeLabels(const Subject &subject, Findings &findings)
 {
-    collide(findings, subject.configuration.instances, u"instance"_s);
-    collide(findings, subject.configuration.storages, u"storage"_s);
+    collide(findings, subject.configuration.instances);
+    collide(findings, subject.configuration.storages);
 }
 
 void judgeImages(const Subject &subject, Findings &findings)
@@ -142,7 +145,7 @@ void judgeImages(const Subject &subject, Findings &findings)
         const yaml::Node written = instance.node.find(u"image");
         if (written.isScalar() && !written.isNull()) { // else the loader has said so
             findings.add(instance.ref(), u"image"_s,
-                         u"Instance '%1' cannot be finalized without an image specified."_s.arg(instance.name));
+                         RuleText::tr("Instance '%1' cannot be finalized without an image specified.").arg(instance.name));
             findings.rewordForSingleFile(RuleText::tr("`image` needs a name, such as linux."));
         }
     }
@@ -158,7 +161,7 @@ void judgeMachineTypes(const Subject &subject, Findings &findings)
             = subject.configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance.runtime);
         if (runtime) {
             findings.add(instance.ref(), u"machine_type"_s,
-                         u"instance '%1': the machine type is empty, so it becomes the runtime's '%2'"_s
+                         RuleText::tr("instance '%1': the machine type is empty, so it becomes the runtime's '%2'")
                              .arg(instance.name, runtime->defaultMachineType));
             findings.rewordForSingleFile(RuleText::tr("`machine_type` is empty. Write a type such as t3.large, or remove the key."));
         }
@@ -176,9 +179,9 @@ void judgeDefaultSizes(const Subject &subject, Findings &findings)
         if (!runtime || runtime->defaultMachineType.isEmpty())
             continue;
         Diagnostic &found = findings.add(instance.ref(), u"machine_type"_s,
-                                         u"instance '%1' names no machine_type, so it gets the default size of runtime '%2': '%3'"_s
+                                         RuleText::tr("instance '%1' names no machine_type, so it gets the default size of runtime '%2': '%3'")
                                              .arg(instance.name, runtime->name, runtime->defaultMachineType));
-        found.related.append(findings.claimant(runtime->ref(), u"default_machine_type"_s, u"a change here resizes it"_s));
+        found.related.append(findings.claimant(runtime->ref(), u"default_machine_type"_s, RuleText::tr("a change here resizes it")));
     }
 }
 
@@ -202,7 +205,7 @@ void judgeMountsElsewhere(const Subject &subject, Findings &findings)
             const model::Builder *builder = storage ? configuration.builder(config::BuilderClass::Storage, storage->type) : nullptr;
             if (builder && !subject.facts->of(*storage).builder && !isMisspelt(*builder))
                 findings.add(instance, instance.storages[i].node,
-                             u"instance '%1' mounts storage '%2' of '%3' (%4), which is externally managed; it will not be mounted"_s
+                             RuleText::tr("instance '%1' mounts storage '%2' of '%3' (%4), which is externally managed; it will not be mounted")
                                  .arg(instance.name, storage->name, builder->name, builder->type));
         }
     }
@@ -236,10 +239,10 @@ void judgeImagesElsewhere(const Subject &subject, Findings &findings)
             here = baked.insert(both, isBaked(*image, *runtime));
         if (!*here) {
             Diagnostic &found = findings.add(instance.ref(), u"image"_s,
-                                             u"No provider-specific image for image '%1' of instance %2; the module call will not "
-                                             "resolve an AMI: the image is not baked on runtime '%3'"_s
+                                             RuleText::tr("No provider-specific image for image '%1' of instance %2; the module call will not "
+                                             "resolve an AMI: the image is not baked on runtime '%3'")
                                                  .arg(image->name, instance.name, runtime->name));
-            found.related.append(findings.claimant(image->ref(), u"runtimes"_s, u"where it is baked"_s));
+            found.related.append(findings.claimant(image->ref(), u"runtimes"_s, RuleText::tr("where it is baked")));
         }
     }
 }
@@ -265,8 +268,8 @@ void judgeClaims(const Subject &subject, Findings &findings)
         const auto [group, builder] = registries.value(subject.facts->imageOf(instance));
         if (builder)
             findings.add(instance.ref(), u"name"_s,
-                         u"instance '%1': NOT JUDGED whether canonical hostname '%2' is already claimed: the server registry of group "
-                         "'%3' belongs to '%4' (%5), which is realised elsewhere"_s
+                         RuleText::tr("instance '%1': NOT JUDGED whether canonical hostname '%2' is already claimed: the server registry of group "
+                         "'%3' belongs to '%4' (%5), which is realised elsewhere")
                              .arg(instance.name, canonicalHostname(subject, instance), group->name, builder->name, builder->type))
                 .arguments = {{u"type"_s, builder->type}};
     }

@@ -30,14 +30,16 @@ void checkDefaultTags(const Subject &subject, Findings &findings)
         };
         for (const auto &[key, value] : runtime->defaultTags.asKeyValueRange()) {
             if (key.contains(reserved))
-                report(u"the tag '%1' is reserved for AWS or CSIS Studio; choose another key"_s.arg(
-                    key.left(40)));
+                report(RuleText::tr("the tag '%1' is reserved for AWS or CSIS Studio; choose another key")
+                           .arg(key.left(40)));
             else if (key.size() > 128 || value.size() > 256 || !usable.match(key + value).hasMatch())
                 report(
-                    u"the tag '%1' does not fit every resource; use up to 128 characters for the key and 256 for the value, and only letters, digits, spaces and _.:/=+@-"_s
+                    RuleText::tr("the tag '%1' does not fit every resource; use up to 128 characters for the "
+                                 "key and 256 for the value, and only letters, digits, spaces and _.:/=+@-")
                         .arg(key.left(40)));
             else if (aws::ignoresTag(*runtime, key))
-                report(u"the tag '%1' is both set and ignored; remove it from one of the two"_s.arg(key));
+                report(RuleText::tr("the tag '%1' is both set and ignored; remove it from one of the two")
+                           .arg(key));
         }
         const auto hasObjects = [&](const model::Storage &storage) {
             return !storage.groups.isEmpty() &&
@@ -45,8 +47,10 @@ void checkDefaultTags(const Subject &subject, Findings &findings)
         };
         if (const qsizetype count = runtime->defaultTags.size();
             count > 30 || (count > 10 && std::ranges::any_of(configuration.storages, hasObjects)))
-            report(u"%1 tags on everything are too many; the limit is 30, or 10 in a project with a bucket"_s
-                       .arg(count));
+            report(
+                RuleText::tr(
+                    "%1 tags on everything are too many; the limit is 30, or 10 in a project with a bucket")
+                    .arg(count));
     }
 }
 
@@ -62,19 +66,19 @@ void checkAccess(const Subject &subject, Findings &findings)
             const auto *backend = dynamic_cast<const model::S3Backend *>(builder.get());
             for (const QString &url : backend ? group.access->read + group.access->write : QStringList()) {
                 if (model::s3Location(url).section(u'/', 0, 0) == backend->bucket)
-                    report(
-                        u"`access` names the state bucket, whose secrets every user could then read; remove %1"_s
-                            .arg(url));
+                    report(RuleText::tr("`access` names the state bucket, whose secrets every user could "
+                                        "then read; remove %1")
+                               .arg(url));
             }
         }
         if (!group.access->policies.filter(u"/AmazonSSMManagedEC2InstanceDefaultPolicy"_s).isEmpty())
-            report(
-                u"the role always has AmazonSSMManagedEC2InstanceDefaultPolicy; remove it from `access`"_s);
+            report(RuleText::tr(
+                "the role always has AmazonSSMManagedEC2InstanceDefaultPolicy; remove it from `access`"));
         if (QJsonDocument(aws::accessPolicy(*group.access, u"aws"_s)).toJson(QJsonDocument::Compact).size() >
                 largestAccessPolicy ||
             group.access->policies.size() > 9)
-            report(
-                u"`access` does not fit in a role, which takes about 40 buckets and 9 policies; combine some in a policy of your own"_s);
+            report(RuleText::tr("`access` does not fit in a role, which takes about 40 buckets and 9 "
+                                "policies; combine some in a policy of your own"));
     }
 }
 
@@ -86,25 +90,26 @@ void checkBudget(const Subject &subject, Findings &findings)
     distinct.removeDuplicates();
     if (!keys.budgetEmails.isEmpty() && keys.monthlyBudget.value_or(0) <= 0)
         findings.add(terraform::settingsRef(), u"budget_email"_s,
-                     u"`budget_email` needs a `monthly_budget` above 0; set it"_s);
+                     RuleText::tr("`budget_email` needs a `monthly_budget` above 0; set it"));
     else if (distinct != keys.budgetEmails || distinct.size() > 10)
-        findings.add(terraform::settingsRef(), u"budget_email"_s,
-                     u"`budget_email` takes up to 10 different addresses, such as [lab@example.org]"_s);
+        findings.add(
+            terraform::settingsRef(), u"budget_email"_s,
+            RuleText::tr("`budget_email` takes up to 10 different addresses, such as [lab@example.org]"));
 }
 
 void checkStorageSettings(const Subject &subject, Findings &findings)
 {
     for (const model::Storage &storage : subject.configuration.storages) {
         if (storage.throughputMode == "bursting"_L1 && storage.lifecycle.entry(u"archive_days"))
-            findings.add(
-                storage.ref(), u"throughput_mode"_s,
-                u"storage '%1': `archive_days` needs `throughput_mode: elastic`"_s.arg(storage.name));
+            findings.add(storage.ref(), u"throughput_mode"_s,
+                         RuleText::tr("storage '%1': `archive_days` needs `throughput_mode: elastic`")
+                             .arg(storage.name));
         if (storage.backup && storage.backup->everyHours == model::Backup::weekly &&
             storage.backup->keepDays < 7)
-            findings.add(
-                storage.ref(), u"backup"_s,
-                u"storage '%1': each weekly snapshot would expire before the next; set `keep_days` to 7 or more"_s
-                    .arg(storage.name));
+            findings.add(storage.ref(), u"backup"_s,
+                         RuleText::tr("storage '%1': each weekly snapshot would expire before the next; set "
+                                      "`keep_days` to 7 or more")
+                             .arg(storage.name));
     }
 }
 

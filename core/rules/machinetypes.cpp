@@ -42,13 +42,13 @@ void checkMachineTypes(const Subject &subject, Findings &findings)
         if (const QString suggestion = suggestions.value(type); !suggestion.isEmpty())
             findings
                 .add(item.ref(), key,
-                     u"'%1': '%2' is not a known instance type; did you mean '%3'?"_s.arg(item.name, type,
-                                                                                          suggestion))
+                     RuleText::tr("'%1': '%2' is not a known instance type; did you mean '%3'?")
+                         .arg(item.name, type, suggestion))
                 .arguments = {{u"key"_s, key}, {u"type"_s, type}, {u"suggestion"_s, suggestion}};
         else if (!type.contains(u'.') || type.contains(u' ') || type.startsWith(u'.') || type.endsWith(u'.'))
-            findings.add(
-                item.ref(), key,
-                u"'%1': '%2' is not an instance type; use a name such as 't3.large'"_s.arg(item.name, type));
+            findings.add(item.ref(), key,
+                         RuleText::tr("'%1': '%2' is not an instance type; use a name such as 't3.large'")
+                             .arg(item.name, type));
     };
     for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration))
         check(*runtime, u"default_machine_type"_s, runtime->defaultMachineType);
@@ -91,11 +91,11 @@ void checkArchitectures(const Subject &subject, Findings &findings)
         if (!nearest)
             nearest = cost::nearestType(*type, architecture);
         findings
-            .add(
-                instance.ref(), u"machine_type"_s,
-                u"instance '%1': '%2' is an %3 type, but its AMI of image '%4' is %5; use a type such as '%6'"_s
-                    .arg(instance.name, type->name, type->architecture, image->name, architecture,
-                         nearest->name))
+            .add(instance.ref(), u"machine_type"_s,
+                 RuleText::tr("instance '%1': '%2' is an %3 type, but its AMI of image '%4' is %5; use a "
+                              "type such as '%6'")
+                     .arg(instance.name, type->name, type->architecture, image->name, architecture,
+                          nearest->name))
             .arguments = {
             {u"key"_s, u"machine_type"_s}, {u"type"_s, type->name}, {u"suggestion"_s, nearest->name}};
     }

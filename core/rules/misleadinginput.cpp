@@ -20,7 +20,6 @@
 #include "core/terraform/sources.h"
 #include "core/yaml/rewrite.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -92,7 +91,7 @@ void checkUnreadKeys(const Subject &subject, Findings &findings)
     const config::Configuration &project = subject.configuration;
     KeyUsage usage(subject);
     const auto unread = [](const QString &key) {
-        return u"`%1` has no effect: it is not a setting, and no template uses it"_s.arg(key);
+        return RuleText::tr("`%1` has no effect: it is not a setting, and no template uses it").arg(key);
     };
     for (const yaml::Entry &entry : project.settings.configNode.entries()) {
         if (const QString key = entry.key.text();
@@ -123,8 +122,8 @@ void checkUnreadKeys(const Subject &subject, Findings &findings)
             if (!model::userKind().field(key) && model::userKind().keysLike(key).isEmpty() &&
                 !review::triesToEndAccess(user, entry) && !usage.isUsed(entry))
                 findings.add(user, entry.key,
-                             u"'%1': %2. `is_enabled` and `admin` decide a user's access."_s.arg(
-                                 user.name, unread(key)));
+                             RuleText::tr("'%1': %2. `is_enabled` and `admin` decide a user's access.")
+                                 .arg(user.name, unread(key)));
         }
     }
 }
@@ -135,7 +134,8 @@ void checkStateBucket(const Subject &subject, Findings &findings)
     if (const yaml::Entry *bucket = written.entry(u"state_bucket");
         bucket && written.find(u"state").text() != "s3"_L1)
         findings
-            .add(u"`state_bucket` has no effect without `state: s3`, so the state stays on this computer"_s)
+            .add(RuleText::tr(
+                "`state_bucket` has no effect without `state: s3`, so the state stays on this computer"))
             .where = {model::singleFile, bucket->key.range()};
 }
 
@@ -173,9 +173,8 @@ void checkEmptyKeys(const Subject &subject, Findings &findings)
                 u"`%1` is empty, so it is %2, and not the implied %3. Write a value, or remove the key."_s
                     .arg(field->name, now, usual));
             found.where = {model::singleFile, entry.key.range()};
-            setPlainMessage(found, QCoreApplication::translate("csis::rules",
-                                                               "`%1` is empty, so its default may not apply. "
-                                                               "Write a value, or remove the key to get %2.")
+            setPlainMessage(found, RuleText::tr("`%1` is empty, so its default may not apply. "
+                                                "Write a value, or remove the key to get %2.")
                                        .arg(field->name, usual));
         }
     };
@@ -192,10 +191,10 @@ void checkJoinedKeys(const Subject &subject, Findings &findings)
     for (const model::User &user : subject.configuration.users) {
         if (std::ranges::any_of(user.publicKeys,
                                 [](const QString &key) { return key.count(" AAAA"_L1) > 1; }))
-            findings.add(
-                user.ref(), u"public_keys"_s,
-                u"'%1': two keys are written as one, so the second is only a comment of the first. Give each a line that begins with `- `."_s
-                    .arg(user.name));
+            findings.add(user.ref(), u"public_keys"_s,
+                         RuleText::tr("'%1': two keys are written as one, so the second is only a comment of "
+                                      "the first. Give each a line that begins with `- `.")
+                             .arg(user.name));
     }
 }
 
@@ -206,10 +205,11 @@ void checkZoneNames(const Subject &subject, Findings &findings)
                            const model::AwsRuntime *runtime) {
         if (!runtime || mayBeZoneOf(zone, runtime->region))
             return;
-        Diagnostic &found = findings.add(
-            item.ref(), key,
-            u"'%1' is not a zone of the region; write one such as %2a or %2b"_s.arg(
-                zone, lifecycle::isPublicValue(project, runtime->region) ? runtime->region : u"REGION"_s));
+        Diagnostic &found =
+            findings.add(item.ref(), key,
+                         RuleText::tr("'%1' is not a zone of the region; write one such as %2a or %2b")
+                             .arg(zone, lifecycle::isPublicValue(project, runtime->region) ? runtime->region
+                                                                                           : u"REGION"_s));
         explainZoneName(found, project, item, runtime->region);
     };
     for (const model::Instance &instance : project.instances) {
@@ -248,15 +248,15 @@ void checkSurprisingValues(const Subject &subject, Findings &findings)
             text.contains(thousands))
             findings.add(
                 item, size,
-                u"'%1': `%2` is %3 GiB, because the point is a decimal point. Write thousands without it."_s
+                RuleText::tr(
+                    "'%1': `%2` is %3 GiB, because the point is a decimal point. Write thousands without it.")
                     .arg(item.name, text, size.text()));
     };
     for (const model::User &user : subject.configuration.users) {
         if (user.isEnabled && (user.shell.endsWith("/nologin"_L1) || user.shell.endsWith("/false"_L1)))
             findings.add(user.ref(), u"shell"_s,
-                         QCoreApplication::translate("csis::rules",
-                                                     "This shell blocks logins, but does not revoke the key "
-                                                     "of '%1'. To end the access, write `is_enabled: false`.")
+                         RuleText::tr("This shell blocks logins, but does not revoke the key "
+                                      "of '%1'. To end the access, write `is_enabled: false`.")
                              .arg(user.name));
     }
     for (const model::Storage &storage : subject.configuration.storages)
@@ -264,10 +264,10 @@ void checkSurprisingValues(const Subject &subject, Findings &findings)
     for (const model::Instance &instance : subject.configuration.instances) {
         checkSize(instance, u"root_volume_size"_s);
         if (!instance.userdata.isEmpty() && instance.userdata.trimmed().contains(path))
-            findings.add(
-                instance.ref(), u"userdata"_s,
-                u"'%1': `userdata` is the script itself, so this path would be run as a command on the instance. Paste the script after `userdata: |`."_s
-                    .arg(instance.name));
+            findings.add(instance.ref(), u"userdata"_s,
+                         RuleText::tr("'%1': `userdata` is the script itself, so this path would be run as a "
+                                      "command on the instance. Paste the script after `userdata: |`.")
+                             .arg(instance.name));
     }
 }
 
@@ -277,10 +277,10 @@ void checkHomes(const Subject &subject, Findings &findings)
         const model::Storage *home =
             instance.home.isEmpty() ? nullptr : subject.configuration.storage(instance.home);
         if (home && !home->backup && !instance.ephemeral && home->fileSystemId.isEmpty())
-            findings.add(
-                home->ref(), u"name"_s,
-                u"storage '%1' holds the homes of '%2', and has no backups. Write `backup: true`, or `backup: false` if you want none."_s
-                    .arg(home->name, instance.name));
+            findings.add(home->ref(), u"name"_s,
+                         RuleText::tr("storage '%1' holds the homes of '%2', and has no backups. Write "
+                                      "`backup: true`, or `backup: false` if you want none.")
+                             .arg(home->name, instance.name));
     }
 }
 

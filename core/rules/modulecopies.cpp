@@ -28,12 +28,6 @@ QList<Row> unsupportedRows(const Subject &subject, const QString &module, QList<
     return rows;
 }
 
-/// The translation context of this file.
-struct ModuleCopyText
-{
-    Q_DECLARE_TR_FUNCTIONS(csis::rules::ModuleCopyText)
-};
-
 void warnOfOldModules(Diagnostic &problem, const QString &sentence)
 {
     problem.severity = Severity::Warning;
@@ -53,14 +47,15 @@ void reportEmitted(const Subject &subject, Findings &findings, QStringView noun,
     const Remedy upgrade = Remedies::upgradeModules();
     for (const QString &key : std::as_const(keys)) {
         const QString fix = otherFix.isEmpty()
-                                ? u"run `%1`"_s.arg(subject.configuration.hints.mention(upgrade))
+                                ? RuleText::tr("run `%1`").arg(subject.configuration.hints.mention(upgrade))
                                 : otherFix.toString();
-        Diagnostic &problem = findings.add(
-            call.item.ref(), key,
-            u"%1 '%2': the project's modules do not support `%3`; %4"_s.arg(noun, call.item.name, key, fix));
+        Diagnostic &problem =
+            findings.add(call.item.ref(), key,
+                         RuleText::tr("%1 '%2': the project's modules do not support `%3`; %4")
+                             .arg(noun, call.item.name, key, fix));
         if (otherFix.isEmpty())
             problem.advice = {
-                ModuleCopyText::tr("The project's modules do not support `%1`, which %2 uses. Upgrade them.")
+                RuleText::tr("The project's modules do not support `%1`, which %2 uses. Upgrade them.")
                     .arg(key, call.item.name),
                 {upgrade}};
     }
@@ -80,8 +75,8 @@ void checkRootVolumeTags(const Subject &subject, Findings &findings)
             u"the project's modules are from an earlier version, so its tags do not stay on root volumes; run `%1`, which replaces nothing"_s
                 .arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
         warnOfOldModules(findings.add(runtime->ref(), u"default_tags"_s, message),
-                         ModuleCopyText::tr("The project's modules are from an earlier version, so its tags "
-                                            "do not stay on root volumes. Upgrading them replaces nothing."));
+                         RuleText::tr("The project's modules are from an earlier version, so its tags "
+                                      "do not stay on root volumes. Upgrading them replaces nothing."));
         return;
     }
 }
@@ -104,11 +99,12 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
             if (!aws::isLive(root, view))
                 continue;
             if (aws::isPythonEfsModule(subject.moduleVariables.value(u"aws_storage_"_s + traits.capability)))
-                reportEmitted(subject, findings, u"storage", rows, {root, view},
-                              u"remove the key, because the Python program's EFS module cannot be upgraded "
-                              u"while it is in use");
+                reportEmitted(
+                    subject, findings, RuleText::tr("storage"), rows, {root, view},
+                    RuleText::tr("remove the key, because the Python program's EFS module cannot be upgraded "
+                                 "while it is in use"));
             else
-                reportEmitted(subject, findings, u"storage", rows, {root, view});
+                reportEmitted(subject, findings, RuleText::tr("storage"), rows, {root, view});
         }
     }
     checkRootVolumeTags(subject, findings);
@@ -116,15 +112,16 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
     if (rows.isEmpty() || subject.configuration.instances.isEmpty())
         return;
     const QString unencrypted =
-        u"the project's modules are from an earlier version and create unencrypted root volumes; run `%1`,"
-        " which replaces nothing, and then `%2` to check the instance roles"_s.arg(
-            subject.configuration.hints.mention(Remedies::upgradeModules()),
-            subject.configuration.hints.mention(Remedies::checkAccount()));
+        RuleText::tr(
+            "the project's modules are from an earlier version and create unencrypted root volumes; run `%1`,"
+            " which replaces nothing, and then `%2` to check the instance roles")
+            .arg(subject.configuration.hints.mention(Remedies::upgradeModules()),
+                 subject.configuration.hints.mention(Remedies::checkAccount()));
     // Encryption has no variable. The module got it together with this one.
     if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
         warnOfOldModules(findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted),
-                         ModuleCopyText::tr("The project's modules are from an earlier version, and create "
-                                            "unencrypted root volumes. Upgrading them replaces nothing."));
+                         RuleText::tr("The project's modules are from an earlier version, and create "
+                                      "unencrypted root volumes. Upgrading them replaces nothing."));
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
         if (!runtime)
@@ -133,15 +130,17 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
         aws::InstanceViews views(scope, *runtime);
         for (const model::Instance *instance : owner.instances) {
             const aws::InstanceView view = views.of(*instance);
-            reportEmitted(subject, findings, u"instance", rows, {root, view});
+            reportEmitted(subject, findings, RuleText::tr("instance"), rows, {root, view});
             if (view.isLive && view.firstBoot && !view.publishesAccounts)
                 warnOfOldModules(
                     findings.add(
                         view.ref(), u"image"_s,
-                        u"instance '%1': the project's modules cannot publish its accounts, so they are not managed while it is stopped, and a removed user keeps access until an apply reaches it; run `%2`"_s
+                        RuleText::tr("instance '%1': the project's modules cannot publish its accounts, so "
+                                     "they are not managed while it is stopped, and a removed user keeps "
+                                     "access until an apply reaches it; run `%2`")
                             .arg(view.name, subject.configuration.hints.mention(Remedies::upgradeModules()))),
-                    ModuleCopyText::tr("The project's modules cannot publish the accounts of %1, so a "
-                                       "removed user keeps access while it is stopped. Upgrade the modules.")
+                    RuleText::tr("The project's modules cannot publish the accounts of %1, so a "
+                                 "removed user keeps access while it is stopped. Upgrade the modules.")
                         .arg(view.name));
         }
     }

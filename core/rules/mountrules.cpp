@@ -63,19 +63,21 @@ void checkMountsOf(const Subject &subject, const model::Instance &instance, Find
             const yaml::Node key = mount.node.find(u"mount_point");
             Diagnostic &found =
                 findings.add(instance, key.isMissing() ? mount.node : key,
-                             u"instance '%1': mounting '%2' at '%3' %4"_s.arg(instance.name, mount.storage,
-                                                                              mount.mountPoint, consequence));
+                             RuleText::tr("instance '%1': mounting '%2' at '%3' %4")
+                                 .arg(instance.name, mount.storage, mount.mountPoint, consequence));
             if (isLaunchedWith(subject, instance, mount) && isLaunchedWith(subject, instance, hidden))
                 found.severity = Severity::Warning;
         };
         const QString path = QDir::cleanPath(mount.mountPoint);
         if (isSystemDirectory(path))
-            report(mount, u"hides files that the system needs; use a directory of its own, such as /data"_s);
+            report(
+                mount,
+                RuleText::tr("hides files that the system needs; use a directory of its own, such as /data"));
         for (const model::StorageMapping *other : std::as_const(earlier)) {
             const QString otherPath = QDir::cleanPath(other->mountPoint);
             // storage.mount-point reports those that are spelled alike.
             if (other->mountPoint != mount.mountPoint && otherPath == path)
-                report(*other, u"hides '%1'; give each its own directory"_s.arg(other->storage));
+                report(*other, RuleText::tr("hides '%1'; give each its own directory").arg(other->storage));
         }
         earlier.append(&mount);
     }

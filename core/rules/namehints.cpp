@@ -6,22 +6,14 @@
 #include "core/lifecycle/appliedsettings.h"
 #include "core/live/awstables.h"
 #include "core/model/singlefile.h"
+#include "core/rules/ruletext.h"
 #include "core/schema/binder.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::rules {
-namespace {
-
-struct NameHint
-{
-    Q_DECLARE_TR_FUNCTIONS(csis::rules::NameHint)
-};
-
-} // namespace
 
 QString hostLabel(const QString &name)
 {
@@ -41,9 +33,9 @@ QString invalidHostNameText(const QString &instance)
 {
     const QString label = hostLabel(instance);
     const QString cause =
-        NameHint::tr("'%1' cannot be a host name, which has up to 59 letters, digits and inner hyphens.")
+        RuleText::tr("'%1' cannot be a host name, which has up to 59 letters, digits and inner hyphens.")
             .arg(instance);
-    return label.isEmpty() || label == instance ? cause : NameHint::tr("%1 Write %2.").arg(cause, label);
+    return label.isEmpty() || label == instance ? cause : RuleText::tr("%1 Write %2.").arg(cause, label);
 }
 
 bool mayBeZoneOf(const QString &zone, const QString &region)
@@ -65,11 +57,11 @@ void explainZoneName(Diagnostic &problem, const config::Configuration &project, 
     setPlainMessage(
         problem,
         letter.isEmpty()
-            ? NameHint::tr("'%1' is not a zone of %2. Write a name such as %2a or %2b.")
+            ? RuleText::tr("'%1' is not a zone of %2. Write a name such as %2a or %2b.")
                   .arg(zone.text(), region)
-            : NameHint::tr("'%1' is not a zone of %2. Write %3.").arg(zone.text(), region, region + letter));
+            : RuleText::tr("'%1' is not a zone of %2. Write %3.").arg(zone.text(), region, region + letter));
     if (!letter.isEmpty() && project.defaultsVersion > 0)
-        problem.fixes.append(schema::replaceFix(NameHint::tr("Write %1").arg(region + letter),
+        problem.fixes.append(schema::replaceFix(RuleText::tr("Write %1").arg(region + letter),
                                                 item.placeOf(zone).file, zone.range(), region + letter));
 }
 

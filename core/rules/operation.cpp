@@ -23,20 +23,22 @@ bool isKnownTimeZone(const QString &name)
 void checkSchedule(Findings &findings, const model::Instance &instance, const model::Schedule &schedule)
 {
     const auto add = [&](const QString &key, const QString &problem) -> Diagnostic & {
-        return findings.add(instance.ref(), key, u"instance '%1': %2"_s.arg(instance.name, problem));
+        return findings.add(instance.ref(), key,
+                            RuleText::tr("instance '%1': %2").arg(instance.name, problem));
     };
     if (schedule.start.rightJustified(5, u'0') == schedule.stop.rightJustified(5, u'0'))
-        add(u"schedule"_s, u"a schedule needs `start`, `stop`, or both with different times"_s);
+        add(u"schedule"_s, RuleText::tr("a schedule needs `start`, `stop`, or both with different times"));
     for (const QString &day : schedule.days) {
         if (!model::weekdays().contains(day))
-            add(u"schedule.days"_s, u"'%1' is not a day; use %2, or a range such as mon-fri"_s.arg(
-                                        day, model::weekdays().join(u", "_s)));
+            add(u"schedule.days"_s, RuleText::tr("'%1' is not a day; use %2, or a range such as mon-fri")
+                                        .arg(day, model::weekdays().join(u", "_s)));
     }
     if (schedule.days.isEmpty() && instance.node.find(u"schedule").find(u"days").isSequence())
-        add(u"schedule.days"_s, u"`days` is empty; name a day, or remove the key for every day"_s);
+        add(u"schedule.days"_s, RuleText::tr("`days` is empty; name a day, or remove the key for every day"));
     if (!schedule.timeZone.isEmpty() && !isKnownTimeZone(schedule.timeZone))
         add(u"schedule.time_zone"_s,
-            u"'%1' is not a known time zone; use an IANA name such as Europe/Berlin"_s.arg(schedule.timeZone))
+            RuleText::tr("'%1' is not a known time zone; use an IANA name such as Europe/Berlin")
+                .arg(schedule.timeZone))
             .severity = schedule.timeZone.contains(u'/') ? Severity::Warning : Severity::Error;
 }
 
@@ -55,10 +57,10 @@ void checkIgnoredTagsOf(const Subject &subject, Findings &findings, const model:
          {u"Name"_s, u"csis_config"_s, u"csis_backup"_s, u"csis_schedule"_s, u"csis_policy"_s,
           u"csis:group"_s, u"tofu-estate"_s, u"tofu-address"_s, u"tofu-slot"_s}) {
         if (aws::ignoresTag(runtime, key)) {
-            findings.add(
-                runtime.ref(), u"ignore_tags"_s,
-                u"runtime '%1': `ignore_tags` covers the tag %2, which CSIS Studio manages; use a longer prefix or exact keys"_s
-                    .arg(runtime.name, key));
+            findings.add(runtime.ref(), u"ignore_tags"_s,
+                         RuleText::tr("runtime '%1': `ignore_tags` covers the tag %2, which CSIS Studio "
+                                      "manages; use a longer prefix or exact keys")
+                             .arg(runtime.name, key));
             findings.rewordForSingleFile(RuleText::tr(
                 "`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys."));
             return;
@@ -68,10 +70,10 @@ void checkIgnoredTagsOf(const Subject &subject, Findings &findings, const model:
         for (const QString &key : tags.keys()) {
             if (aws::ignoresTag(runtime, key) && builder &&
                 aws::runtimeOf(configuration, *builder) == &runtime) {
-                findings.add(
-                    item.ref(), u"tags"_s,
-                    u"'%1' declares the tag %2, which runtime '%3' ignores; remove it from `tags` or from `ignore_tags`"_s
-                        .arg(item.name, key, runtime.name));
+                findings.add(item.ref(), u"tags"_s,
+                             RuleText::tr("'%1' declares the tag %2, which runtime '%3' ignores; remove it "
+                                          "from `tags` or from `ignore_tags`")
+                                 .arg(item.name, key, runtime.name));
                 findings.rewordForSingleFile(RuleText::tr("`ignore_tags` covers a tag that this project "
                                                           "sets. Use a longer prefix, or other keys."));
             }

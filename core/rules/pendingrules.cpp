@@ -44,10 +44,10 @@ void checkImmutable(const Subject &subject, Findings &findings)
         const QString parameters = item.immutable.keys().join(u", "_s);
         QString advice;
         if (parameters == "mounts"_L1)
-            advice =
-                item.needsLiveUpdates
-                    ? u". To keep the instance, set `config.live_updates: true`"_s
-                    : u". To keep the instance, detach the storage, apply, and attach it again with live updates"_s;
+            advice = item.needsLiveUpdates
+                         ? RuleText::tr(". To keep the instance, set `config.live_updates: true`")
+                         : RuleText::tr(". To keep the instance, detach the storage, apply, and attach it "
+                                        "again with live updates");
         const meta::LaunchParameters launch = subject.meta.launchParams.value(item.name);
         const QString edits = settingsText(item, std::bind_front(isImmutable, item));
         Diagnostic &found = findings.add(

@@ -47,8 +47,8 @@ void judgeAccounts(const Subject &subject, Findings &findings)
         if (isPosix(subject, *user) && (user->uid || !user->node.find(u"uid").isMissing()))
             return;
         findings.add(group.ref(), key,
-                     u"posix group %1: %2 has no posix account -- declare it as a user of a `type: posix` user builder, "
-                     "with a `uid:`"_s.arg(group.name, name))
+                     RuleText::tr("posix group %1: %2 has no posix account -- declare it as a user of a `type: posix` user builder, "
+                     "with a `uid:`").arg(group.name, name))
             .arguments = {{u"user"_s, name}};
     };
     for (const model::Group &group : subject.configuration.groups) {
@@ -65,15 +65,15 @@ void judgeAccounts(const Subject &subject, Findings &findings)
 
 void judgeNames(const Subject &subject, Findings &findings)
 {
-    const QString text = u"%1 %2: not a name a machine accepts -- lower case, a letter or underscore first, at most 32 "
-                         "characters, `.`, `_` and `-` allowed"_s;
+    static const QString text = RuleText::tr("%1 %2: not a name a machine accepts -- lower case, a letter or underscore first, at most 32 "
+                         "characters, `.`, `_` and `-` allowed");
     for (const model::Group &group : subject.configuration.groups) {
         if (isPosix(subject, group) && !isMachineName(group.name))
-            findings.add(group.ref(), u"name"_s, text.arg(u"group"_s, group.name));
+            findings.add(group.ref(), u"name"_s, text.arg(RuleText::tr("group"), group.name));
     }
     for (const model::User &user : subject.configuration.users) {
         if (isPosix(subject, user) && !isMachineName(user.name)) {
-            findings.add(user.ref(), u"name"_s, text.arg(u"user"_s, user.name));
+            findings.add(user.ref(), u"name"_s, text.arg(RuleText::tr("user"), user.name));
             findings.rewordForSingleFile(RuleText::tr("A user's name starts with a letter or _, and has up to 32 of a to z, digits and . _ -"));
         }
     }
@@ -93,7 +93,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
             byNumber[*(person.*number)].append(&person);
         } else if (!unread) { // else the loader has said what is wrong with it
             findings.add(person.ref(), subject.configuration.defaultsVersion > 0 ? key : QString(),
-                         u"%1 %2: no side supplies its id (the configuration); declare one (`%3:`)"_s.arg(kind, person.name, key));
+                         RuleText::tr("%1 %2: no side supplies its id (the configuration); declare one (`%3:`)").arg(kind, person.name, key));
             findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         }
     }
@@ -105,20 +105,21 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
             names.append(person->name);
         names.sort();
         Diagnostic &found = findings.add(it->last()->ref(), key,
-                                         u"%1s %2 all have id %3 -- a machine could not tell them apart"_s
-                                             .arg(kind, names.join(u", "_s)).arg(it.key()));
+                                         (key == "gid"_L1 ? RuleText::tr("groups %1 all have id %2 -- a machine could not tell them apart")
+                                                          : RuleText::tr("users %1 all have id %2 -- a machine could not tell them apart"))
+                                             .arg(names.join(u", "_s)).arg(it.key()));
         findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         for (const Person *person : *it) {
             if (person != it->last())
-                found.related.append(findings.claimant(person->ref(), key, u"%1 %2 has it too"_s.arg(kind, person->name)));
+                found.related.append(findings.claimant(person->ref(), key, RuleText::tr("%1 %2 has it too").arg(kind, person->name)));
         }
     }
 }
 
 void judgeIds(const Subject &subject, Findings &findings)
 {
-    judgeNumbers(subject, findings, subject.configuration.groups, &model::Group::gid, u"group"_s, u"gid"_s);
-    judgeNumbers(subject, findings, subject.configuration.users, &model::User::uid, u"user"_s, u"uid"_s);
+    judgeNumbers(subject, findings, subject.configuration.groups, &model::Group::gid, RuleText::tr("group"), u"gid"_s);
+    judgeNumbers(subject, findings, subject.configuration.users, &model::User::uid, RuleText::tr("user"), u"uid"_s);
 }
 
 void judgeLeavers(const Subject &subject, Findings &findings)
@@ -126,9 +127,9 @@ void judgeLeavers(const Subject &subject, Findings &findings)
     const yaml::Record &groups = subject.meta.identity[u"groups"_s];
     for (const auto &[name, record] : groups.map()) {
         if (record[u"managed"_s].boolean() && !subject.configuration.group(name))
-            findings.add(u"identity: group '%1' was managed by the system but is missing from the YAML; groups never leave "
+            findings.add(RuleText::tr("identity: group '%1' was managed by the system but is missing from the YAML; groups never leave "
                          "the configuration (keep the entry with 'unmanaged: true' to stop managing it, or add a new group "
-                         "under a new name to rename)"_s.arg(name))
+                         "under a new name to rename)").arg(name))
                 .arguments = {{u"group"_s, name}};
     }
 }
@@ -145,7 +146,7 @@ void judgeAttributes(const Subject &subject, Findings &findings)
         setPlainMessage(findings.add(group.ref(), u"attributes"_s,
                                      u"group '%1': a posix group declares its id as `gid:`, not as attributes (declared %2)"_s
                                          .arg(group.name, listText(keys))),
-                        u"Group '%1' is a POSIX group, which has no attributes. Remove %2, and set its ID with `gid`."_s.arg(group.name, plainList(keys)));
+                        RuleText::tr("Group '%1' is a POSIX group, which has no attributes. Remove %2, and set its ID with `gid`.").arg(group.name, plainList(keys)));
     }
 }
 

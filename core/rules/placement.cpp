@@ -8,7 +8,6 @@
 #include "core/rules/findings.h"
 #include "core/rules/namehints.h"
 
-#include <QCoreApplication>
 #include <QMap>
 
 #include <algorithm>
@@ -40,18 +39,14 @@ Placement runtimePlacement(const model::AwsRuntime &runtime, bool forStorage)
         return {};
     if (forStorage) {
         if (const QString zone = runtime.networking->defaultAvailabilityZone(); !zone.isEmpty())
-            return {zone, u"runtime '%1'"_s.arg(runtime.name)};
+            return {zone, RuleText::tr("runtime '%1'").arg(runtime.name)};
     }
     const model::AwsSubnet *subnet = runtime.networking->defaultSubnet();
     if (!subnet || subnet->availabilityZone.isEmpty())
         return {};
     return {subnet->availabilityZone,
-            u"runtime '%1' subnet '%2'"_s.arg(runtime.name, subnet->name.isEmpty() ? subnet->subnetId : subnet->name)};
+            RuleText::tr("runtime '%1' subnet '%2'").arg(runtime.name, subnet->name.isEmpty() ? subnet->subnetId : subnet->name)};
 }
-
-struct ZoneText {
-    Q_DECLARE_TR_FUNCTIONS(csis::rules::ZoneText)
-};
 
 void explainConflict(Diagnostic &problem, const config::Configuration &project, const model::Item &item, const model::AwsRuntime *runtime,
                      const QList<Claim> &claims = {})
@@ -67,10 +62,10 @@ void explainConflict(Diagnostic &problem, const config::Configuration &project, 
     const QString zone = own.isEmpty() ? usual : own;
     const auto other = std::ranges::find_if(claims, [&](const Claim &one) { return one.item.kind == "storages"_L1 && one.zone != zone; });
     if (other == claims.end())
-        setPlainMessage(problem, ZoneText::tr("'%1' cannot be in %2, because the project's subnet is in %3. Remove its `availability_zone`.")
+        setPlainMessage(problem, RuleText::tr("'%1' cannot be in %2, because the project's subnet is in %3. Remove its `availability_zone`.")
                                      .arg(item.name, own, usual));
     else if (!zone.isEmpty())
-        setPlainMessage(problem, ZoneText::tr("'%1' is in %2, so it cannot attach '%3', which is in %4. Give both the same `availability_zone`.")
+        setPlainMessage(problem, RuleText::tr("'%1' is in %2, so it cannot attach '%3', which is in %4. Give both the same `availability_zone`.")
                                      .arg(item.name, zone, other->item.name, other->zone));
 }
 
@@ -87,8 +82,8 @@ void judgeZones(const Subject &subject, Findings &findings)
             continue;
         Diagnostic &found =
             findings.add(storage.ref(), u"availability_zone"_s,
-                         u"storage '%1' declares availability zone '%2' but %3 is in '%4': a zonal storage must be where its "
-                         "runtime puts it (changing a zone REPLACES the storage)"_s
+                         RuleText::tr("storage '%1' declares availability zone '%2' but %3 is in '%4': a zonal storage must be where its "
+                         "runtime puts it (changing a zone REPLACES the storage)")
                              .arg(storage.name, storage.availabilityZone, place.who, place.zone));
         found.arguments = {{u"zone"_s, place.zone}, {u"source"_s, place.who}};
         explainConflict(found, configuration, storage, runtime);
@@ -109,13 +104,13 @@ void judgeZones(const Subject &subject, Findings &findings)
             for (const model::Storage *storage : mounted) {
                 const model::StorageTraits *traits = storage ? subject.facts->of(*storage).traits : nullptr;
                 if (hasOwnZone && traits && traits->zonal && !isZoned(storage))
-                    claims.append({place.zone, u"storage '%1'"_s.arg(storage->name), storage->ref(), u"name"_s});
+                    claims.append({place.zone, RuleText::tr("storage '%1'").arg(storage->name), storage->ref(), u"name"_s});
             }
         }
-        claims.append({instance.availabilityZone, u"instance '%1'"_s.arg(instance.name), instance.ref(), u"availability_zone"_s});
+        claims.append({instance.availabilityZone, RuleText::tr("instance '%1'").arg(instance.name), instance.ref(), u"availability_zone"_s});
         for (const model::Storage *storage : mounted) {
             if (isZoned(storage))
-                claims.append({storage->availabilityZone, u"storage '%1'"_s.arg(storage->name), storage->ref(), u"availability_zone"_s});
+                claims.append({storage->availabilityZone, RuleText::tr("storage '%1'").arg(storage->name), storage->ref(), u"availability_zone"_s});
         }
         QMap<QString, QStringList> zones; // zone -> claimants, in the order met
         for (const Claim &claim : std::as_const(claims)) {
@@ -130,13 +125,13 @@ void judgeZones(const Subject &subject, Findings &findings)
         const QString key = instance.availabilityZone.isEmpty() ? QString() : u"availability_zone"_s;
         Diagnostic &found = findings.add(
             instance.ref(), key,
-            u"instance '%1' cannot be in more than one availability zone: %2"_s.arg(instance.name, parts.join(u"; "_s)));
+            RuleText::tr("instance '%1' cannot be in more than one availability zone: %2").arg(instance.name, parts.join(u"; "_s)));
         const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, instance.runtime);
         explainConflict(found, configuration, instance, runtime, claims);
         for (const Claim &claim : std::as_const(claims)) {
             const bool isImplied = configuration.defaultsVersion > 0 && runtime && claim.item == runtime->ref();
             if (!claim.zone.isEmpty() && claim.item != instance.ref() && !isImplied)
-                found.related.append(findings.claimant(claim.item, claim.key, u"%1 is in '%2'"_s.arg(claim.who, claim.zone)));
+                found.related.append(findings.claimant(claim.item, claim.key, RuleText::tr("%1 is in '%2'").arg(claim.who, claim.zone)));
         }
     }
 }

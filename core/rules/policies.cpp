@@ -33,12 +33,12 @@ void judgePolicies(const Subject &subject, Findings &findings)
         const int keep = image.retention.find(u"keep").text().toInt(&number);
         if (!unset && (!image.retention.isMapping() || image.retention.size() != 1 || !number || keep < 0))
             findings.add(image.ref(), u"retention"_s,
-                         u"image '%1': retention must be {keep: <non-negative int>}, got %2"_s
+                         RuleText::tr("image '%1': retention must be {keep: <non-negative int>}, got %2")
                              .arg(image.name, policyText(image.retention)));
         const bool unreleased = image.release.isMissing() || image.release.isNull();
         if (!unreleased && (!image.release.isMapping() || image.release.find(u"model").text().isEmpty()))
             findings.add(image.ref(), u"release"_s,
-                         u"image '%1': release must be {model: <name>}, got %2"_s
+                         RuleText::tr("image '%1': release must be {model: <name>}, got %2")
                              .arg(image.name, policyText(image.release)));
     }
 }

@@ -29,7 +29,8 @@ void checkSafeguards(const Subject &subject, Findings &findings)
         !settings.entry(u"final_snapshots"))
         findings.add(
             terraform::settingsRef(), u"id"_s,
-            u"Removing an entry deletes its resource. To require a request and keep a snapshot, set `explicit_removal` and `final_snapshots` to true under `config`."_s);
+            RuleText::tr("Removing an entry deletes its resource. To require a request and keep a snapshot, "
+                         "set `explicit_removal` and `final_snapshots` to true under `config`."));
 }
 
 } // namespace

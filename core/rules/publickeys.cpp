@@ -55,11 +55,11 @@ void checkKeysAreComplete(const Subject &subject, Findings &findings)
     const auto check = [&](const model::ItemRef &item, const QString &list, const QStringList &keys) {
         for (qsizetype i = 0; i < keys.size(); ++i) {
             if (publicKeyFault(keys[i]).isEmpty() && !isCompleteKey(keys[i]))
-                findings.add(
-                    item, item == terraform::settingsRef() ? list : u"%1[%2]"_s.arg(list).arg(i),
-                    u"key %1 of `%2` is cut off or damaged, so nobody can log in with it; paste the whole line of the .pub file"_s
-                        .arg(i + 1)
-                        .arg(list));
+                findings.add(item, item == terraform::settingsRef() ? list : u"%1[%2]"_s.arg(list).arg(i),
+                             RuleText::tr("key %1 of `%2` is cut off or damaged, so nobody can log in with "
+                                          "it; paste the whole line of the .pub file")
+                                 .arg(i + 1)
+                                 .arg(list));
         }
     };
     const config::Configuration &configuration = subject.configuration;
@@ -84,7 +84,8 @@ void checkUsersHaveKeys(const Subject &subject, Findings &findings)
             configuration.builderAs<model::PosixUserBuilder>(config::BuilderClass::User, user.type))
             findings.add(
                 user.ref(), u"name"_s,
-                u"user '%1' has no SSH key and cannot log in; add one under `public_keys`"_s.arg(user.name));
+                RuleText::tr("user '%1' has no SSH key and cannot log in; add one under `public_keys`")
+                    .arg(user.name));
     }
 }
 
@@ -108,8 +109,9 @@ void checkMisspelledKeys(const Subject &subject, Findings &findings)
                 hasKeys(user))
                 findings.add(
                     user, entry.key,
-                    u"'%1' would lose every SSH key, because `%2` is not read; write `public_keys`"_s.arg(
-                        user.name, key));
+                    RuleText::tr(
+                        "'%1' would lose every SSH key, because `%2` is not read; write `public_keys`")
+                        .arg(user.name, key));
         }
     }
 }
@@ -132,19 +134,20 @@ QString publicKeyFault(const QString &key)
 {
     const QString text = key.trimmed();
     if (text.isEmpty())
-        return u"empty key"_s;
+        return RuleText::tr("empty key");
     if (text.contains("PRIVATE KEY"_L1))
-        return u"PRIVATE key material (never allowed; the config repo is public)"_s;
+        return RuleText::tr("PRIVATE key material (never allowed; the config repo is public)");
     if (text.contains(u'\n'))
-        return u"multi-line value is not a public key"_s;
+        return RuleText::tr("multi-line value is not a public key");
     if (isKeyPath(text))
-        return u"'%1' is a file path, not a key; paste the contents of %2"_s.arg(text, publicFileOf(text));
+        return RuleText::tr("'%1' is a file path, not a key; paste the contents of %2")
+            .arg(text, publicFileOf(text));
     const QString type = text.section(u' ', 0, 0);
     const bool known = type == "ssh-ed25519"_L1 || type == "ssh-rsa"_L1 ||
                        type.startsWith("ecdsa-sha2-"_L1) || type.startsWith("sk-ssh-ed25519"_L1) ||
                        type.startsWith("sk-ecdsa-sha2-"_L1);
     if (!known || !text.section(u' ', 1, 1).startsWith("AAAA"_L1))
-        return u"not an OpenSSH public key line (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)"_s;
+        return RuleText::tr("not an OpenSSH public key line (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)");
     return {};
 }
 

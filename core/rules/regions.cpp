@@ -24,11 +24,11 @@ void checkRegionName(const Subject &subject, Findings &findings, const model::It
     // A suggestion would reveal an encrypted value.
     const auto &opened = subject.configuration.opened;
     const QString suggestion = opened && opened->hidden.contains(region) ? QString() : regionLike(region);
-    const QString problem = model::regionOfZone(region).isEmpty() ? u"not a known AWS region"_s
-                                                                  : u"an availability zone, not a region"_s;
+    const QString problem = model::regionOfZone(region).isEmpty()
+                                ? RuleText::tr("'%1' is not a known AWS region")
+                                : RuleText::tr("'%1' is an availability zone, not a region");
     findings.add(item.ref(), u"region"_s,
-                 u"'%1' is %2"_s.arg(region, problem) + (suggestion.isEmpty()
-                                                             ? u"; use a name such as us-east-1"_s
+                 problem.arg(region) + (suggestion.isEmpty() ? RuleText::tr("; use a name such as us-east-1")
                                                              : didYouMeanText({suggestion})));
 }
 

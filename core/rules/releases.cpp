@@ -25,19 +25,19 @@ QString noGrace(const Subject &subject, const model::Instance &instance, const Q
     const meta::MetaState &meta = subject.meta;
     const auto build = aws::findBuild(meta, pin, instance.image, instance.runtime);
     if (build == meta.lineage.cend())
-        return u"lineage does not record the build"_s;
+        return RuleText::tr("lineage does not record the build");
     if (meta::seriesHead(meta, instance.image, instance.runtime) != pin)
-        return u"the build is not the head of series '%1' on its runtime"_s.arg(instance.image);
+        return RuleText::tr("the build is not the head of series '%1' on its runtime").arg(instance.image);
     if (aws::originOf(*build).isEmpty() && !build->raw[u"tests"_s][u"in_bake"_s].boolean())
-        return u"the build carries no in-bake verification record"_s;
+        return RuleText::tr("the build carries no in-bake verification record");
     const yaml::Record tests = meta.files.value(meta::file::imageTests);
     const yaml::Record &tested = tests[u"builds"_s][pin];
     if (tested.has(u"ok"_s) && !tested[u"ok"_s].boolean())
-        return u"the build FAILED its post-bake tests in run %1"_s.arg(tested[u"run"_s].text());
+        return RuleText::tr("the build FAILED its post-bake tests in run %1").arg(tested[u"run"_s].text());
     const yaml::Record current = meta.instanceState.value(instance.name).raw[u"current"_s];
     const bool stands = current[u"launch_params"_s][u"build"_s].text() == pin;
     if (meta.pins.pendingReplacements.value(instance.name) != pin && !stands)
-        return u"'%1' neither stands on the build nor is a pending replacement onto it"_s.arg(instance.name);
+        return RuleText::tr("'%1' neither stands on the build nor is a pending replacement onto it").arg(instance.name);
     return {};
 }
 
@@ -57,8 +57,8 @@ void judgeReleased(const Subject &subject, Findings &findings)
     eachUnreleased(subject, [&](const model::Instance &instance, const QString &pin, const QString &why) {
         if (!why.isEmpty())
             findings.add(instance.ref(), u"image"_s,
-                         u"instance '%1' is pinned to build %2 of '%3', which is not a released build "
-                         "(config.require_released_builds; no grace: %4)"_s.arg(instance.name, pin, instance.image, why));
+                         RuleText::tr("instance '%1' is pinned to build %2 of '%3', which is not a released build "
+                         "(config.require_released_builds; no grace: %4)").arg(instance.name, pin, instance.image, why));
     });
 }
 
@@ -67,8 +67,8 @@ void judgeGrace(const Subject &subject, Findings &findings)
     eachUnreleased(subject, [&](const model::Instance &instance, const QString &pin, const QString &why) {
         if (why.isEmpty())
             findings.add(instance.ref(), u"image"_s,
-                         u"instance '%1' is pinned to build %2 of '%3', which is not released yet; it is allowed while it is the newest "
-                         "verified build"_s.arg(instance.name, pin, instance.image));
+                         RuleText::tr("instance '%1' is pinned to build %2 of '%3', which is not released yet; it is allowed while it is the newest "
+                         "verified build").arg(instance.name, pin, instance.image));
     });
 }
 

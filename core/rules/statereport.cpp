@@ -35,7 +35,7 @@ void judgeReport(const Subject &subject, Findings &findings)
         return;
     const QJsonDocument report = QJsonDocument::fromJson(subject.stateReport);
     if (!report.isObject()) {
-        findings.add(u"state: the report %1 cannot be read; re-run 'state query', or remove the file"_s.arg(config::stateReportFile))
+        findings.add(RuleText::tr("state: the report %1 cannot be read; re-run 'state query', or remove the file").arg(config::stateReportFile))
             .where.file = config::stateReportFile;
         return;
     }
@@ -49,7 +49,7 @@ void judgeReport(const Subject &subject, Findings &findings)
         if (kind == "instance"_L1 && subject.meta.pins.pendingReplacements.contains(name))
             continue; // `replace` has answered it since
         const QString message
-            = u"state: %1 %2 %3: %4 (from state-report.json; re-run 'state query' after fixing)"_s.arg(
+            = RuleText::tr("state: %1 %2 %3: %4 (from state-report.json; re-run 'state query' after fixing)").arg(
                 entry[u"drift"_s].toString(), kind, name, entry[u"detail"_s].toString());
         const model::ItemRef item = itemOf(kind, name);
         if (!subject.configuration.item(item)) {

@@ -118,9 +118,9 @@ void judgeCollisions(const Subject &subject, Findings &findings)
             continue;
         const auto location = root->declaredLocation();
         Diagnostic &found = findings.add(instances->ref(), u"name"_s,
-                                         u"state location collision: workspaces %1, %1 would share the state object %2"_s
+                                         RuleText::tr("state location collision: workspaces %1, %1 would share the state object %2")
                                              .arg(instances->name, location ? location->value_or(QString()) : QString()));
-        found.related.append(findings.claimant(storages->ref(), u"name"_s, u"storage builder '%1' keeps its state there"_s.arg(storages->name)));
+        found.related.append(findings.claimant(storages->ref(), u"name"_s, RuleText::tr("storage builder '%1' keeps its state there").arg(storages->name)));
     }
 }
 
@@ -167,13 +167,13 @@ QStringList standingIn(const Subject &subject, const QString &workspace)
         const QString builder = it->facts.value(u"builder"_s);
         const QString recorded = subject.meta.storage[u"storages"_s][it.key()][u"builder"_s].text();
         if (it->state != "destroyed"_L1 && (builder.isEmpty() ? recorded : builder) == workspace)
-            things.append(u"storage %1 (%2)"_s.arg(it.key(), it->state));
+            things.append(RuleText::tr("storage %1 (%2)").arg(it.key(), it->state));
     }
     for (const model::Instance &instance : subject.configuration.instances) {
         const bool stands = subject.meta.pins.instances.contains(instance.name)
             || subject.meta.launchParams.value(instance.name).launched;
         if (stands && instance.type == workspace)
-            things.append(u"instance %1"_s.arg(instance.name));
+            things.append(RuleText::tr("instance %1").arg(instance.name));
     }
     return things;
 }
@@ -231,11 +231,11 @@ void judgeMoves(const Subject &subject, Findings &findings)
                      "records instead (the state query's import and forget paths); never rebind past this refusal."_s
                          .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s), all));
         found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
-        setPlainMessage(found, u"The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
-                               "state, run `%5`. If this is a copy of another project, run `%6` instead."_s
+        setPlainMessage(found, RuleText::tr("The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
+                               "state, run `%5`. If this is a copy of another project, run `%6` instead.")
                                    .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, subject.configuration.hints.command(QStringList{u"apply"_s} + options),
                                         subject.configuration.hints.mention(Remedies::newProject())));
-        found.advice = {QCoreApplication::translate("csis::rules", "The project's state is not where it is now configured, so a plan would create "
+        found.advice = {RuleText::tr("The project's state is not where it is now configured, so a plan would create "
                                                                    "everything again. Migrate the state with the quick fix, unless this is a copy of another project."),
                         {Remedies::newProject()}};
     }
@@ -246,7 +246,7 @@ void judgeFreeMoves(const Subject &subject, Findings &findings)
     for (const Move &move : movesOf(subject)) {
         if (!move.to.isEmpty() && move.standing.isEmpty())
             findings.add(move.builder, u"state_configuration"_s,
-                         u"workspace '%1' moves its state from %2 to %3; it has no resources, so no migration is needed"_s
+                         RuleText::tr("workspace '%1' moves its state from %2 to %3; it has no resources, so no migration is needed")
                              .arg(move.workspace, move.from, move.to));
     }
 }
@@ -256,8 +256,8 @@ void judgeStranded(const Subject &subject, Findings &findings)
     for (const Move &move : movesOf(subject)) {
         if (move.to.isEmpty() && !move.standing.isEmpty())
             findings.add(terraform::settingsRef(), u"use_state_backends"_s,
-                         u"workspace '%1' keeps its state at %2 and %3 stand(s) in it; with use_state_backends: false the root "
-                         "starts from an empty state beside its files, and the next plan would create everything again"_s
+                         RuleText::tr("workspace '%1' keeps its state at %2 and %3 stand(s) in it; with use_state_backends: false the root "
+                         "starts from an empty state beside its files, and the next plan would create everything again")
                              .arg(move.workspace, move.from, move.standing.join(u", "_s)));
     }
 }
@@ -272,8 +272,8 @@ void judgeSecrets(const Subject &subject, Findings &findings)
                                          std::pair{u"client_private_key_pem"_s, http->clientPrivateKeyPem}}) {
             if (!value.isEmpty() && !secrets::isMarker(value))
                 findings.add(http->ref(), key,
-                             u"state backend '%1': `%2` must not be in plaintext, because generated files are committed; encrypt the value, "
-                             "or omit the key and set TF_HTTP_%3"_s
+                             RuleText::tr("state backend '%1': `%2` must not be in plaintext, because generated files are committed; encrypt the value, "
+                             "or omit the key and set TF_HTTP_%3")
                                  .arg(http->name, key, key.toUpper()));
         }
     }
@@ -287,7 +287,7 @@ void judgePlainHttp(const Subject &subject, Findings &findings)
         static const QStringList own{u"localhost"_s, u"127.0.0.1"_s, u"::1"_s};
         if (http && url.scheme() == "http"_L1 && !http->username.isEmpty() && !own.contains(url.host()))
             findings.add(http->ref(), u"address"_s,
-                         u"state backend '%1': the password and every state are sent in plaintext to %2; use an https:// address"_s
+                         RuleText::tr("state backend '%1': the password and every state are sent in plaintext to %2; use an https:// address")
                              .arg(http->name, url.host()));
     }
 }
@@ -345,13 +345,13 @@ void judgeBackendsOff(const Subject &subject, Findings &findings)
                 names.append(u"'%1'"_s.arg(it.key()));
             Diagnostic &found = findings.add(
                 terraform::settingsRef(), u"use_state_backends"_s,
-                u"config.use_state_backends is false, but the root '%1' reads %2 through terraform remote state, which the flag "
-                "turns off; set use_state_backends: true (with a declared state backend) or remove what it reads"_s
+                RuleText::tr("config.use_state_backends is false, but the root '%1' reads %2 through terraform remote state, which the flag "
+                "turns off; set use_state_backends: true (with a declared state backend) or remove what it reads")
                     .arg(builder->name, names.join(u", "_s)));
             findings.rewordForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
             for (auto it = reads.producers.begin(); it != reads.producers.end(); ++it) {
                 const terraform::Source &first = it->first();
-                found.related.append(findings.claimant(first.item, first.key, u"reads '%1'"_s.arg(it.key())));
+                found.related.append(findings.claimant(first.item, first.key, RuleText::tr("reads '%1'").arg(it.key())));
             }
         }
     }

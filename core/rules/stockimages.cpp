@@ -37,12 +37,13 @@ void checkImageSources(const Subject &subject, Findings &findings)
                 continue;
             findings
                 .add(image.ref(), u"name"_s,
-                     u"image '%1' has no AMI on runtime '%2'; %3"_s.arg(
-                         image.name, runtime,
-                         subject.configuration.settings.config.bakeImages
-                             ? u"run `%1`"_s.arg(subject.configuration.hints.mention(Remedies::bake()))
-                             : u"add `stock_image:`, run `%1`, or set `bake_images: true`"_s.arg(
-                                   subject.configuration.hints.mention(Remedies::registerImage()))))
+                     RuleText::tr("image '%1' has no AMI on runtime '%2'; %3")
+                         .arg(image.name, runtime,
+                              subject.configuration.settings.config.bakeImages
+                                  ? RuleText::tr("run `%1`")
+                                        .arg(subject.configuration.hints.mention(Remedies::bake()))
+                                  : RuleText::tr("add `stock_image:`, run `%1`, or set `bake_images: true`")
+                                        .arg(subject.configuration.hints.mention(Remedies::registerImage()))))
                 .advice = {{},
                            {subject.configuration.settings.config.bakeImages ? Remedies::bake()
                                                                              : Remedies::registerImage()}};
@@ -71,11 +72,11 @@ void checkBakes(const Subject &subject, Findings &findings)
             aws::newestBuild(subject.meta, series.image->name, series.runtime->name);
         if (!newest || aws::originOf(*newest) == "stock"_L1)
             findings
-                .add(
-                    series.image->ref(), u"modifications"_s,
-                    u"image '%1' is not baked on runtime '%2', so its instances boot the stock image without these modifications; run `%3`"_s
-                        .arg(series.image->name, series.runtime->name,
-                             subject.configuration.hints.mention(Remedies::bake())))
+                .add(series.image->ref(), u"modifications"_s,
+                     RuleText::tr("image '%1' is not baked on runtime '%2', so its instances boot the stock "
+                                  "image without these modifications; run `%3`")
+                         .arg(series.image->name, series.runtime->name,
+                              subject.configuration.hints.mention(Remedies::bake())))
                 .advice = {{}, {Remedies::bake()}};
     }
 }
@@ -93,14 +94,14 @@ void checkStockKeys(const Subject &subject, Findings &findings)
         if (node.entry(u"distribution") && stock.distribution.isEmpty())
             return; // the loader reports it
         if (lookups != 1 || stock.owner.isEmpty() != stock.name.isEmpty())
-            findings.add(
-                item, node,
-                u"'%1': stock_image needs exactly one of `distribution`, `ami_id`, `ssm_parameter`, or `owner` with `name`"_s
-                    .arg(item.name));
+            findings.add(item, node,
+                         RuleText::tr("'%1': stock_image needs exactly one of `distribution`, `ami_id`, "
+                                      "`ssm_parameter`, or `owner` with `name`")
+                             .arg(item.name));
         else if (!stock.amiId.isEmpty() && !id.match(stock.amiId).hasMatch())
-            findings.add(
-                item, node.find(u"ami_id"),
-                u"'%1': '%2' is not an AMI ID such as ami-0123456789abcdef0"_s.arg(item.name, stock.amiId));
+            findings.add(item, node.find(u"ami_id"),
+                         RuleText::tr("'%1': '%2' is not an AMI ID such as ami-0123456789abcdef0")
+                             .arg(item.name, stock.amiId));
     };
     const auto checkItem = [&](const auto &item) {
         checkNode(item, item.node.find(u"stock_image"));
@@ -129,15 +130,15 @@ public:
         if (!os || !stock)
             return;
         if (os->type == "alpine"_L1)
-            report(
-                image.ref(), u"source_image"_s,
-                u"image '%1': the launch script needs bash and systemd, which stock Alpine lacks; use another OS"_s
-                    .arg(image.name));
+            report(image.ref(), u"source_image"_s,
+                   RuleText::tr("image '%1': the launch script needs bash and systemd, which stock Alpine "
+                                "lacks; use another OS")
+                       .arg(image.name));
         if (const model::Distribution *named = model::distribution(stock->distribution);
             named && named->osType != os->type)
             report(image.ref(), u"source_image"_s,
-                   u"image '%1': %2 needs an OS builder of type %3, but '%4' has the type %5"_s.arg(
-                       image.name, named->name, named->osType, os->name, os->type));
+                   RuleText::tr("image '%1': %2 needs an OS builder of type %3, but '%4' has the type %5")
+                       .arg(image.name, named->name, named->osType, os->name, os->type));
         if (aws::lacksEfsHelper(os->type, *stock)) {
             for (const model::Instance *instance : instances)
                 rejectShares(*instance, *os, image.group);
@@ -151,10 +152,10 @@ public:
         if (identity->type == "posix"_L1)
             checkAccounts(*configuration.group(image.group), *os);
         else if (!stock->preinstalled.contains(identity->type))
-            report(
-                image.ref(), u"group"_s,
-                u"image '%1': first boot cannot install the %2 agent; use a posix group, or an AMI that has it and `preinstalled: [%2]`"_s
-                    .arg(image.name, identity->type));
+            report(image.ref(), u"group"_s,
+                   RuleText::tr("image '%1': first boot cannot install the %2 agent; use a posix group, or "
+                                "an AMI that has it and `preinstalled: [%2]`")
+                       .arg(image.name, identity->type));
     }
 
 private:
@@ -175,11 +176,12 @@ private:
                 continue;
             const bool hasPolicy = aws::efsOptionsOf(*storage, false).requiresAccessPoints;
             if (hasPolicy || (storage->publicRead && !storage->groups.contains(group)))
-                m_findings.add(
-                    instance, mapping.node,
-                    u"instance '%1' cannot mount EFS storage '%2': `%4` needs an access point, and %3 has no amazon-efs-utils package; use Amazon Linux, or an AMI that has it and `preinstalled: [efs]`"_s
-                        .arg(instance.name, storage->name, os.type,
-                             hasPolicy ? u"mount_policy"_s : u"public_read"_s));
+                m_findings.add(instance, mapping.node,
+                               RuleText::tr("instance '%1' cannot mount EFS storage '%2': `%4` needs an "
+                                            "access point, and %3 has no amazon-efs-utils package; use "
+                                            "Amazon Linux, or an AMI that has it and `preinstalled: [efs]`")
+                                   .arg(instance.name, storage->name, os.type,
+                                        hasPolicy ? u"mount_policy"_s : u"public_read"_s));
         }
     }
 
@@ -189,10 +191,10 @@ private:
         static const QRegularExpression example(
             u"IEz5j7pF8Dx5H3Y0ILQG|ICrQrVOb0ZfQf2QKe|IOJEDNPbbg.ABJfW0Cmj"_s);
         if (!m_exampleAccount && !keys.filter(example).isEmpty())
-            report(
-                item, key,
-                u"`%1` contains a key from the examples, which first boot would authorize; replace it with your own"_s
-                    .arg(key));
+            report(item, key,
+                   RuleText::tr("`%1` contains a key from the examples, which first boot would authorize; "
+                                "replace it with your own")
+                       .arg(key));
     }
 
     void checkAccounts(const model::Group &group, const model::OsBuilder &os)
@@ -216,22 +218,22 @@ private:
                     : u"adm operator shutdown halt ftp dbus chrony"_s)
                 .split(u' ');
         const QString taken =
-            u"%1 '%2' already exists on %3 instances with another ID; choose another name"_s;
+            RuleText::tr("%1 '%2' already exists on %3 instances with another ID; choose another name");
         if (!group.unmanaged &&
             (systemGroups.contains(group.name) || groups.contains(group.name) || group.name == vendorUser))
-            report(group.ref(), u"name"_s, taken.arg(u"group"_s, group.name, os.type));
+            report(group.ref(), u"name"_s, taken.arg(RuleText::tr("group"), group.name, os.type));
         for (const identity::Account &account : identity::accountsOf(m_subject.configuration, group)) {
             const model::User &user = *account.user;
             const bool isOfRebuild = os.type == "rhel"_L1 && user.name == "rocky"_L1;
             if (isOfRebuild || systemUsers.contains(user.name) || users.contains(user.name) ||
                 user.name == vendorUser || user.name == os.adminUser)
-                report(user.ref(), u"name"_s, taken.arg(u"user"_s, user.name, os.type));
+                report(user.ref(), u"name"_s, taken.arg(RuleText::tr("user"), user.name, os.type));
             rejectExampleKeys(user.ref(), u"public_keys"_s, user.publicKeys);
             for (qsizetype i = 0; i < user.publicKeys.size(); ++i) {
                 const QString &key = user.publicKeys.at(i);
                 if (const QString fault = publicKeyFault(key); !fault.isEmpty() && !secrets::isMarker(key))
                     report(user.ref(), u"public_keys[%1]"_s.arg(i),
-                           u"user '%1': public key rejected: %2"_s.arg(user.name, fault));
+                           RuleText::tr("user '%1': public key rejected: %2").arg(user.name, fault));
             }
         }
     }

@@ -49,17 +49,17 @@ void judgeAttachRule(const Subject &subject, Findings &findings)
                 continue;
             if (group.isEmpty()) {
                 findings.add(instance, mapping.node,
-                             u"instance '%1' attaches group-gated storage '%2' but its image '%3' has no owning group"_s
+                             RuleText::tr("instance '%1' attaches group-gated storage '%2' but its image '%3' has no owning group")
                                  .arg(instance.name, storage->name, image->name));
             } else if (!storage->groups.contains(group)) {
                 Diagnostic &found = findings.add(
                     instance, mapping.node,
                     u"instance '%1' (image '%2', group '%3') may not attach storage '%4': allowed groups are %5 (N2)"_s
                         .arg(instance.name, image->name, group, storage->name, listText(storage->groups)));
-                setPlainMessage(found, u"Instance '%1' cannot attach storage '%2', because its group '%3' is not allowed. Allowed: %4. "
-                                       "Add it to the storage's `groups`."_s.arg(instance.name, storage->name, group, plainList(storage->groups)));
-                found.related.append(findings.claimant(storage->ref(), u"groups"_s, u"the storage's groups"_s));
-                found.related.append(findings.claimant(image->ref(), u"group"_s, u"the image's group"_s));
+                setPlainMessage(found, RuleText::tr("Instance '%1' cannot attach storage '%2', because its group '%3' is not allowed. Allowed: %4. "
+                                       "Add it to the storage's `groups`.").arg(instance.name, storage->name, group, plainList(storage->groups)));
+                found.related.append(findings.claimant(storage->ref(), u"groups"_s, RuleText::tr("the storage's groups")));
+                found.related.append(findings.claimant(image->ref(), u"group"_s, RuleText::tr("the image's group")));
             }
         }
     }
@@ -86,11 +86,11 @@ void judgeSingleAttach(const Subject &subject, Findings &findings)
             u"storage '%1' (%2) is single-attach but instances %3 all attach it (N16); multi-host storage builders on %4: %5"_s
                 .arg(storage.name, builder->name, listText(names), builder->runtime,
                      shared.isEmpty() ? u"none"_s : listText(shared)));
-        setPlainMessage(found, u"Storage '%1' can be attached to only one instance, but %2 attach it. Attach it to one of them, or use %3."_s.arg(
+        setPlainMessage(found, RuleText::tr("Storage '%1' can be attached to only one instance, but %2 attach it. Attach it to one of them, or use %3.").arg(
                                    storage.name, plainList(names),
-                                   shared.isEmpty() ? u"an EFS or S3 storage"_s : u"a shared type: %1"_s.arg(plainList(shared))));
+                                   shared.isEmpty() ? RuleText::tr("an EFS or S3 storage") : RuleText::tr("a shared type: %1").arg(plainList(shared))));
         for (const model::Instance *instance : known.users)
-            found.related.append(findings.claimant(instance->ref(), u"storages"_s, u"instance '%1' attaches it"_s.arg(instance->name)));
+            found.related.append(findings.claimant(instance->ref(), u"storages"_s, RuleText::tr("instance '%1' attaches it").arg(instance->name)));
     }
 }
 
@@ -106,7 +106,7 @@ void judgeMountPoints(const Subject &subject, Findings &findings)
         for (const model::StorageMapping &mapping : instance.storages) {
             if (!mapping.mountPoint.startsWith(u'/') && !mapping.mountPoint.trimmed().isEmpty())
                 findings.add(instance, placeOf(mapping),
-                             u"instance '%1': mount point '%2' of storage '%3' is not absolute; begin it with '/'"_s
+                             RuleText::tr("instance '%1': mount point '%2' of storage '%3' is not absolute; begin it with '/'")
                                  .arg(instance.name, mapping.mountPoint, mapping.storage));
             // A bucket is not mounted, so its default takes no place.
             const bool isBucket = several && mapping.node.find(u"mount_point").isMissing()
@@ -119,11 +119,11 @@ void judgeMountPoints(const Subject &subject, Findings &findings)
                 const model::StorageMapping &mapping = *point->at(i);
                 Diagnostic &found = findings.add(
                     instance, placeOf(mapping),
-                    u"instance '%1' mounts '%2' and '%3' both at '%4'; give each storage its own mount_point"_s
+                    RuleText::tr("instance '%1' mounts '%2' and '%3' both at '%4'; give each storage its own mount_point")
                         .arg(instance.name, point->first()->storage, mapping.storage, mapping.mountPoint));
                 for (const model::StorageMapping *other : *point) {
                     if (other != &mapping)
-                        found.related.append({instance.placeOf(placeOf(*other)), u"'%1' is mounted there"_s.arg(other->storage)});
+                        found.related.append({instance.placeOf(placeOf(*other)), RuleText::tr("'%1' is mounted there").arg(other->storage)});
                 }
             }
         }
@@ -162,12 +162,12 @@ void judgeBuckets(const Subject &subject, Findings &findings)
         for (qsizetype i = 1; i < bucket->size(); ++i) {
             const model::Storage &storage = *bucket->at(i);
             Diagnostic &found = findings.add(storage.ref(), u"bucket_name"_s,
-                                             u"storages '%1' and '%2' both own the bucket '%3'; give each its own `bucket_name:`"_s
+                                             RuleText::tr("storages '%1' and '%2' both own the bucket '%3'; give each its own `bucket_name:`")
                                                  .arg(bucket->first()->name, storage.name, bucket.key()));
             found.arguments = {{u"bucket"_s, bucket.key()}};
             for (const model::Storage *other : *bucket) {
                 if (other != &storage)
-                    found.related.append(findings.claimant(other->ref(), u"bucket_name"_s, u"storage '%1' owns it"_s.arg(other->name)));
+                    found.related.append(findings.claimant(other->ref(), u"bucket_name"_s, RuleText::tr("storage '%1' owns it").arg(other->name)));
             }
         }
     }
@@ -179,8 +179,8 @@ void judgeUseless(const Subject &subject, Findings &findings)
         const model::StorageTraits *traits = subject.facts->of(storage).traits;
         if (traits && storage.groups.isEmpty() && !storage.publicRead && storage.state == "active"_L1 && !hasUnreadGroups(storage)) {
             findings.add(storage.ref(), subject.configuration.defaultsVersion > 0 ? u"groups"_s : QString(),
-                         u"storage '%1' allows no group and is not public_read, so no instance may attach it; name groups "
-                         "under `groups:`"_s.arg(storage.name));
+                         RuleText::tr("storage '%1' allows no group and is not public_read, so no instance may attach it; name groups "
+                         "under `groups:`").arg(storage.name));
             findings.rewordForSingleFile(RuleText::tr("With no `groups`, no instance can attach it. Remove the key."));
         }
     }
@@ -209,8 +209,8 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
         const bool isImplied = subject.configuration.defaultsVersion > 0;
         findings.add(isImplied ? (*std::ranges::find_if_not(owner.storages, hasOwnTarget))->ref() : builder->ref(),
                      isImplied ? u"mount_targets"_s : QString(),
-                     u"storage builder '%1': its file systems get no mount target, so nothing can mount them; runtime '%2' "
-                     "needs a private subnet and `addl_security_groups:` under `networking:`, or its storages `mount_targets: attached`"_s.arg(builder->name, runtime->name));
+                     RuleText::tr("storage builder '%1': its file systems get no mount target, so nothing can mount them; runtime '%2' "
+                     "needs a private subnet and `addl_security_groups:` under `networking:`, or its storages `mount_targets: attached`").arg(builder->name, runtime->name));
         findings.rewordForSingleFile(RuleText::tr("With this value, no mount target is created for it. Write `attached`, or remove the key."));
     }
 }

@@ -32,29 +32,29 @@ void judgeStates(const Subject &subject, Findings &findings)
             continue; // a new one, as it must be
         const QStringList attached = subject.facts->userNames(storage);
         const model::StorageBuilder *builder = subject.facts->of(storage).builder;
-        const auto add = [&](const QString &text) -> Diagnostic & { return findings.add(storage.ref(), u"state"_s, u"storage: "_s + text); };
+        const auto add = [&](const QString &text) -> Diagnostic & { return findings.add(storage.ref(), u"state"_s, RuleText::tr("storage: %1").arg(text)); };
 
         if (!attached.isEmpty() && storage.state != "active"_L1)
             setPlainMessage(add(u"instances %1 attach storage '%2' which is %3"_s.arg(listText(attached), storage.name, storage.state)),
-                            u"Storage '%1' is %2, but it is attached to %3."_s.arg(storage.name, storage.state, plainList(attached)));
+                            RuleText::tr("Storage '%1' is %2, but it is attached to %3.").arg(storage.name, storage.state, plainList(attached)));
         if (storage.state == "archived"_L1 && builder && !builder->traits().archives) {
             setPlainMessage(add(u"storage '%1' (%2) requests archived, which its builder does not realize (snapshot + restore); only "
                                 "builders that support archiving may (stage 11.6)"_s.arg(storage.name, builder->name)),
-                            u"Storage '%1' cannot be archived. Only EBS volumes can."_s.arg(storage.name));
+                            RuleText::tr("Storage '%1' cannot be archived. Only EBS volumes can.").arg(storage.name));
             continue;
         }
         if (!applied) {
             // A storage that was deployed for real is not new, even if the sandbox has never had it.
             if (subject.meta.files.value(config::cloudStorageState)[u"storages"_s][storage.name].isNull())
-                add(u"storage '%1' has never been applied; a new storage must start 'active', not '%2'"_s.arg(storage.name, storage.state));
+                add(RuleText::tr("storage '%1' has never been applied; a new storage must start 'active', not '%2'").arg(storage.name, storage.state));
         } else if (!isLegal(current, storage.state)) {
-            add(u"storage '%1': transition %2 -> %3 is not legal"_s.arg(storage.name, current, storage.state));
+            add(RuleText::tr("storage '%1': transition %2 -> %3 is not legal").arg(storage.name, current, storage.state));
             continue;
         }
         if (!attached.isEmpty() && storage.state != "active"_L1)
             setPlainMessage(add(u"storage '%1' cannot move %2 -> %3 while attached by %4 (detach in one run, transition in the next; N21)"_s
                                     .arg(storage.name, applied ? current : u"new"_s, storage.state, listText(attached))),
-                            u"Detach storage '%1' from %2 and apply, before you set its state to %3."_s.arg(storage.name, plainList(attached), storage.state));
+                            RuleText::tr("Detach storage '%1' from %2 and apply, before you set its state to %3.").arg(storage.name, plainList(attached), storage.state));
     }
 }
 
@@ -65,8 +65,8 @@ void judgeOrphans(const Subject &subject, Findings &findings)
             continue;
         const QString recorded = subject.meta.storage[u"storages"_s][it.key()][u"builder"_s].text();
         if (it->facts.value(u"builder"_s).isEmpty() && recorded.isEmpty())
-            findings.add(u"storage: storage '%1' is recorded %2 but no longer declared, and its record names no storage "
-                         "builder: re-declare it (or record it with `state import`) so the destroy can be planned"_s
+            findings.add(RuleText::tr("storage: storage '%1' is recorded %2 but no longer declared, and its record names no storage "
+                         "builder: re-declare it (or record it with `state import`) so the destroy can be planned")
                              .arg(it.key(), it->state));
     }
 }

@@ -33,19 +33,23 @@ void checkUidHistory(const Subject &subject, Findings &findings)
             }))
             continue;
         if (!owners.isEmpty())
-            findings.add(user.ref(), u"uid"_s,
-                         u"user '%1' has the uid that was applied for '%2', and would get their files; for "
-                         u"the same person, add "
-                         "`moved_from: [%2]`, and otherwise set `uid: %3`"_s.arg(
-                             user.name, owners.last(),
-                             QString::number(unusedUidAfter(*user.uid, subject.configuration, history))));
+            findings.add(
+                user.ref(), u"uid"_s,
+                RuleText::tr(
+                    "user '%1' has the uid that was applied for '%2', and would get their files; for "
+                    "the same person, add "
+                    "`moved_from: [%2]`, and otherwise set `uid: %3`")
+                    .arg(user.name, owners.last(),
+                         QString::number(unusedUidAfter(*user.uid, subject.configuration, history))));
         for (const QString &name : user.movedFrom) {
             if (const QStringList uids = history.uidsOf(safeName(name)); !uids.isEmpty())
                 findings.add(
                     user.ref(), u"moved_from"_s,
-                    u"user '%1' has another uid than '%2' had, and would lose their files; set %3"_s.arg(
-                        user.name, name,
-                        uids.last().toInt() > 0 ? u"`uid: %1`"_s.arg(uids.last()) : u"the earlier `uid`"_s));
+                    RuleText::tr(
+                        "user '%1' has another uid than '%2' had, and would lose their files; set %3")
+                        .arg(user.name, name,
+                             uids.last().toInt() > 0 ? u"`uid: %1`"_s.arg(uids.last())
+                                                     : RuleText::tr("the earlier `uid`")));
         }
     }
 }

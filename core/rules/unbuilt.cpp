@@ -53,12 +53,13 @@ void checkUnknownTypes(const Subject &subject, Findings &findings)
         for (const config::BuilderPtr &builder : builders) {
             if (supportOf(subject.configuration, builderClass, builder->type) != Support::Unknown)
                 continue;
-            const QString result = builderClass == BuilderClass::Image ? u"it is read as packer-ebs"_s
-                                   : builderClass == BuilderClass::Mod ? u"it is read as bash-remote"_s
-                                                                       : u"nothing is generated for it"_s;
+            const QString result =
+                builderClass == BuilderClass::Image ? RuleText::tr("it is read as packer-ebs")
+                : builderClass == BuilderClass::Mod ? RuleText::tr("it is read as bash-remote")
+                                                    : RuleText::tr("nothing is generated for it");
             findings.add(*builder, builder->node.find(u"type"),
-                         u"'%1': '%2' is not a known type of %3, so %4"_s.arg(builder->name, builder->type,
-                                                                              key, result) +
+                         RuleText::tr("'%1': '%2' is not a known type of %3, so %4")
+                                 .arg(builder->name, builder->type, key, result) +
                              didYouMeanText(didYouMean(builder->type, model::builderTypes(key))));
         }
     }
@@ -78,8 +79,8 @@ void checkUnbuiltItem(const config::Configuration &configuration, Findings &find
         return;
     const model::Builder &cause = support == Support::Built ? *runtime : *builder;
     findings.add(item.ref(), u"name"_s,
-                 u"%1 '%2' will not be created: CSIS Studio generates nothing for '%3' (%4)"_s.arg(
-                     model::className(item.kind), item.name, cause.name, cause.type));
+                 RuleText::tr("%1 '%2' will not be created: CSIS Studio generates nothing for '%3' (%4)")
+                     .arg(model::className(item.kind), item.name, cause.name, cause.type));
 }
 
 void checkUnbuilt(const Subject &subject, Findings &findings)
@@ -91,9 +92,10 @@ void checkUnbuilt(const Subject &subject, Findings &findings)
             const Support support = supportOf(configuration, builderClass, builder->type);
             hasExternal = hasExternal || support != Support::Built;
             if (support == Support::External && !identity::hasIdentityRoot(*builder))
-                findings.add(*builder, builder->node.find(u"type"),
-                             u"'%1' (%2) is externally managed: CSIS Studio generates nothing for it"_s.arg(
-                                 builder->name, builder->type));
+                findings.add(
+                    *builder, builder->node.find(u"type"),
+                    RuleText::tr("'%1' (%2) is externally managed: CSIS Studio generates nothing for it")
+                        .arg(builder->name, builder->type));
         }
     }
     if (!hasExternal)

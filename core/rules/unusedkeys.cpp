@@ -28,7 +28,7 @@ bool warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &ma
     const yaml::Entry *entry = mapping.entry(key);
     if (!entry || entry->value.isNull())
         return false;
-    findings.add(item, entry->key, u"'%1': `%2` has no effect: %3"_s.arg(item.name, key, reason));
+    findings.add(item, entry->key, RuleText::tr("'%1': `%2` has no effect: %3").arg(item.name, key, reason));
     return true;
 }
 
@@ -57,11 +57,12 @@ public:
         others.removeDuplicates();
         findings.add(
             *item, key,
-            u"'%1': `%2` has no effect: it is used for baking, which requires `bake_images: true`"_s.arg(
-                item->name, key.text()) +
-                (others.isEmpty()
-                     ? QString()
-                     : u". The same holds for the other baking keys: %1"_s.arg(others.join(u", "_s))));
+            RuleText::tr(
+                "'%1': `%2` has no effect: it is used for baking, which requires `bake_images: true`")
+                    .arg(item->name, key.text()) +
+                (others.isEmpty() ? QString()
+                                  : RuleText::tr(". The same holds for the other baking keys: %1")
+                                        .arg(others.join(u", "_s))));
     }
 
 private:
@@ -84,7 +85,7 @@ void checkMapping(Findings &findings, BakingKeys &baking, const model::Item &ite
         const QString key = entry.key.text();
         const schema::Field *field = kind.field(key);
         if (!field && isAcceptedSilently(kind, key))
-            warnIfSet(findings, item, mapping, key, u"CSIS Studio does not know this key");
+            warnIfSet(findings, item, mapping, key, RuleText::tr("CSIS Studio does not know this key"));
         if (!field || field->name == "post_bake"_L1) // `verify` runs those tests
             continue;
         if (field->effect == schema::Effect::Build && !baking.areRead()) {
@@ -100,38 +101,42 @@ void checkMapping(Findings &findings, BakingKeys &baking, const model::Item &ite
 void checkStorageKeys(const Subject &subject, Findings &findings, const model::Storage &storage,
                       const QString &type)
 {
+    // Every storage gets here at each validation, so the texts are looked up once.
+    static const QString onlyEbs = RuleText::tr("it applies to EBS only");
+    static const QString onlyEfs = RuleText::tr("it applies to EFS only");
+    static const QString onlyS3 = RuleText::tr("it applies to S3 only");
     const auto warn = [&](QStringView key, QStringView reason) {
         warnIfSet(findings, storage, storage.node, key, reason);
     };
     if (type != "ebs"_L1) {
         for (const QStringView key : {u"availability_zone", u"size", u"volume_type", u"iops", u"throughput",
                                       u"snapshot_id", u"replaces_volume"})
-            warn(key, u"it applies to EBS only");
-        warnIfSet(findings, storage, storage.node.find(u"backup"), u"every_hours", u"it applies to EBS only");
-        warn(u"final_snapshot", u"it applies to EBS only; use `protect` or `on_remove: retain`");
+            warn(key, onlyEbs);
+        warnIfSet(findings, storage, storage.node.find(u"backup"), u"every_hours", onlyEbs);
+        warn(u"final_snapshot", RuleText::tr("it applies to EBS only; use `protect` or `on_remove: retain`"));
     }
     if (type == "s3"_L1) {
-        warn(u"share_mode", u"a bucket has no file modes");
-        warn(u"encrypted", u"S3 encrypts every bucket");
+        warn(u"share_mode", RuleText::tr("a bucket has no file modes"));
+        warn(u"encrypted", RuleText::tr("S3 encrypts every bucket"));
     } else {
-        warn(u"bucket_name", u"it applies to S3 only");
+        warn(u"bucket_name", onlyS3);
     }
     if (type == "efs"_L1)
         warnIfSet(findings, storage, storage.node.find(u"backup"), u"keep_days",
-                  u"EFS keeps automatic backups for 35 days");
+                  RuleText::tr("EFS keeps automatic backups for 35 days"));
     if (type != "efs"_L1) {
-        warn(u"mount_targets", u"it applies to EFS only");
-        warn(u"throughput_mode", u"it applies to EFS only");
-        warn(u"mount_policy", u"it applies to EFS only");
-        warnIfSet(findings, storage, storage.config, u"file_system_id", u"it applies to EFS only");
+        warn(u"mount_targets", onlyEfs);
+        warn(u"throughput_mode", onlyEfs);
+        warn(u"mount_policy", onlyEfs);
+        warnIfSet(findings, storage, storage.config, u"file_system_id", onlyEfs);
     } else if (!aws::adoptedFileSystem(storage, subject.meta).isEmpty()) {
-        warn(u"lifecycle", u"an adopted file system keeps its own lifecycle policy");
-        warn(u"throughput_mode", u"an adopted file system keeps its own");
-        warn(u"backup", u"an adopted file system keeps its own backup policy");
+        warn(u"lifecycle", RuleText::tr("an adopted file system keeps its own lifecycle policy"));
+        warn(u"throughput_mode", RuleText::tr("an adopted file system keeps its own"));
+        warn(u"backup", RuleText::tr("an adopted file system keeps its own backup policy"));
     } else if (!storage.fileSystemId.isEmpty()) {
-        warnIfSet(
-            findings, storage, storage.config, u"file_system_id",
-            u"this storage already has its own file system; adopt the other one under a new storage name");
+        warnIfSet(findings, storage, storage.config, u"file_system_id",
+                  RuleText::tr("this storage already has its own file system; adopt the other one under a "
+                               "new storage name"));
     }
 }
 
@@ -139,17 +144,17 @@ void checkModBuilderKeys(Findings &findings, const model::Builder &builder)
 {
     if (builder.type == "ansible"_L1) {
         for (const QStringView key : {u"environment_vars", u"execute_command", u"expect_disconnect"})
-            warnIfSet(findings, builder, builder.node, key, u"it applies to bash-remote only");
+            warnIfSet(findings, builder, builder.node, key, RuleText::tr("it applies to bash-remote only"));
     } else {
         for (const QStringView key : {u"extra_arguments", u"ansible_connection"})
-            warnIfSet(findings, builder, builder.node, key, u"it applies to ansible only");
+            warnIfSet(findings, builder, builder.node, key, RuleText::tr("it applies to ansible only"));
     }
 }
 
 /// The keys of base images that a bake reads only together with another key.
 void checkBaseImageKeys(const config::Configuration &configuration, Findings &findings)
 {
-    constexpr QStringView needsQuery = u"it applies to a `query` with `filters` only";
+    const QString needsQuery = RuleText::tr("it applies to a `query` with `filters` only");
     QSet<const model::Item *> baked;
     QSet<const model::Item *> queried;
     const QList<packer::Series> all = packer::allSeries(configuration);
@@ -163,10 +168,11 @@ void checkBaseImageKeys(const config::Configuration &configuration, Findings &fi
             queried << &os << series.runtime;
         if (!baked.contains(&os)) {
             warnIfSet(findings, os, os.node.find(u"tests"), u"post_bake",
-                      u"`verify` runs those of the instance's image only");
+                      RuleText::tr("`verify` runs those of the instance's image only"));
             for (const QStringView key : {u"packages", u"exclude"}) {
                 if (series.updatePolicy() == "none"_L1)
-                    warnIfSet(findings, os, os.node.find(u"update"), key, u"the update policy is none");
+                    warnIfSet(findings, os, os.node.find(u"update"), key,
+                              RuleText::tr("the update policy is none"));
             }
         }
         baked << &os << series.runtime;
@@ -183,7 +189,7 @@ void checkApplyFlags(const config::Configuration &configuration, Findings &findi
     const auto warn = [&](const model::ApplyFlag &flag, const QString &key, const QString &reason) {
         if (!flag.allows({}, {}))
             return;
-        findings.add(terraform::settingsRef(), key, u"`%1` has no effect: %2"_s.arg(key, reason));
+        findings.add(terraform::settingsRef(), key, RuleText::tr("`%1` has no effect: %2").arg(key, reason));
         if (key == "apply_identity"_L1)
             findings.rewordForSingleFile(RuleText::tr("This key is not needed in csis.yaml. Remove it."));
     };
@@ -191,9 +197,9 @@ void checkApplyFlags(const config::Configuration &configuration, Findings &findi
             configuration.builders.value(config::BuilderClass::Group),
             [](const config::BuilderPtr &builder) { return identity::hasIdentityRoot(*builder); }))
         warn(config.applyIdentity, u"apply_identity"_s,
-             u"no group builder has `server_registry.identity_root`"_s);
+             RuleText::tr("no group builder has `server_registry.identity_root`"));
     if (!config.bakeImages)
-        warn(config.applyRelease, u"apply_release"_s, u"releasing requires `bake_images: true`"_s);
+        warn(config.applyRelease, u"apply_release"_s, RuleText::tr("releasing requires `bake_images: true`"));
 }
 
 void checkBuilderKeys(Findings &findings, BakingKeys &baking, config::BuilderClass builderClass,
@@ -210,16 +216,17 @@ void checkBuilderKeys(Findings &findings, BakingKeys &baking, config::BuilderCla
     if (builderClass == Image)
         baking.add(builder, builder.node.entry(u"executable"));
     if (builderClass != Storage && builderClass != Instance && builderClass != Image)
-        warn(u"executable", u"only storage, instance and image builders run a program");
+        warn(u"executable", RuleText::tr("only storage, instance and image builders run a program"));
     if (builderClass == Runtime && baking.areRead())
-        warn(u"default_image_builder", u"an image uses its `image_builder`, or else the default one");
+        warn(u"default_image_builder",
+             RuleText::tr("an image uses its `image_builder`, or else the default one"));
     if (builderClass == Mod && baking.areRead())
         checkModBuilderKeys(findings, builder);
     if (builderClass == User)
-        warn(u"email_as_username", u"a POSIX account is named by the user's `name`");
+        warn(u"email_as_username", RuleText::tr("a POSIX account is named by the user's `name`"));
     if (const auto *runtime = dynamic_cast<const model::AwsRuntime *>(&builder);
         runtime && runtime->sessionMechanism.isEmpty())
-        warn(u"session_instance_profile", u"it requires `session_mechanism: ssm`");
+        warn(u"session_instance_profile", RuleText::tr("it requires `session_mechanism: ssm`"));
 }
 
 // A root module has one provider, so the builder decides where its resources are.
@@ -233,10 +240,10 @@ void checkOwnRuntime(const config::Configuration &configuration, Findings &findi
     const model::Builder *builder = configuration.builder(builderClass, entry.type);
     if (builder && !builder->runtime.isEmpty() && builder->runtime != entry.runtime &&
         configuration.builder(config::BuilderClass::Runtime, entry.runtime))
-        findings.add(
-            entry, written,
-            u"'%1' is created on runtime '%2', which is that of its builder '%3'. To use '%4', set `type` to a builder with that runtime."_s
-                .arg(entry.name, builder->runtime, builder->name, entry.runtime));
+        findings.add(entry, written,
+                     RuleText::tr("'%1' is created on runtime '%2', which is that of its builder '%3'. To "
+                                  "use '%4', set `type` to a builder with that runtime.")
+                         .arg(entry.name, builder->runtime, builder->name, entry.runtime));
 }
 
 void checkUnusedKeys(const Subject &subject, Findings &findings)
@@ -254,18 +261,21 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
         checkMapping(findings, baking, image, model::imageKind(), image.node);
         for (const model::ImageRuntime &entry : bakes ? image.runtimes : QList<model::ImageRuntime>()) {
             for (const QStringView key : {u"owners", u"query"})
-                warnIfSet(findings, image, entry.node, key, u"an image is baked from its `source_image`");
+                warnIfSet(findings, image, entry.node, key,
+                          RuleText::tr("an image is baked from its `source_image`"));
         }
         for (const yaml::Node &modification :
              bakes ? image.node.find(u"modifications").items() : QList<yaml::Node>())
-            warnIfSet(findings, image, modification, u"tags", u"a modification is not an AWS resource");
+            warnIfSet(findings, image, modification, u"tags",
+                      RuleText::tr("a modification is not an AWS resource"));
         const auto hasStockImage = [&](const QString &runtime) {
             return aws::stockImageOf(configuration, image, runtime).has_value();
         };
         if (!bakes && !image.node.find(u"primary_disk_size").isMissing() &&
             std::ranges::none_of(lifecycle::bakedRuntimes(configuration, image), hasStockImage))
-            warnIfSet(findings, image, image.node, u"primary_disk_size",
-                      u"it applies to stock images only; set `root_volume_size` on the instances");
+            warnIfSet(
+                findings, image, image.node, u"primary_disk_size",
+                RuleText::tr("it applies to stock images only; set `root_volume_size` on the instances"));
     }
     baking.report(findings);
     for (const model::Storage &storage : configuration.storages) {
@@ -273,24 +283,27 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
         if (const model::StorageTraits *traits = subject.facts->of(storage).traits)
             checkStorageKeys(subject, findings, storage, traits->capability);
     }
+    const QString ownBuilder = RuleText::tr("the storage's own builder is used");
     for (const model::Instance &instance : configuration.instances) {
         checkOwnRuntime(configuration, findings, instance, config::BuilderClass::Instance);
         for (const model::StorageMapping &mapping : instance.storages) {
-            if (warnIfSet(findings, instance, mapping.node, u"type", u"the storage's own builder is used"))
+            if (warnIfSet(findings, instance, mapping.node, u"type", ownBuilder))
                 findings.rewordForSingleFile(RuleText::tr("This key is not needed in csis.yaml. Remove it."));
         }
         if (instance.ephemeral)
             warnIfSet(findings, instance, instance.node, u"schedule",
-                      u"an ephemeral instance is destroyed in the same run");
+                      RuleText::tr("an ephemeral instance is destroyed in the same run"));
         if (instance.ephemeral || (instance.onFailure.isEmpty() && instance.teardownAfter.isEmpty()))
             continue;
         for (const QStringView key : {u"on_failure", u"teardown_after"})
-            warnIfSet(findings, instance, instance.node, key, u"it applies to ephemeral instances only");
+            warnIfSet(findings, instance, instance.node, key,
+                      RuleText::tr("it applies to ephemeral instances only"));
     }
     for (const model::Group &group : configuration.groups)
-        warnIfSet(findings, group, group.node, u"tags", u"a group is not an AWS resource");
+        warnIfSet(findings, group, group.node, u"tags", RuleText::tr("a group is not an AWS resource"));
+    const QString noResource = RuleText::tr("a user is not an AWS resource");
     for (const model::User &user : configuration.users)
-        warnIfSet(findings, user, user.node, u"tags", u"a user is not an AWS resource");
+        warnIfSet(findings, user, user.node, u"tags", noResource);
 }
 
 } // namespace

@@ -26,7 +26,8 @@ void checkRootVolumeSizes(const Subject &subject, Findings &findings)
 {
     const auto check = [&](const model::Item &item, const QString &key, std::optional<int> size) {
         if (size && (*size < 1 || *size > largestRootVolume))
-            findings.add(item.ref(), key, u"'%1': `%2` must be from 1 to 65536 GiB"_s.arg(item.name, key));
+            findings.add(item.ref(), key,
+                         RuleText::tr("'%1': `%2` must be from 1 to 65536 GiB").arg(item.name, key));
     };
     for (const model::Instance &instance : subject.configuration.instances)
         check(instance, u"root_volume_size"_s, instance.rootVolumeSize);
@@ -61,20 +62,21 @@ const QMap<QString, VolumeLimits> &volumeLimits()
 void checkTypeAndSize(Findings &findings, const model::Item &item, const QString &typeKey,
                       const aws::VolumeSettings &volume)
 {
-    const QString subject =
-        u"%1 '%2'"_s.arg(item.kind == aws::storagesKind ? u"storage"_s : u"storage builder"_s, item.name);
+    static const QString ofStorage = RuleText::tr("storage '%1'");
+    static const QString ofBuilder = RuleText::tr("storage builder '%1'");
+    const QString subject = (item.kind == aws::storagesKind ? ofStorage : ofBuilder).arg(item.name);
     const auto limit = volumeLimits().constFind(volume.effectiveType());
     if (limit == volumeLimits().cend())
-        setPlainMessage(
-            findings.add(
-                item.ref(), typeKey,
-                u"%1: volume_type must be one of %2"_s.arg(subject, listText(volumeLimits().keys()))),
-            u"%1: volume_type must be one of %2"_s.arg(subject, volumeLimits().keys().join(u", "_s)));
+        setPlainMessage(findings.add(item.ref(), typeKey,
+                                     u"%1: volume_type must be one of %2"_s.arg(
+                                         subject, listText(volumeLimits().keys()))),
+                        RuleText::tr("%1: volume_type must be one of %2")
+                            .arg(subject, volumeLimits().keys().join(u", "_s)));
     else if (volume.size < limit->leastSize || volume.size > limit->mostSize)
         findings.add(item.ref(), item.node.entry(u"size") ? u"size"_s : typeKey,
-                     u"%1: %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(
-                         subject, limit.key(), QString::number(limit->leastSize),
-                         QString::number(limit->mostSize), QString::number(volume.size)));
+                     RuleText::tr("%1: %2 volumes must have %3 to %4 GiB, but `size` is %5")
+                         .arg(subject, limit.key(), QString::number(limit->leastSize),
+                              QString::number(limit->mostSize), QString::number(volume.size)));
 }
 
 void checkSpeed(Findings &findings, const model::Storage &storage, const aws::VolumeSettings &volume)
@@ -86,13 +88,13 @@ void checkSpeed(Findings &findings, const model::Storage &storage, const aws::Vo
     const auto check = [&](const QString &key, int value, int least, int most) {
         if (most == 0)
             findings.add(storage.ref(), key,
-                         u"storage '%1': %2 volumes have no `%3` setting; remove it or use gp3"_s.arg(
-                             storage.name, type, key));
+                         RuleText::tr("storage '%1': %2 volumes have no `%3` setting; remove it or use gp3")
+                             .arg(storage.name, type, key));
         else if (value < least || value > most)
             findings.add(storage.ref(), key,
-                         u"storage '%1': `%2` must be from %3 to %4 for a %5 volume of this %6"_s.arg(
-                             storage.name, key, QString::number(least), QString::number(most), type,
-                             key == "iops"_L1 ? u"size"_s : u"`iops`"_s));
+                         RuleText::tr("storage '%1': `%2` must be from %3 to %4 for a %5 volume of this %6")
+                             .arg(storage.name, key, QString::number(least), QString::number(most), type,
+                                  key == "iops"_L1 ? RuleText::tr("size") : u"`iops`"_s));
     };
     const qint64 bySize = limit.iopsPerGib > 0 ? qint64(volume.size) * limit.iopsPerGib : limit.mostIops;
     if (volume.iops)
@@ -127,22 +129,20 @@ void checkVolumes(const Subject &subject, Findings &findings)
             if (!storage->snapshotId.isEmpty() && !snapshotId.match(storage->snapshotId).hasMatch())
                 findings
                     .add(storage->ref(), u"snapshot_id"_s,
-                         u"storage '%1': '%2' is not a snapshot ID; `%3` shows them"_s.arg(
-                             storage->name, storage->snapshotId,
-                             subject.configuration.hints.mention(Remedies::listSnapshots())))
-                    .advice = {QCoreApplication::translate("csis::rules", "%1 is not the ID of a snapshot.")
-                                   .arg(storage->snapshotId),
+                         RuleText::tr("storage '%1': '%2' is not a snapshot ID; `%3` shows them")
+                             .arg(storage->name, storage->snapshotId,
+                                  subject.configuration.hints.mention(Remedies::listSnapshots())))
+                    .advice = {RuleText::tr("%1 is not the ID of a snapshot.").arg(storage->snapshotId),
                                {Remedies::listSnapshots()}};
             if (!storage->replacesVolume.isEmpty() &&
                 (storage->snapshotId.isEmpty() || !storage->replacesVolume.startsWith("vol-"_L1)))
                 findings
-                    .add(
-                        storage->ref(), u"replaces_volume"_s,
-                        u"storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; remove it, or let `%2` write both"_s
-                            .arg(storage->name, subject.configuration.hints.mention(Remedies::rollBack())))
-                    .advice = {QCoreApplication::translate(
-                                   "csis::rules", "`replaces_volume` needs a volume ID and `snapshot_id`. "
-                                                  "Remove it, or roll %1 back in State, which writes both.")
+                    .add(storage->ref(), u"replaces_volume"_s,
+                         RuleText::tr("storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; "
+                                      "remove it, or let `%2` write both")
+                             .arg(storage->name, subject.configuration.hints.mention(Remedies::rollBack())))
+                    .advice = {RuleText::tr("`replaces_volume` needs a volume ID and `snapshot_id`. "
+                                            "Remove it, or roll %1 back in State, which writes both.")
                                    .arg(storage->name),
                                {Remedies::rollBack()}};
             if (secrets::isMarker(volume.type))
@@ -150,13 +150,12 @@ void checkVolumes(const Subject &subject, Findings &findings)
             if (isTooNewForModules(subject, volume.type))
                 findings
                     .add(storage->ref(), u"volume_type"_s,
-                         u"storage '%1': the project's modules do not support %2; run `%3`"_s.arg(
-                             storage->name, volume.type,
-                             subject.configuration.hints.mention(Remedies::upgradeModules())))
-                    .advice = {QCoreApplication::translate(
-                                   "csis::rules", "The project's modules do not support %1. Upgrade them.")
-                                   .arg(volume.type),
-                               {Remedies::upgradeModules()}};
+                         RuleText::tr("storage '%1': the project's modules do not support %2; run `%3`")
+                             .arg(storage->name, volume.type,
+                                  subject.configuration.hints.mention(Remedies::upgradeModules())))
+                    .advice = {
+                    RuleText::tr("The project's modules do not support %1. Upgrade them.").arg(volume.type),
+                    {Remedies::upgradeModules()}};
             if (storage->size || !storage->volumeType.isEmpty())
                 checkTypeAndSize(findings, *storage, u"volume_type"_s, volume);
             if ((volume.iops || volume.throughput) && volumeLimits().contains(volume.effectiveType()))
@@ -173,8 +172,8 @@ void checkShrinking(const Subject &subject, Findings &findings)
         if (size > 0 && size < applied.toInt())
             findings.add(
                 where, key,
-                u"'%1': its volume has %2 GiB and cannot shrink to %3; set `%4` to at least %2"_s.arg(
-                    item.name, applied, QString::number(size), key));
+                RuleText::tr("'%1': its volume has %2 GiB and cannot shrink to %3; set `%4` to at least %2")
+                    .arg(item.name, applied, QString::number(size), key));
     };
     for (const auto &[name, record] : subject.meta.storageState.asKeyValueRange()) {
         const model::Storage *storage =
@@ -206,7 +205,8 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
         if (size > 0 && size < *image->primaryDiskSize)
             findings.add(
                 image->ref(), u"primary_disk_size"_s,
-                u"`primary_disk_size` applies at launch, so instance '%1' keeps its root volume of %2 GiB; set `root_volume_size` on the instance to grow it"_s
+                RuleText::tr("`primary_disk_size` applies at launch, so instance '%1' keeps its root volume "
+                             "of %2 GiB; set `root_volume_size` on the instance to grow it")
                     .arg(name, QString::number(size)));
     }
     for (const auto &[name, record] : subject.meta.storageState.asKeyValueRange()) {
@@ -215,14 +215,13 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
         if (storage && !storage->snapshotId.isEmpty() && !aws::isRestoredInPlace(*storage, subject.meta) &&
             storage->snapshotId != record.facts.value(u"snapshot_id"_s))
             findings
-                .add(
-                    storage->ref(), u"snapshot_id"_s,
-                    u"storage '%1' exists already, so `snapshot_id` has no effect; `%2` restores it as another storage, and --in-place as this one"_s
-                        .arg(name, subject.configuration.hints.mention(
-                                       Remedies::restoreSnapshot(storage->snapshotId))))
-                .advice = {QCoreApplication::translate(
-                               "csis::rules", "Storage %1 exists already, so `snapshot_id` has no effect. "
-                                              "Restore the snapshot as a new storage, or roll this one back.")
+                .add(storage->ref(), u"snapshot_id"_s,
+                     RuleText::tr("storage '%1' exists already, so `snapshot_id` has no effect; `%2` "
+                                  "restores it as another storage, and --in-place as this one")
+                         .arg(name, subject.configuration.hints.mention(
+                                        Remedies::restoreSnapshot(storage->snapshotId))))
+                .advice = {RuleText::tr("Storage %1 exists already, so `snapshot_id` has no effect. "
+                                        "Restore the snapshot as a new storage, or roll this one back.")
                                .arg(name),
                            {Remedies::restoreSnapshot(storage->snapshotId), Remedies::rollBack()}};
     }

@@ -37,9 +37,9 @@ quint32 prefixSum(QByteArrayView prefix)
     return sum;
 }
 
-std::unexpected<Error> bad(const char *why)
+std::unexpected<Error> bad(const QString &why)
 {
-    return failure(u"age.key"_s, Say::tr("invalid Bech32 %1").arg(QLatin1StringView(why)));
+    return failure(u"age.key"_s, Say::tr("invalid Bech32 %1").arg(why));
 }
 
 } // namespace
@@ -50,17 +50,17 @@ Result<Bech32> decodeBech32(QByteArrayView word)
     bool lower = false;
     for (const char c : word) {
         if (c < 33 || c > 126)
-            return bad("character");
+            return bad(Say::tr("character"));
         upper = upper || (c >= 'A' && c <= 'Z');
         lower = lower || (c >= 'a' && c <= 'z');
     }
     if (upper && lower)
-        return bad("case: upper and lower are mixed");
+        return bad(Say::tr("case: upper and lower are mixed"));
     const qsizetype separator = word.lastIndexOf('1');
     if (separator < 1)
-        return bad("text: there is no separator");
+        return bad(Say::tr("text: there is no separator"));
     if (word.size() - separator - 1 < checksumSize)
-        return bad("payload length");
+        return bad(Say::tr("payload length"));
     Bech32 result;
     result.prefix = word.first(separator).toByteArray().toLower();
     quint32 sum = prefixSum(result.prefix);
@@ -71,7 +71,7 @@ Result<Bech32> decodeBech32(QByteArrayView word)
         const char c = word[i] >= 'A' && word[i] <= 'Z' ? char(word[i] + 32) : word[i];
         const qsizetype value = letters.indexOf(c);
         if (value < 0)
-            return bad("character");
+            return bad(Say::tr("character"));
         sum = folded(sum, unsigned(value));
         if (i >= end)
             continue;
@@ -84,9 +84,9 @@ Result<Bech32> decodeBech32(QByteArrayView word)
         }
     }
     if (sum != 1)
-        return bad("checksum");
+        return bad(Say::tr("checksum"));
     if (held >= 5 || bits != 0)
-        return bad("payload length");
+        return bad(Say::tr("payload length"));
     return result;
 }
 

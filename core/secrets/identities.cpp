@@ -25,7 +25,7 @@ Result<age::Identity> fromFile(const Files &files, const QString &path)
                 return age::Identity::parse(line);
             at = end < 0 ? bytes->size() : end + 1;
         }
-        return failure(u"secrets.identity"_s, u"%1: no AGE-SECRET-KEY-1 line"_s.arg(path));
+        return failure(u"secrets.identity"_s, Say::tr("%1: no AGE-SECRET-KEY-1 line").arg(path));
     }();
     wipe(*bytes);
     if (!identity && identity.error().id != "secrets.identity"_L1)
@@ -40,8 +40,8 @@ Result<std::vector<age::Identity>> readIdentities(const Environment &environment
     QString value = environment.value(u"CSIS_CONFIG_IDENTITY"_s).value_or(QString()).trimmed();
     if (value.isEmpty()) {
         return failure(u"secrets.no-identity"_s,
-                       u"an encrypted value is present but CSIS_CONFIG_IDENTITY is not set -- export the age identity (the "
-                       "AGE-SECRET-KEY-1 string, an identity file, or a directory of *.age-identity files)"_s);
+                       Say::tr("an encrypted value is present but CSIS_CONFIG_IDENTITY is not set -- export the age identity (the "
+                       "AGE-SECRET-KEY-1 string, an identity file, or a directory of *.age-identity files)"));
     }
     std::vector<age::Identity> identities;
     if (value.toLatin1().startsWith(keyStart)) {
@@ -65,12 +65,12 @@ Result<std::vector<age::Identity>> readIdentities(const Environment &environment
                 paths.append(name);
         }
         if (paths.isEmpty())
-            return failure(u"secrets.identity"_s, u"CSIS_CONFIG_IDENTITY=%1: no *.age-identity files in that directory"_s.arg(value));
+            return failure(u"secrets.identity"_s, Say::tr("CSIS_CONFIG_IDENTITY=%1: no *.age-identity files in that directory").arg(value));
     } else if (files.isFile(path)) {
         paths.append(path);
     } else {
         return failure(u"secrets.identity"_s,
-                       u"CSIS_CONFIG_IDENTITY='%1': not an AGE-SECRET-KEY-1 string, an identity file or a directory"_s.arg(value));
+                       Say::tr("CSIS_CONFIG_IDENTITY='%1': not an AGE-SECRET-KEY-1 string, an identity file or a directory").arg(value));
     }
     for (const QString &one : std::as_const(paths)) {
         auto identity = fromFile(files, one);
@@ -84,7 +84,7 @@ Result<std::vector<age::Identity>> readIdentities(const Environment &environment
 Result<std::vector<age::Recipient>> readRecipients(const QStringList &texts)
 {
     if (texts.isEmpty())
-        return failure(u"secrets.no-recipients"_s, u"no recipients: declare encryption.recipients in cfg/_config.yml"_s);
+        return failure(u"secrets.no-recipients"_s, Say::tr("no recipients: declare encryption.recipients in cfg/_config.yml"));
     std::vector<age::Recipient> recipients;
     for (const QString &text : texts) {
         auto recipient = age::Recipient::parse(text.trimmed().toUtf8());

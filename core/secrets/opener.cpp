@@ -18,7 +18,7 @@ constexpr qsizetype shortestWord = 3;
 
 std::unexpected<Error> noMarker()
 {
-    return failure(u"secrets.marker"_s, u"not an ENC[age:...] marker"_s);
+    return failure(u"secrets.marker"_s, Say::tr("not an ENC[age:...] marker"));
 }
 
 } // namespace
@@ -53,7 +53,7 @@ Result<QString> Opener::open(QStringView marker)
     const auto plain = age::decrypt(file.decoded, **m_identities);
     if (!plain && plain.error().id == "age.no-match"_L1) {
         return failure(u"secrets.no-match"_s,
-                       u"no identity in CSIS_CONFIG_IDENTITY can decrypt this value (%1 tried; it was encrypted to other recipients)"_s.arg(
+                       Say::tr("no identity in CSIS_CONFIG_IDENTITY can decrypt this value (%1 tried; it was encrypted to other recipients)").arg(
                            (*m_identities)->size()));
     }
     if (!plain)

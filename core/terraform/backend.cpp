@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/model/statelessbackend.h"
 #include "core/terraform/backendstateless.h"
+#include "core/terraform/say.h"
 
 using namespace Qt::StringLiterals;
 
@@ -32,8 +33,8 @@ const BackendKind *backendKind(const model::Builder &backend)
 
 QString noKindText(const model::Builder &backend)
 {
-    return u"State backend '%1' (type '%2') was registered without a kind: the plugin that declares the type must supply its "
-           "renderings; bind the root to a backend of type s3, local, gcs or http"_s.arg(backend.name, backend.type);
+    return Say::tr("State backend '%1' (type '%2') was registered without a kind: the plugin that declares the type must supply its "
+           "renderings; bind the root to a backend of type s3, local, gcs or http").arg(backend.name, backend.type);
 }
 
 QString normalPrefix(const QString &prefix)
@@ -49,7 +50,7 @@ Result<QString> objectLocation(const QByteArray &type, const QString &container,
     for (const QString &segment : normal.split(u'/')) {
         if (segment == "."_L1 || segment == ".."_L1)
             return failure(u"state.key"_s,
-                           u"state key '%1' carries a '%2' segment"_s.arg(prefix.isEmpty() ? name : prefix + u'/' + name, segment));
+                           Say::tr("state key '%1' carries a '%2' segment").arg(prefix.isEmpty() ? name : prefix + u'/' + name, segment));
     }
     return u"%1://%2/%3"_s.arg(QString::fromLatin1(type), container, normal.isEmpty() ? name : normal + u'/' + name);
 }

@@ -3,6 +3,7 @@
 #include "core/terraform/backends.h"
 
 #include "core/base/names.h"
+#include "core/terraform/say.h"
 
 #include <algorithm>
 
@@ -43,7 +44,7 @@ void Backends::add(BackendRegistration registration)
             && sameSettings(*known, registration);
         if (!same)
             m_conflicts.append({u"state.registered-twice"_s,
-                                u"State backend '%1' registered twice with different configurations"_s.arg(registration.name),
+                                Say::tr("State backend '%1' registered twice with different configurations").arg(registration.name),
                                 {known->source, registration.source}});
         return;
     }
@@ -58,7 +59,7 @@ void Backends::add(BackendRegistration registration)
         }
         if (!defaults.isEmpty())
             m_conflicts.append({u"state.two-defaults"_s,
-                                u"Multiple default state backends registered: %1"_s.arg(
+                                Say::tr("Multiple default state backends registered: %1").arg(
                                     listOfNames(defaults + QStringList{registration.name})),
                                 sources + SourceList{registration.source}});
     }

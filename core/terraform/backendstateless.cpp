@@ -3,6 +3,7 @@
 #include "core/terraform/backendstateless.h"
 
 #include "core/model/statelessbackend.h"
+#include "core/terraform/say.h"
 
 #include <QRegularExpression>
 
@@ -29,10 +30,10 @@ public:
                                    .replace(separators, u"-"_s);
         if (estate.front().isLetter() && estate.size() <= maxEstateLength)
             return statelessScheme + estate;
-        return failure(
-            u"state.key"_s,
-            u"the estate name of builder '%1' must start with a letter and have at most %2 characters; set `estate_prefix` on state backend '%3', in plaintext"_s
-                .arg(state.workspace, QString::number(maxEstateLength), backend.name));
+        return failure(u"state.key"_s,
+                       Say::tr("the estate name of builder '%1' must start with a letter and have at most %2 "
+                               "characters; set `estate_prefix` on state backend '%3', in plaintext")
+                           .arg(state.workspace, QString::number(maxEstateLength), backend.name));
     }
 
     QStringList locationKeys() const override { return {u"estate_prefix"_s}; }

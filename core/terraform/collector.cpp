@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/terraform/collector.h"
 
+#include "core/terraform/say.h"
 #include "core/terraform/versions.h"
 
 #include <algorithm>
@@ -44,7 +45,7 @@ void compareProviders(const QList<Workspace> &workspaces, QList<Conflict> &confl
     for (auto it = providers.begin(); it != providers.end(); ++it) {
         if (it->folded.size() > 1)
             conflicts.append({u"provider.sources"_s,
-                              u"Provider '%1' requested with different sources: %2 (requested by %3)"_s.arg(
+                              Say::tr("Provider '%1' requested with different sources: %2 (requested by %3)").arg(
                                   it.key(), listOfNames(it->spellings), listOfNames(it->askers)),
                               it->sources});
         if (const auto merged = mergeRequests(it.key(), it->versions); !merged) {
@@ -86,7 +87,7 @@ void compareLocations(const QList<Workspace> &workspaces, QList<Conflict> &confl
             sources += workspace->why.isEmpty() ? workspace->binding().sources : workspace->why;
         }
         conflicts.append({u"state.collision"_s,
-                          u"state location collision: workspaces %1 would share the state object %2"_s.arg(names.join(u", "_s), it.key()), sources});
+                          Say::tr("state location collision: workspaces %1 would share the state object %2").arg(names.join(u", "_s), it.key()), sources});
     }
 }
 

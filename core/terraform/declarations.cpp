@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/base/plainmessage.h"
+#include "core/terraform/say.h"
 
 using namespace Qt::StringLiterals;
 
@@ -28,9 +29,9 @@ Diagnostic diagnosticOf(const Conflict &conflict, const config::Configuration &c
         involved.append(source.item.name);
     involved.removeDuplicates();
     if (conflict.id == "provider.sources"_L1 || conflict.id == "packer.sources"_L1)
-        setPlainMessage(diagnostic, u"A plugin has different sources in %1. Use the same `source` in all of them."_s.arg(plainList(involved)));
+        setPlainMessage(diagnostic, Say::tr("A plugin has different sources in %1. Use the same `source` in all of them.").arg(plainList(involved)));
     else if (conflict.id == "state.two-defaults"_L1)
-        setPlainMessage(diagnostic, u"More than one state backend is the default: %1. Keep `is_default` on one."_s.arg(plainList(involved)));
+        setPlainMessage(diagnostic, Say::tr("More than one state backend is the default: %1. Keep `is_default` on one.").arg(plainList(involved)));
     return diagnostic;
 }
 

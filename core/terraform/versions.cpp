@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/terraform/versions.h"
 
+#include "core/terraform/say.h"
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -219,8 +221,8 @@ Result<QList<VersionClause>> parseConstraint(QStringView constraint)
     for (const QStringView clause : constraint.split(u',')) {
         if (!parseClause(clause, clauses))
             return failure(u"version.syntax"_s,
-                           u"'%1' in the version constraint '%2' cannot be read; use an optional operator (>=, >, <=, <, ~>, = or !=) and a"
-                                  " version, such as `~> 5.1`"_s
+                           Say::tr("'%1' in the version constraint '%2' cannot be read; use an optional operator (>=, >, <=, <, ~>, = or !=) and a"
+                                  " version, such as `~> 5.1`")
                                .arg(clause.trimmed().toString().left(100), constraint.toString().left(200)));
     }
     return clauses;
@@ -261,16 +263,16 @@ Result<QString> mergeRequests(const QString &name, const QList<VersionRequest> &
     for (const VersionRequest &request : requests) {
         const auto parsed = parseConstraint(request.constraint);
         if (!parsed)
-            return failure(parsed.error().id, u"'%1' as required by %2: %3"_s.arg(name, request.requestedBy, parsed.error().message));
+            return failure(parsed.error().id, Say::tr("'%1' as required by %2: %3").arg(name, request.requestedBy, parsed.error().message));
         constraints.append(request.constraint);
         clauses += *parsed;
-        const QString words = u"'%1' requested by %2"_s.arg(request.constraint.trimmed(), request.requestedBy);
+        const QString words = Say::tr("'%1' requested by %2").arg(request.constraint.trimmed(), request.requestedBy);
         if (!parsed->isEmpty() && !asked.contains(words))
             asked.append(words);
     }
     if (!smallestVersion(clauses))
         return failure(u"version.conflict"_s,
-                       u"Irreconcilable version constraints for '%1': %2"_s.arg(name, asked.join(u"; "_s)));
+                       Say::tr("Irreconcilable version constraints for '%1': %2").arg(name, asked.join(u"; "_s)));
     return mergedConstraint(constraints);
 }
 

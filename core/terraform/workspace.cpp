@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/secrets/markers.h"
+#include "core/terraform/say.h"
 #include "core/terraform/versions.h"
 
 #include <algorithm>
@@ -73,7 +74,7 @@ void Workspace::configureProvider(ProviderBlock provider)
     }
     if (!sameSettings(known->settings, provider.settings))
         conflict(u"provider.configured-twice"_s,
-                 u"Provider '%1' (alias=%2) configured twice with different arguments in workspace '%3'"_s.arg(
+                 Say::tr("Provider '%1' (alias=%2) configured twice with different arguments in workspace '%3'").arg(
                      provider.name, provider.alias, m_name),
                  known->sources + provider.sources);
 }
@@ -89,7 +90,7 @@ void Workspace::declareVariable(Variable variable)
     Variable &first = m_variables[*known];
     if (!sameVariable(first, variable))
         conflict(u"variable.redefined"_s,
-                 u"Variable '%1' redefined with different attributes in workspace '%2'"_s.arg(variable.name, m_name),
+                 Say::tr("Variable '%1' redefined with different attributes in workspace '%2'").arg(variable.name, m_name),
                  first.sources + variable.sources);
     else
         addOnce(first.sources, variable.sources);
@@ -99,8 +100,8 @@ void Workspace::bind(Binding binding)
 {
     if (m_binding.backend && binding.backend && m_binding.backend->name != binding.backend->name) {
         conflict(u"state.rebound"_s,
-                 u"Workspace '%1' is bound to state backend '%2' and cannot be rebound to '%3': a workspace keeps its state "
-                 "in exactly one location"_s.arg(m_name, m_binding.backend->name, binding.backend->name),
+                 Say::tr("Workspace '%1' is bound to state backend '%2' and cannot be rebound to '%3': a workspace keeps its state "
+                 "in exactly one location").arg(m_name, m_binding.backend->name, binding.backend->name),
                  m_binding.sources + binding.sources);
         return;
     }
@@ -116,7 +117,7 @@ void Workspace::readState(RemoteState state)
         return;
     if (!state.binding) {
         conflict(u"state.producer-unbound"_s,
-                 u"Workspace '%1' references remote state of '%2' but no backend is registered for it"_s.arg(
+                 Say::tr("Workspace '%1' references remote state of '%2' but no backend is registered for it").arg(
                      m_name, state.workspace),
                  state.sources);
         return;
@@ -130,7 +131,7 @@ void Workspace::readState(RemoteState state)
     }
     if (known != m_remoteStates.end()) {
         conflict(u"state.read-twice"_s,
-                 u"Workspace '%1' reads the states of '%2' and '%3' under one label '%4'; give one of them another name"_s.arg(
+                 Say::tr("Workspace '%1' reads the states of '%2' and '%3' under one label '%4'; give one of them another name").arg(
                      m_name, known->workspace, state.workspace, state.label),
                  known->sources + state.sources);
         return;
@@ -149,11 +150,11 @@ hcl::Value Workspace::sensitiveRef(const QString &key, const QString &value, con
     const auto known = m_sensitive.constFind(key);
     if (known != m_sensitive.constEnd() && known->ciphertext != value) {
         conflict(u"sensitive.registered-twice"_s,
-                 u"Sensitive value '%1' registered twice with different ciphertexts in workspace '%2'"_s.arg(key, m_name),
+                 Say::tr("Sensitive value '%1' registered twice with different ciphertexts in workspace '%2'").arg(key, m_name),
                  known->sources + sources);
     } else if (!hcl::isIdentifier(key)) {
         conflict(u"sensitive.key"_s,
-                 u"Sensitive value '%1' of workspace '%2': the key must be a name of letters, digits, '_' and '-'"_s.arg(key, m_name),
+                 Say::tr("Sensitive value '%1' of workspace '%2': the key must be a name of letters, digits, '_' and '-'").arg(key, m_name),
                  sources);
     } else if (known == m_sensitive.constEnd()) {
         m_sensitive.insert(key, {value, sources});
