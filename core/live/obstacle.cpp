@@ -11,18 +11,26 @@ namespace csis::live {
 
 QString Obstacle::message(const CommandHints &hints) const
 {
+    const auto withFix = [&](const QString &cause, const QString &inConsole, const QString &command) {
+        return cause + u' ' + (hints.isForStudio ? inConsole : tr("Run `%1`.").arg(command));
+    };
     switch (kind) {
     case Kind::DnsResolution:
     case Kind::DnsHostnames:
-        return tr("%1 has %2 switched off, which EFS mounts and SSM endpoints need. Run `aws ec2 "
-                  "modify-vpc-attribute --vpc-id %1 %3`.")
-            .arg(resource, kind == Kind::DnsHostnames ? tr("DNS hostnames") : tr("DNS resolution"),
-                 kind == Kind::DnsHostnames ? u"--enable-dns-hostnames"_s : u"--enable-dns-support"_s);
+        return withFix(
+            tr("%1 has %2 switched off, which EFS mounts and SSM endpoints need.")
+                .arg(resource, kind == Kind::DnsHostnames ? tr("DNS hostnames") : tr("DNS resolution")),
+            tr("Switch it on in the VPC's settings in the AWS console."),
+            u"aws ec2 modify-vpc-attribute --vpc-id %1 %2"_s.arg(resource, kind == Kind::DnsHostnames
+                                                                               ? u"--enable-dns-hostnames"_s
+                                                                               : u"--enable-dns-support"_s));
     case Kind::PrivateDns:
-        return tr("The %2 endpoint %1 has no private DNS, so instances cannot reach it unless your own DNS "
-                  "points to it. Run `aws ec2 modify-vpc-endpoint --vpc-endpoint-id %1 "
-                  "--private-dns-enabled`.")
-            .arg(resource, detail);
+        return withFix(
+            tr("The %2 endpoint %1 has no private DNS, so instances cannot reach it unless your own DNS "
+               "points to it.")
+                .arg(resource, detail),
+            tr("Switch on its private DNS name in the AWS console."),
+            u"aws ec2 modify-vpc-endpoint --vpc-endpoint-id %1 --private-dns-enabled"_s.arg(resource));
     case Kind::ReadsAllParameters:
         break;
     }

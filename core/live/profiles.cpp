@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/live/profiles.h"
 
+#include "core/base/remedies.h"
 #include "core/live/say.h"
 
 #include <QCryptographicHash>
@@ -46,8 +47,9 @@ QMap<QString, AwsSettings::Section> sectionsOf(QByteArrayView bytes)
 
 std::unexpected<Error> unsupported(const QString &profile, const QString &what)
 {
-    return failure(u"aws.sign-in"_s, tr("profile '%1' %2, which requires the AWS CLI 2.9 or later on PATH (aws configure export-credentials)")
-                                         .arg(profile, what));
+    return failureWith(u"aws.sign-in"_s,
+                       tr("profile '%1' %2, which requires the AWS CLI 2.9 or later on PATH (aws configure export-credentials)").arg(profile, what),
+                       {tr("The profile %1 signs in through the AWS CLI. Install its version 2.9 or later.").arg(profile), {Remedies::signIn(profile)}});
 }
 
 SignIn ssoOf(const AwsSettings &settings, const QString &profile)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Networks, subnets, groups and zones, by what the account answered. Nothing is judged unless it was asked; what could not be
 // answered is said to be not judged, never to be absent.
+#include "core/base/plainmessage.h"
+#include "core/base/remedies.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -78,10 +80,14 @@ QString networkOf(const model::AwsNetworking &networking, const AccountFacts &fa
 void judgeIdentity(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
-        if (!runtime.accountId.isEmpty() && facts.identity && facts.identity->account != runtime.accountId)
-            findings.add(runtime.ref(), u"account_id"_s,
+        if (runtime.accountId.isEmpty() || !facts.identity || facts.identity->account == runtime.accountId)
+            return;
+        Diagnostic &found = findings.add(runtime.ref(), u"account_id"_s,
                          u"runtime '%1' declares account %2, but its credentials are those of account %3: correct `account_id:`, or sign in to the "
                          "account that is meant"_s.arg(runtime.name, runtime.accountId, facts.identity->account));
+        setPlainMessage(found, RuleText::tr("`account_id` is %1, but you are signed in to account %2. Correct it, or sign in to the right account.")
+                                   .arg(runtime.accountId, facts.identity->account));
+        found.advice.remedies = {Remedies::signIn(runtime.credentials.profileName)};
     });
 }
 
@@ -89,8 +95,9 @@ void judgeVpc(const Subject &subject, Findings &findings)
 {
     eachNetwork(subject, [&](const model::AwsRuntime &runtime, const model::AwsNetworking &networking, const AccountFacts &facts) {
         if (!isReservedWord(networking.network) && live::presenceOf(facts.vpcs, networking.network) == Presence::Absent)
-            findings.add(runtime.ref(), u"networking.network"_s,
-                         u"VPC ID %1 %2 not found in AWS account."_s.arg(networking.network, builderText(runtime)));
+            setPlainMessage(findings.add(runtime.ref(), u"networking.network"_s,
+                                         u"VPC ID %1 %2 not found in AWS account."_s.arg(networking.network, builderText(runtime))),
+                            RuleText::tr("The account has no VPC %1 in this region.").arg(networking.network));
     });
 }
 
@@ -98,9 +105,10 @@ void judgeDefaultVpc(const Subject &subject, Findings &findings)
 {
     eachNetwork(subject, [&](const model::AwsRuntime &runtime, const model::AwsNetworking &networking, const AccountFacts &facts) {
         if (isReservedWord(networking.network) && facts.vpcs && networkOf(networking, facts).isEmpty())
-            findings.add(runtime.ref(), u"networking.network"_s,
-                         u"The AWS account has no default VPC in %1, which the networking configuration for AWS cloud builder %2 asks for: name a "
-                         "VPC as `network:`"_s.arg(runtime.region, runtime.name));
+            setPlainMessage(findings.add(runtime.ref(), u"networking.network"_s,
+                                         u"The AWS account has no default VPC in %1, which the networking configuration for AWS cloud builder %2 asks for: name a "
+                                         "VPC as `network:`"_s.arg(runtime.region, runtime.name)),
+                            RuleText::tr("The account has no default VPC in %1. Name a VPC as `network`, with one of its subnets.").arg(runtime.region));
     });
 }
 
@@ -117,15 +125,16 @@ void judgeSubnets(const Subject &subject, Findings &findings)
                 const auto isInZone = [&](const live::Subnet &one) { return one.vpc == vpc && one.zone == subnet.availabilityZone; };
                 if (facts.subnets && std::ranges::none_of(*facts.subnets, isInZone))
                     findings.add(runtime.ref(), u"networking.subnets[%1].availability_zone"_s.arg(i),
-                                 u"The default VPC has no subnet in %1. Set `availability_zone` to another zone."_s.arg(subnet.availabilityZone));
+                                 RuleText::tr("The default VPC has no subnet in %1. Set `availability_zone` to another zone.").arg(subnet.availabilityZone));
                 continue;
             }
             const Presence there = live::presenceOf(facts.subnets, subnet.subnetId, &found);
             if (there == Presence::Absent || (found && found->vpc != vpc)) {
                 const QString name = subnet.name.isEmpty() ? subnet.subnetId : subnet.name;
-                findings.add(runtime.ref(), u"networking.subnets[%1].subnet_id"_s.arg(i),
-                             u"Subnet %1 (%2) in networking configuration for AWS cloud builder %3 is not in VPC %4."_s.arg(subnet.subnetId, name,
-                                                                                                                          runtime.name, vpc));
+                setPlainMessage(findings.add(runtime.ref(), u"networking.subnets[%1].subnet_id"_s.arg(i),
+                                             u"Subnet %1 (%2) in networking configuration for AWS cloud builder %3 is not in VPC %4."_s.arg(subnet.subnetId, name,
+                                                                                                                                          runtime.name, vpc)),
+                                RuleText::tr("Subnet %1 is not in VPC %2.").arg(subnet.subnetId, vpc));
             }
         }
     });
@@ -137,8 +146,9 @@ void judgeGroups(const Subject &subject, Findings &findings)
         const auto judge = [&](const QStringList &ids, const QString &key) {
             for (qsizetype i = 0; i < ids.size(); ++i) {
                 if (live::presenceOf(facts.groups, ids[i]) == Presence::Absent)
-                    findings.add(runtime.ref(), u"networking.%1[%2]"_s.arg(key).arg(i),
-                                 u"Security group ID %1 %2 not found in AWS account."_s.arg(ids[i], builderText(runtime)));
+                    setPlainMessage(findings.add(runtime.ref(), u"networking.%1[%2]"_s.arg(key).arg(i),
+                                                 u"Security group ID %1 %2 not found in AWS account."_s.arg(ids[i], builderText(runtime))),
+                                    RuleText::tr("The account has no security group %1 in this region.").arg(ids[i]));
             }
         };
         judge(networking.additionalSecurityGroups, u"addl_security_groups"_s);
@@ -152,8 +162,9 @@ void judgeGroups(const Subject &subject, Findings &findings)
             const live::SecurityGroup *found = nullptr;
             live::presenceOf(facts.groups, id, &found);
             if (found && !found->vpc.isEmpty() && found->vpc != vpc)
-                findings.add(runtime.ref(), u"networking.addl_security_groups[%1]"_s.arg(i),
-                             u"Security group ID %1 %2 is in VPC %3, not in VPC %4."_s.arg(id, builderText(runtime), found->vpc, vpc));
+                setPlainMessage(findings.add(runtime.ref(), u"networking.addl_security_groups[%1]"_s.arg(i),
+                                             u"Security group ID %1 %2 is in VPC %3, not in VPC %4."_s.arg(id, builderText(runtime), found->vpc, vpc)),
+                                RuleText::tr("Security group %1 is in VPC %2, not in VPC %3.").arg(id, found->vpc, vpc));
         }
     });
 }
@@ -170,8 +181,9 @@ void judgeZoneStates(const Subject &subject, Findings &findings)
             if (zone == facts.zones->cend() || zone->available || said.contains(name))
                 return;
             said.append(name);
-            findings.add(runtime.ref(), key,
-                         u"Availability zone %1 %2 is not available in AWS now (region %3)."_s.arg(name, builderText(runtime), runtime.region));
+            setPlainMessage(findings.add(runtime.ref(), key,
+                                         u"Availability zone %1 %2 is not available in AWS now (region %3)."_s.arg(name, builderText(runtime), runtime.region)),
+                            RuleText::tr("The zone %1 is not available in AWS now.").arg(name));
         };
         for (qsizetype i = 0; i < networking.availabilityZones.size(); ++i)
             judge(networking.availabilityZones[i].name, u"networking.availability_zones[%1].name"_s.arg(i));
@@ -190,17 +202,19 @@ void judgeZonesOfAccount(const Subject &subject, Findings &findings)
         for (qsizetype i = 0; i < networking.availabilityZones.size() && facts.zones; ++i) {
             const QString &name = networking.availabilityZones[i].name;
             if (std::ranges::find(*facts.zones, name, &live::Zone::name) == facts.zones->cend())
-                findings.add(runtime.ref(), u"networking.availability_zones[%1].name"_s.arg(i),
-                             u"Availability zone %1 %2 not found in AWS account (region %3)."_s.arg(name, builderText(runtime), runtime.region));
+                setPlainMessage(findings.add(runtime.ref(), u"networking.availability_zones[%1].name"_s.arg(i),
+                                             u"Availability zone %1 %2 not found in AWS account (region %3)."_s.arg(name, builderText(runtime), runtime.region)),
+                                RuleText::tr("The account has no zone %1 in %2.").arg(name, runtime.region));
         }
         for (qsizetype i = 0; i < networking.subnets.size(); ++i) {
             const model::AwsSubnet &subnet = networking.subnets[i];
             const live::Subnet *found = nullptr;
             live::presenceOf(facts.subnets, subnet.subnetId, &found);
             if (found && !subnet.availabilityZone.isEmpty() && found->zone != subnet.availabilityZone)
-                findings.add(runtime.ref(), u"networking.subnets[%1].availability_zone"_s.arg(i),
-                             u"Subnet %1 in networking configuration for AWS cloud builder %2 is in availability zone %3, not in %4."_s.arg(
-                                 subnet.subnetId, runtime.name, found->zone, subnet.availabilityZone));
+                setPlainMessage(findings.add(runtime.ref(), u"networking.subnets[%1].availability_zone"_s.arg(i),
+                                             u"Subnet %1 in networking configuration for AWS cloud builder %2 is in availability zone %3, not in %4."_s.arg(
+                                                 subnet.subnetId, runtime.name, found->zone, subnet.availabilityZone)),
+                                RuleText::tr("Subnet %1 is in the zone %2, not in %3.").arg(subnet.subnetId, found->zone, subnet.availabilityZone));
         }
     });
 }
@@ -220,17 +234,23 @@ void checkRoles(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
         for (const live::Obstacle &obstacle : facts.roleObstacles.value_or(QList<live::Obstacle>()))
-            findings.add(runtime.ref(), u"session_instance_profile"_s, obstacle.message(subject.configuration.hints));
+            findings.add(runtime.ref(), u"session_instance_profile"_s, obstacle.message(subject.configuration.hints))
+                .advice.remedies = {Remedies::prepareAccount()};
     });
 }
 
 void checkReadiness(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
-        for (const live::Shortfall &shortfall : facts.readiness.shortfalls)
-            findings.add(runtime.ref(), u"region"_s, shortfall.message).severity = shortfall.isWarning ? Severity::Warning : Severity::Error;
+        for (const live::Shortfall &shortfall : facts.readiness.shortfalls) {
+            Diagnostic &found = findings.add(runtime.ref(), u"region"_s, shortfall.message);
+            found.severity = shortfall.isWarning ? Severity::Warning : Severity::Error;
+            found.advice = shortfall.advice;
+            if (shortfall.needsBootstrap() && !found.advice.remedies.contains(Remedies::prepareAccount()))
+                found.advice.remedies.append(Remedies::prepareAccount());
+        }
         for (const QString &what : facts.readiness.unchecked)
-            findings.add(runtime.ref(), u"region"_s, u"Not checked: %1"_s.arg(what)).severity = Severity::Info;
+            findings.add(runtime.ref(), u"region"_s, RuleText::tr("Not checked: %1").arg(what)).severity = Severity::Info;
     });
 }
 
@@ -239,48 +259,61 @@ void judgeAnswers(const Subject &subject, Findings &findings)
     eachRuntime(subject, [&](const model::AwsRuntime &runtime, const AccountFacts *answered) {
         const bool network = runtime.networking.has_value();
         if (!answered) {
-            findings.add(runtime.ref(), u"name"_s,
+            Diagnostic &found = findings.add(runtime.ref(), u"name"_s,
                          u"runtime '%1': not checked -- it is new, or its region or profile changed since the account was queried; check "
                          "again"_s.arg(
                              runtime.name));
+            setPlainMessage(found, RuleText::tr("The account was not checked with this region and profile. Check it again."));
+            found.advice.remedies = {Remedies::checkAccount()};
             return;
         }
         const AccountFacts &facts = *answered;
         // One reason for all is said once.
-        QList<QPair<QString, QStringList>> reasons;
+        QList<QPair<Error, QStringList>> reasons;
         const auto tell = [&](const auto &answer, const QString &what) {
             if (answer)
                 return;
             for (auto &[reason, of] : reasons) {
-                if (reason == answer.error().message) {
+                if (reason.message == answer.error().message) {
                     of.append(what);
                     return;
                 }
             }
-            reasons.append({answer.error().message, {what}});
+            reasons.append({answer.error(), {what}});
         };
-        tell(facts.identity, u"identity"_s);
+        tell(facts.identity, RuleText::tr("identity"));
         if (network) {
-            tell(facts.vpcs, u"VPC"_s);
-            tell(facts.subnets, u"subnets"_s);
-            tell(facts.groups, u"security groups"_s);
-            tell(facts.zones, u"availability zones"_s);
+            tell(facts.vpcs, RuleText::tr("VPC"));
+            tell(facts.subnets, RuleText::tr("subnets"));
+            tell(facts.groups, RuleText::tr("security groups"));
+            tell(facts.zones, RuleText::tr("availability zones"));
         }
-        tell(facts.networkObstacles, u"DNS settings"_s);
-        tell(facts.roleObstacles, u"instance roles"_s);
-        for (const auto &[reason, what] : std::as_const(reasons))
-            findings.add(runtime.ref(), network ? u"networking"_s : u"name"_s,
-                         u"runtime '%1': %2 not checked -- the account could not be queried: %3"_s.arg(runtime.name, what.join(u", "_s), reason));
+        tell(facts.networkObstacles, RuleText::tr("DNS settings"));
+        tell(facts.roleObstacles, RuleText::tr("instance roles"));
+        for (const auto &[reason, what] : std::as_const(reasons)) {
+            Diagnostic &found = findings.add(runtime.ref(), network ? u"networking"_s : u"name"_s,
+                         u"runtime '%1': %2 not checked -- the account could not be queried: %3"_s.arg(runtime.name, what.join(u", "_s), reason.message));
+            const QString sentence = RuleText::tr("The account could not be queried, so this was not checked: %1. Cause: %2");
+            setPlainMessage(found, sentence.arg(what.join(u", "_s), reason.message));
+            found.advice = adviceOf(reason);
+            if (!found.advice.sentence.isEmpty())
+                found.advice.sentence = sentence.arg(what.join(u", "_s), found.advice.sentence);
+            if (!facts.identity && found.advice.remedies.isEmpty())
+                found.advice.remedies = {Remedies::signIn(runtime.credentials.profileName)};
+        }
     });
 }
 
 void tellAge(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
-        if (facts.identity)
-            findings.add(runtime.ref(), u"name"_s,
-                         u"runtime '%1': account facts %2 (account %3, %4)"_s.arg(
-                             runtime.name, live::ageText(subject.account->now - facts.asked), facts.identity->account, facts.region));
+        if (!facts.identity)
+            return;
+        const QString age = live::ageText(subject.account->now - facts.asked);
+        Diagnostic &found = findings.add(runtime.ref(), u"name"_s,
+                                         u"runtime '%1': account facts %2 (account %3, %4)"_s.arg(runtime.name, age, facts.identity->account, facts.region));
+        found.arguments = {{u"runtime"_s, runtime.name}};
+        setPlainMessage(found, RuleText::tr("Answers of account %1 in %2: %3.").arg(facts.identity->account, facts.region, age));
     });
 }
 

@@ -27,12 +27,17 @@ VerdictPtr withAges(const VerdictPtr &verdict, const live::AccountLook &account)
     for (const Diagnostic &one : judgeAccount(*verdict->loaded.configuration, account)) {
         if (one.id != "account.age"_L1)
             continue;
-        const auto same = std::ranges::find_if(verdict->diagnostics, [&](const Diagnostic &old) { return old.id == one.id && old.where == one.where; });
-        if (same == verdict->diagnostics.cend() || same->message == one.message)
+        // Not by its place, which moves from the implied file to csis.yaml.
+        const auto same = std::ranges::find_if(verdict->diagnostics, [&](const Diagnostic &old) {
+            return old.id == one.id && old.arguments.value(u"runtime"_s) == one.arguments.value(u"runtime"_s);
+        });
+        if (same == verdict->diagnostics.cend() || same->arguments == one.arguments)
             continue; // silenced, or as old as before
         if (!aged)
             aged = std::make_shared<Verdict>(*verdict);
-        aged->diagnostics[same - verdict->diagnostics.cbegin()].message = one.message;
+        Diagnostic &shown = aged->diagnostics[same - verdict->diagnostics.cbegin()];
+        shown.arguments = one.arguments;
+        shown = withPlainMessage(shown);
     }
     return aged;
 }

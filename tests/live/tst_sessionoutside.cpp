@@ -149,19 +149,19 @@ private Q_SLOTS:
             const auto found = std::ranges::find(all, u"account.age"_s, &Diagnostic::id);
             return found == all.cend() ? QString() : found->message;
         };
-        QVERIFY2(age().contains(u"account facts 3 min old"_s), qPrintable(age()));
+        QVERIFY2(age().endsWith(u"us-east-2: 3 min old."_s), qPrintable(age()));
         QSignalSpy busy(&session, &Session::busyChanged);
         QSignalSpy verdicts(&session, &Session::verdictReady);
         session.ageAccount(1000 + 230);
         QCOMPARE(verdicts.size(), 0);
         session.ageAccount(1000 + 300);
         QCOMPARE(verdicts.size(), 1);
-        QVERIFY2(age().contains(u"account facts 5 min old"_s), qPrintable(age()));
+        QVERIFY2(age().endsWith(u"us-east-2: 5 min old."_s), qPrintable(age()));
         QVERIFY(session.isCurrent());
         QCOMPARE(busy.size(), 0);
         session.judge();
         QTRY_VERIFY_WITH_TIMEOUT(session.isCurrent(), 20'000);
-        QVERIFY2(age().contains(u"account facts 5 min old"_s), qPrintable(age()));
+        QVERIFY2(age().endsWith(u"us-east-2: 5 min old."_s), qPrintable(age()));
         openTree(session);
         QCOMPARE(about(), QStringList());
     }

@@ -88,18 +88,17 @@ private Q_SLOTS:
         // The sandbox is the target: it answers or nobody does.
         check->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s),
-                                  QStringList{u"warning: runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not checked -- the account "
-                        "could not be queried: the sandbox is not running; start it first"_s},
+                                  QStringList{u"warning: The account could not be queried, so this was not checked: identity, VPC, subnets, security groups, "
+                                              "availability zones. Cause: the sandbox is not running; start it first"_s},
                                   20'000);
         QVERIFY(service.requests().isEmpty());
 
         studio.window().actions()->action(u"run.cloud"_s)->trigger();
         check->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s),
-                                  (QStringList{u"info: runtime 'aws-ohio': account facts just asked (account 123456789012, us-east-2)"_s,
+                                  (QStringList{u"info: Answers of account 123456789012 in us-east-2: just asked."_s,
                                                u"info: Not checked: the instances, their routes and quotas (DescribeInstances: status 400)"_s,
-                                               u"error: Security group ID sg-0a1b2c3d4e5f60011 specified in networking configuration for AWS cloud builder "
-                                               "aws-ohio not found in AWS account."_s}),
+                                               u"error: The account has no security group sg-0a1b2c3d4e5f60011 in this region."_s}),
                                   20'000);
         // Mended in the text: the answers stand, and the finding goes without another question.
         const qsizetype asked = service.requests().size();
