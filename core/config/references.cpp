@@ -7,6 +7,7 @@
 
 #include "core/base/names.h"
 #include "core/config/misplacedtype.h"
+#include "core/config/writablenames.h"
 #include "core/model/registry.h"
 #include "core/schema/binder.h"
 #include "core/config/say.h"
@@ -55,6 +56,7 @@ private:
     /// True when a word stands in a file that could declare such things and was read in part only: it may be declared in
     /// the rest. What stands nowhere in it is missing all the same.
     bool mayBeLost(const QString &kind, const QString &word) const;
+    QString writtenName(const QString &kind, const QString &name) const;
     void unresolved(const model::Item &item, const QString &field, const QString &kind, const QString &value, const yaml::Node &at,
                     const QString &sentence, Severity severity = Severity::Error);
     /// The canonical name; the value as written when it names nothing. An absent value is the class's default.
@@ -85,6 +87,14 @@ bool Resolver::mayBeLost(const QString &kind, const QString &word) const
     const QByteArray text = word.trimmed().toUtf8();
     const QList<CachedFilePtr> files = m_torn.value(partFolders().contains(folder) ? folder : u"cfg"_s);
     return std::ranges::any_of(files, [&](const CachedFilePtr &file) { return file->bytes.contains(text); });
+}
+
+// A csis.yaml calls an implied builder by its alias.
+QString Resolver::writtenName(const QString &kind, const QString &name) const
+{
+    const auto builders = m_state.isSingleFile ? m_state.builders.value(kind) : decltype(m_state.builders)::mapped_type();
+    const auto named = std::ranges::find(builders, name, &model::Builder::name);
+    return named == builders.end() ? name : (*named)->aliases.value(0, name);
 }
 
 void Resolver::unresolved(const model::Item &item, const QString &field, const QString &kind, const QString &value, const yaml::Node &at,
@@ -140,10 +150,12 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
         message += suggestion;
         if (!plain.isEmpty())
             plain += suggestion;
-        fixes.append(schema::replaceFix(Say::tr("Write '%1'").arg(near.first()), where.file, at.range(), near.first()));
+        const QString name = writtenName(kind, near.first());
+        if (!isOnlyImplied(m_c, kind))
+            fixes.append(schema::replaceFix(Say::tr("Write '%1'").arg(name), where.file, at.range(), name));
     }
     m_state.report(u"reference.unresolved"_s, severity, message, where, {}, std::move(fixes));
-    if (m_state.isSingleFile && kind.endsWith("_builders"_L1))
+    if (isOnlyImplied(m_c, kind))
         plain = Say::tr("`%1` is not needed here. Remove it.").arg(field);
     if (m_state.isSingleFile && kind == "storage_builders"_L1)
         plain = m_c.defaultsVersion < 2 ? Say::tr("With `defaults: 1`, every storage is an EBS volume. Remove `type`, or upgrade the defaults.")

@@ -259,13 +259,17 @@ void checkProfileNames(const Subject &subject, Findings &findings)
     if (!configuration.settings.config.liveUpdates)
         return;
     const auto check = [&](const model::Item &item, const QString &key, const QString &name) {
-        if (name.contains(notInParameters) && !secrets::isMarker(name) && !secrets::embedsMarker(name))
+        if (name.contains(notInParameters) && !secrets::isMarker(name) && !secrets::embedsMarker(name)) {
             findings.add(
                 item.ref(), key,
                 RuleText::tr(
                     "'%1': Parameter Store does not allow + = , @ in a name, so instances with the profile "
                     "'%2' cannot fetch their accounts at boot; use a profile without these characters")
                     .arg(item.name, name));
+            findings.rewordForSingleFile(RuleText::tr(
+                "Parameter Store does not allow + = , @ in a name, so instances with this profile cannot "
+                "fetch their accounts at boot. Use a profile without these characters."));
+        }
     };
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
         if (!runtime->sessionMechanism.isEmpty())
@@ -390,6 +394,9 @@ void checkLockfileSupport(const Subject &subject, Findings &findings)
                      RuleText::tr("state backend '%1': use_lockfile requires version 1.10, but %2 is %3; "
                                   "upgrade it, or set `use_lockfile: false` and `dynamodb_table`")
                          .arg(backend->name, tool.binary, tool.version));
+        findings.rewordForSingleFile(
+            RuleText::tr("`state: s3` needs version 1.10 or later, but %1 is %2. Upgrade it.")
+                .arg(tool.binary, tool.version));
     }
 }
 

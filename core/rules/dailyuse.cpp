@@ -61,13 +61,18 @@ void checkLiveUpdates(const Subject &subject, Findings &findings)
             return (instance.ephemeral || !areAllLive) && !upkeepKeyOf(instance).isEmpty();
         },
         [&](const aws::InstanceView &view, const model::AwsRuntime &) {
-            if (!view.isLive)
-                findings.add(view.ref(), upkeepKeyOf(view),
-                             (view.ephemeral
-                                  ? RuleText::tr("instance '%1' is ephemeral, so it cannot have `%2`")
-                                  : RuleText::tr("instance '%1': `%2` needs `config.live_updates: true` and "
-                                                 "`session_mechanism: ssm`"))
-                                 .arg(view.name, upkeepKeyOf(view)));
+            if (view.isLive)
+                return;
+            findings.add(view.ref(), upkeepKeyOf(view),
+                         (view.ephemeral
+                              ? RuleText::tr("instance '%1' is ephemeral, so it cannot have `%2`")
+                              : RuleText::tr("instance '%1': `%2` needs `config.live_updates: true` and "
+                                             "`session_mechanism: ssm`"))
+                             .arg(view.name, upkeepKeyOf(view)));
+            if (!view.ephemeral)
+                findings.rewordForSingleFile(
+                    RuleText::tr("`%1` needs live updates. Remove `live_updates` under `config`.")
+                        .arg(upkeepKeyOf(view)));
         });
 }
 
@@ -109,13 +114,18 @@ void checkUnmanagedAccounts(const Subject &subject, Findings &findings)
     forEachView(subject, hasNoManagedAccounts, [&](const aws::InstanceView &view, const model::AwsRuntime &) {
         const model::Group *group = project.group(view.group);
         if (!view.firstBoot && group && !group->unmanaged && !(group->members + group->admins).isEmpty() &&
-            project.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group->type))
+            project.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group->type)) {
             findings.add(
                 view.ref(), u"image"_s,
                 RuleText::tr(
                     "instance '%1' has only the accounts of its AMI, so changes to group '%2' neither grant "
                     "nor revoke access there; name the AMI under `stock_image`, and replace the instance")
                     .arg(view.name, view.group));
+            findings.rewordForSingleFile(
+                RuleText::tr("Instance '%1' has only the accounts of its AMI, so changes to `users` neither "
+                             "grant nor revoke access there. Replace the instance.")
+                    .arg(view.name));
+        }
     });
 }
 

@@ -84,7 +84,9 @@ void mendGroupRule(Mending &m)
     const model::Image *image = m.configuration.image(instance->image);
     if (!storage || !image)
         return;
-    if (!image->group.isEmpty()) {
+    if (m.configuration.defaultsVersion > 0) {
+        m.removeKey(FixWords::tr("Remove `groups` from '%1'").arg(storage->name), m.pathOf(*storage), u"groups"_s);
+    } else if (!image->group.isEmpty()) {
         if (m.configuration.group(image->group))
             m.appendItem(FixWords::tr("Let group '%1' use storage '%2'").arg(image->group, storage->name), below(m.pathOf(*storage), u"groups"_s),
                      yaml::writeScalar(image->group), storage->file);
@@ -132,6 +134,10 @@ void mendBucket(Mending &m)
 
 void mendNobody(Mending &m)
 {
+    if (m.configuration.defaultsVersion > 0) {
+        m.removeKey(FixWords::tr("Remove `%1`").arg(u"groups"_s), m.itemPath(), u"groups"_s);
+        return;
+    }
     const yaml::Path groups = below(m.itemPath(), u"groups"_s);
     for (const QString &name : namesOf(m.configuration.groups))
         m.appendItem(FixWords::tr("Let group '%1' use it").arg(name), groups, yaml::writeScalar(name));
@@ -154,7 +160,7 @@ void mendLifecycle(Mending &m)
     }
     if (path.size() == 4)
         m.removeKey(FixWords::tr("Remove `%1`").arg(key), path.first(3), key);
-    m.removeKey(FixWords::tr("Remove the data lifecycle"), m.itemPath(), u"lifecycle"_s);
+    m.removeKey(FixWords::tr("Remove `%1`").arg(u"lifecycle"_s), m.itemPath(), u"lifecycle"_s);
 }
 
 void mendState(Mending &m)

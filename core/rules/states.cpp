@@ -244,21 +244,25 @@ void judgeMoves(const Subject &subject, Findings &findings)
 void judgeFreeMoves(const Subject &subject, Findings &findings)
 {
     for (const Move &move : movesOf(subject)) {
-        if (!move.to.isEmpty() && move.standing.isEmpty())
+        if (!move.to.isEmpty() && move.standing.isEmpty()) {
             findings.add(move.builder, u"state_configuration"_s,
                          RuleText::tr("workspace '%1' moves its state from %2 to %3; it has no resources, so no migration is needed")
                              .arg(move.workspace, move.from, move.to));
+            findings.rewordForSingleFile(RuleText::tr("The state is now kept elsewhere. It has no resources, so no migration is needed."));
+        }
     }
 }
 
 void judgeStranded(const Subject &subject, Findings &findings)
 {
     for (const Move &move : movesOf(subject)) {
-        if (move.to.isEmpty() && !move.standing.isEmpty())
+        if (move.to.isEmpty() && !move.standing.isEmpty()) {
             findings.add(terraform::settingsRef(), u"use_state_backends"_s,
                          RuleText::tr("workspace '%1' keeps its state at %2 and %3 stand(s) in it; with use_state_backends: false the root "
                          "starts from an empty state beside its files, and the next plan would create everything again")
                              .arg(move.workspace, move.from, move.standing.join(u", "_s)));
+            findings.rewordForSingleFile(RuleText::tr("Without `use_state_backends`, the next plan would not find the state, and would create everything again. Remove the key."));
+        }
     }
 }
 
@@ -349,6 +353,8 @@ void judgeBackendsOff(const Subject &subject, Findings &findings)
                 "turns off; set use_state_backends: true (with a declared state backend) or remove what it reads")
                     .arg(builder->name, names.join(u", "_s)));
             findings.rewordForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
+            if (subject.configuration.defaultsVersion > 0)
+                continue;
             for (auto it = reads.producers.begin(); it != reads.producers.end(); ++it) {
                 const terraform::Source &first = it->first();
                 found.related.append(findings.claimant(first.item, first.key, RuleText::tr("reads '%1'").arg(it.key())));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/plainmessage.h"
 #include "core/aws/efsoptions.h"
+#include "core/model/singlefile.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -58,8 +59,11 @@ void judgeAttachRule(const Subject &subject, Findings &findings)
                         .arg(instance.name, image->name, group, storage->name, listText(storage->groups)));
                 setPlainMessage(found, RuleText::tr("Instance '%1' cannot attach storage '%2', because its group '%3' is not allowed. Allowed: %4. "
                                        "Add it to the storage's `groups`.").arg(instance.name, storage->name, group, plainList(storage->groups)));
+                findings.rewordForSingleFile(RuleText::tr("Instance '%1' cannot attach storage '%2', because its `groups` leave out the "
+                                                          "project's users. Remove `groups` from the storage.").arg(instance.name, storage->name));
                 found.related.append(findings.claimant(storage->ref(), u"groups"_s, RuleText::tr("the storage's groups")));
-                found.related.append(findings.claimant(image->ref(), u"group"_s, RuleText::tr("the image's group")));
+                if (image->file != model::impliedFile)
+                    found.related.append(findings.claimant(image->ref(), u"group"_s, RuleText::tr("the image's group")));
             }
         }
     }

@@ -6,6 +6,7 @@
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
+#include "widgets/editpage/treeassist.h"
 #include "widgets/forms/intent.h"
 #include "widgets/forms/itemform.h"
 #include "widgets/look/look.h"
@@ -44,11 +45,42 @@ private Q_SLOTS:
                     ->placeholderText()
                     .contains("linux"_L1));
         choose(studio, {u"storages"_s, u"data"_s});
-        QTRY_VERIFY(visibleText(studio.window()).contains("Implied: team"_L1));
+        QTRY_VERIFY(control<QComboBox>(studio.window(), u"type"_s));
+        const QComboBox *type = control<QComboBox>(studio.window(), u"type"_s);
+        QVERIFY2(type->lineEdit()->placeholderText().contains("ebs"_L1),
+                 qPrintable(type->lineEdit()->placeholderText()));
+        QVERIFY(type->findText(u"efs"_s) >= 0 && type->findText(u"disks"_s) < 0);
+        QVERIFY(!visibleText(*studio.window().editPage()->form()).contains("team"_L1));
         keepPictures(&studio.window(), u"single-file"_s);
 
         tick(studio.window(), u"final_snapshot"_s);
         QTRY_VERIFY(textOf(studio, single).contains("    size: 20\n    final_snapshot: false\n"_L1));
+    }
+
+    void completionOffersNoImpliedName()
+    {
+        Studio studio(u"minimal"_s);
+        QVERIFY(studio.open());
+        shell::TreeAssist assist;
+        assist.setTree(std::make_shared<config::Loaded>(studio.session().verdict()->loaded));
+        const auto offered = [&](const QString &lines) {
+            QStringList texts;
+            for (const editor::Proposal &one :
+                 assist.complete(single, lines, int(lines.count(u'\n')), int(lines.section(u'\n', -1).size()))
+                     .items)
+                texts.append(one.kind == editor::Proposal::Kind::Key ? one.text + u": "_s + one.detail
+                                                                     : one.text);
+            return texts;
+        };
+        QCOMPARE(offered(u"storages:\n  - name: a\n    type: "_s),
+                 (QStringList{u"ebs"_s, u"efs"_s, u"s3"_s}));
+        QVERIFY(offered(u"storages:\n  - name: a\n    "_s).contains("type: ebs | efs | s3"_L1));
+        QCOMPARE(offered(u"instances:\n  - name: a\n    type: "_s), QStringList());
+        for (const QString &list : {u"instances"_s, u"storages"_s, u"users"_s}) {
+            const QStringList keys = offered(list + u":\n  - name: a\n    "_s);
+            QVERIFY(!keys.isEmpty());
+            QCOMPARE(keys.filter(QRegularExpression(u"builder|groups"_s)), QStringList());
+        }
     }
 
     void theImpliedTextIsReadOnlyAndFollowsTheFile()

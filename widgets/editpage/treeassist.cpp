@@ -3,6 +3,7 @@
 #include "widgets/editpage/treeassist.h"
 
 #include "core/config/templatehelp.h"
+#include "core/config/writablenames.h"
 #include "core/model/registry.h"
 #include "core/schema/textcontext.h"
 #include "core/yaml/edits.h"
@@ -31,6 +32,23 @@ QStringView lineOf(QStringView text, int line)
     return text.sliced(begin, (end < 0 ? text.size() : end) - begin);
 }
 
+// The author of a csis.yaml knows no builders.
+void hideImplied(QList<editor::Proposal> &proposals, const schema::TextContext &context, const config::Configuration &project)
+{
+    const auto fieldOf = [&](const editor::Proposal &one) {
+        return one.kind != editor::Proposal::Kind::Key ? context.field : context.kind ? context.kind->field(one.text) : nullptr;
+    };
+    proposals.removeIf([&](const editor::Proposal &one) {
+        const schema::Field *field = one.kind == editor::Proposal::Kind::Entry ? nullptr : fieldOf(one);
+        return field && (config::isOnlyImplied(project, field->refersTo) || (field->isReference() && one.text == QLatin1StringView("default")));
+    });
+    for (editor::Proposal &one : proposals) {
+        const schema::Field *field = one.kind == editor::Proposal::Kind::Key ? fieldOf(one) : nullptr;
+        if (field && field->refersTo == QLatin1StringView("storage_builders"))
+            one.detail = config::writableNames(project, field->refersTo).join(QLatin1StringView(" | "));
+    }
+}
+
 } // namespace
 
 TreeAssist::TreeAssist()
@@ -38,7 +56,7 @@ TreeAssist::TreeAssist()
                            [this](const QString &path) { return m_loaded ? m_loaded->documents.value(path).root
                                : yaml::Node(); },
                            [this](const QString &kind) { return m_loaded && m_loaded->configuration
-                               ? m_loaded->configuration->names(kind) : QStringList(); })
+                               ? config::writableNames(*m_loaded->configuration, kind) : QStringList(); })
 {
 }
 
@@ -68,7 +86,10 @@ editor::Proposals TreeAssist::complete(const QString &path, const QString &text,
             return proposals;
         }
     }
-    return SchemaAssist::complete(path, text, line, column);
+    editor::Proposals proposals = SchemaAssist::complete(path, text, line, column);
+    if (m_loaded && m_loaded->configuration && m_loaded->configuration->defaultsVersion > 0)
+        hideImplied(proposals.items, context, *m_loaded->configuration);
+    return proposals;
 }
 
 editor::HoverText TreeAssist::hover(const QString &path, const QString &text, int line, int column) const

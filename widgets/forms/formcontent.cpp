@@ -3,6 +3,7 @@
 #include "widgets/forms/formcontent.h"
 
 #include "core/config/projectedit.h"
+#include "core/config/writablenames.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/verdict.h"
@@ -23,7 +24,12 @@ FormContent contentOfFile(const rules::VerdictPtr &verdict, const QString &file)
         if (problem.where.file == file)
             content.diagnostics.append(problem);
     }
-    content.names = [verdict](const QString &kind) { return verdict->loaded.configuration->names(kind); };
+    content.names = [verdict](const QString &kind) {
+        return config::writableNames(*verdict->loaded.configuration, kind);
+    };
+    content.isOnlyImplied = [verdict](const QString &kind) {
+        return config::isOnlyImplied(*verdict->loaded.configuration, kind);
+    };
     return content;
 }
 

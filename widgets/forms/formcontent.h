@@ -24,6 +24,8 @@ struct FormContent
     bool readOnly = false;
     /// The names that a reference to a kind may use.
     std::function<QStringList(const QString &kind)> names;
+    /// Whether a reference to a kind could name only something implied, so that the form does not offer it.
+    std::function<bool(const QString &kind)> isOnlyImplied = {};
     /// What the project proposes for a text field; null for most fields.
     std::function<Suggestions(const schema::Field &field)> suggestions = {};
     /// The value in effect for a field of the mapping at `path`. Without it, the field's own default is

@@ -21,7 +21,8 @@ FormSections sectionsOf(const FormContent &content)
     for (const schema::Field &field : content.kind->fields) {
         const bool isWritten = content.item.entry(field.name) != nullptr;
         const bool isUseful = field.retired.isEmpty() && field.effect != schema::Effect::None &&
-                              field.form.appliesTo(content.traits);
+                              field.form.appliesTo(content.traits) &&
+                              !(content.isOnlyImplied && content.isOnlyImplied(field.refersTo));
         if (field.form.control == schema::Control::Switched || (!isWritten && !isUseful))
             continue;
         if (field.form.section != Section::Other)

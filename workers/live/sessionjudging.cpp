@@ -41,14 +41,10 @@ Session::Outcome Session::Job::judge()
     verdict->number = number;
     config::explainSlips(verdict->diagnostics, tree.files);
     rules::addKeyFileFixes(verdict->diagnostics, {verdict->loaded, tree.files, verdict->meta}, files::DiskFiles(), environment);
-    // The command line's fixed wording names cfg/executables.yml, whichever file declares the executable.
     for (qsizetype i = 0; i < verdict->diagnostics.size(); ++i) {
         if (hasPlainMessage(verdict->diagnostics.at(i)))
             verdict->diagnostics[i] = withPlainMessage(verdict->diagnostics.at(i));
         verdict->diagnostics[i].message = withoutCodeMarks(verdict->diagnostics.at(i).advice.sentenceOr(verdict->diagnostics.at(i).message));
-        const QString file = verdict->diagnostics.at(i).where.file;
-        if (verdict->diagnostics.at(i).id.startsWith("executable."_L1) && !file.isEmpty())
-            verdict->diagnostics[i].message.replace("cfg/executables.yml"_L1, file);
     }
     if (stored) {
         verdict->onDisk = {stored, &stored->files};
