@@ -152,6 +152,11 @@ Remedy Remedies::checkAccount()
                    Remedy::command(tr("Check against the account"), {u"validate"_s, u"--account"_s}));
 }
 
+Remedy Remedies::checkDrift()
+{
+    return forTask(task::checkDrift, Remedy::command(tr("Check for drift"), {u"state"_s, u"query"_s}));
+}
+
 Remedy Remedies::bake()
 {
     return forTask(task::bake, Remedy::command(tr("Bake images"), {u"bake"_s}));

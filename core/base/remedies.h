@@ -26,6 +26,7 @@ inline constexpr QLatin1StringView review{"review"};
 inline constexpr QLatin1StringView plan{"plan"};
 inline constexpr QLatin1StringView validate{"validate"};
 inline constexpr QLatin1StringView checkAccount{"check-account"};
+inline constexpr QLatin1StringView checkDrift{"check-drift"};
 inline constexpr QLatin1StringView bake{"bake"};
 inline constexpr QLatin1StringView registerImage{"register-image"};
 inline constexpr QLatin1StringView upgradeParent{"upgrade-parent"};
@@ -73,6 +74,7 @@ public:
     static Remedy plan();
     static Remedy validate();
     static Remedy checkAccount();
+    static Remedy checkDrift();
     static Remedy bake();
     static Remedy registerImage();
     static Remedy upgradeParent(const QString &image);

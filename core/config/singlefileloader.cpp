@@ -88,6 +88,7 @@ void reportForeignKey(LoadState &state, const yaml::Node &written, const yaml::N
                             "it in the files that this creates.")
                         .arg(key.text(), state.options.hints.mention(Remedies::separateFiles())),
                     where);
+        state.diagnostics.last().advice.remedies = {Remedies::separateFiles()};
         return;
     }
     if (model::configMapKind().field(key.text())) {

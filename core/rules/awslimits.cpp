@@ -350,6 +350,8 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
                 RuleText::tr(
                     "instance '%1': the launch script has %2 bytes (%3 compressed) and EC2 allows 16384; %4")
                     .arg(instance->name, QString::number(script.size()), QString::number(size), fix));
+            if (size <= aws::maxUserDataSize)
+                problem.advice.remedies = {Remedies::upgradeModules()};
             if (view.launched && !view.replaced)
                 problem.severity = Severity::Warning;
         }

@@ -139,18 +139,20 @@ void checkAdminKeys(const Subject &subject, Findings &findings)
         if (version >= 2 && !schema::booleanWord(text) && text != u'0' && text != u'1')
             findings.add(user.ref(), u"admin"_s,
                          RuleText::tr("user '%1': `admin` must be true or false").arg(user.name));
-        else if (version < 2)
-            findings
-                .add(user.ref(), u"admin"_s,
-                     (version == 1
-                          ? RuleText::tr("user '%1': `admin` has no effect with `defaults: 1`, where "
-                                         "everyone has sudo; run `%2`")
-                                .arg(user.name,
-                                     subject.configuration.hints.mention(Remedies::upgradeDefaults()))
-                          : RuleText::tr("user '%1': `admin` has no effect in a project with separate files; "
-                                         "list administrators under a group's `admins`")
-                                .arg(user.name)))
-                .severity = Severity::Warning;
+        if (version >= 2)
+            continue;
+        const Remedy upgrade = Remedies::upgradeDefaults();
+        Diagnostic &found = findings.add(
+            user.ref(), u"admin"_s,
+            version == 1 ? RuleText::tr("user '%1': `admin` has no effect with `defaults: 1`, where everyone "
+                                        "has sudo; run `%2`")
+                               .arg(user.name, subject.configuration.hints.mention(upgrade))
+                         : RuleText::tr("user '%1': `admin` has no effect in a project with separate files; "
+                                        "list administrators under a group's `admins`")
+                               .arg(user.name));
+        found.severity = Severity::Warning;
+        if (version == 1)
+            found.advice.remedies = {upgrade};
     }
 }
 
@@ -217,9 +219,12 @@ void checkGpuDrivers(const Subject &subject, Findings &findings)
                                 ? RuleText::tr("run `%1` and set `image: gpu`")
                                       .arg(subject.configuration.hints.mention(Remedies::upgradeDefaults()))
                                 : RuleText::tr("use `stock_image: {distribution: gpu}`");
-        findings.add(view.ref(), u"machine_type"_s,
-                     RuleText::tr("instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4")
-                         .arg(view.name, view.machineType, view.image, fix));
+        Diagnostic &found =
+            findings.add(view.ref(), u"machine_type"_s,
+                         RuleText::tr("instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4")
+                             .arg(view.name, view.machineType, view.image, fix));
+        if (configuration.defaultsVersion == 1)
+            found.advice.remedies = {Remedies::upgradeDefaults()};
     });
 }
 

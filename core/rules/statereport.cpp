@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Hard drift that the last state query found.
+#include "core/base/remedies.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 #include "core/rules/missingitem.h"
@@ -33,10 +34,14 @@ void judgeReport(const Subject &subject, Findings &findings)
 {
     if (subject.stateReport.isEmpty())
         return;
+    const auto addAtReport = [&](const QString &message) {
+        Diagnostic &problem = findings.add(message);
+        problem.where.file = config::stateReportFile;
+        problem.advice.remedies = {Remedies::checkDrift()};
+    };
     const QJsonDocument report = QJsonDocument::fromJson(subject.stateReport);
     if (!report.isObject()) {
-        findings.add(RuleText::tr("state: the report %1 cannot be read; re-run 'state query', or remove the file").arg(config::stateReportFile))
-            .where.file = config::stateReportFile;
+        addAtReport(RuleText::tr("state: the report %1 cannot be read; re-run 'state query', or remove the file").arg(config::stateReportFile));
         return;
     }
     const QJsonArray drift = report[u"drift"_s].toArray();
@@ -53,7 +58,7 @@ void judgeReport(const Subject &subject, Findings &findings)
                 entry[u"drift"_s].toString(), kind, name, entry[u"detail"_s].toString());
         const model::ItemRef item = itemOf(kind, name);
         if (!subject.configuration.item(item)) {
-            findings.add(message).where.file = config::stateReportFile;
+            addAtReport(message);
             continue;
         }
         Diagnostic &problem = findings.add(item, u"name"_s, message);
@@ -61,6 +66,7 @@ void judgeReport(const Subject &subject, Findings &findings)
             setPlainMessage(problem, plain);
             problem.advice = missingItemAdvice({kind + u's', name}, entry[u"snapshot"_s].toString());
         }
+        problem.advice.remedies.append(Remedies::checkDrift());
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/controller.h"
+#include "core/base/remedies.h"
 #include "core/desk/reviewtext.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/program.h"
@@ -25,6 +26,7 @@
 #include <QMenu>
 #include <QObject>
 #include <QPoint>
+#include <QSignalSpy>
 #include <QStandardPaths>
 #include <QSvgRenderer>
 #include <QTableWidget>
@@ -561,11 +563,38 @@ private Q_SLOTS:
         reworded.removeIf([](const Diagnostic &problem) { return problem.id != "state.moved"_L1; });
         QCOMPARE(reworded.size(), 1);
         reworded.first().message = u"placeholder"_s;
-        shell::QuickFixes fixes(studio.window().workspace(), nullptr);
+        shell::QuickFixes fixes(studio.window().workspace());
         fixes.setVerdict(verdict);
         QString title;
         fixes.source().make(reworded, [&title](const auto &found) { title = found.value(0).value(0).title; });
         QTRY_COMPARE(title, u"Migrate the state of disks…"_s);
+    }
+
+    void eachRemedyOfAProblemIsAQuickFix()
+    {
+        Studio studio;
+        QVERIFY(studio.open(run::Target::Cloud));
+        shell::Workspace *workspace = studio.window().workspace();
+        const auto removal = [](const QString &name) {
+            return Remedy::command(u"Delete it"_s, {u"remove"_s, u"storage"_s, name});
+        };
+        QList<Diagnostic> problems;
+        for (const QString &name : {u"results"_s, u"scratch"_s})
+            problems.append(
+                {.arguments = {{u"name"_s, name}}, .advice = {{}, {removal(name), Remedies::sync()}}});
+        shell::QuickFixes fixes(workspace);
+        fixes.setVerdict(workspace->verdict());
+        FixSource::Cures offered;
+        fixes.source().make(problems, [&offered](const auto &found) { offered = found; });
+        QTRY_COMPARE(offered.size(), 2);
+        QCOMPARE(offered.first().size(), 2);
+        QCOMPARE(offered.first().last().title, u"Update meta-state"_s);
+        QCOMPARE(offered.first().first().title, u"results: Delete it"_s);
+        const QSignalSpy asked(workspace, &shell::Workspace::commandAsked);
+        fixes.apply(offered.first().first());
+        QCOMPARE(asked.size(), 1);
+        QCOMPARE(asked.first().first().value<shell::CommandRequest>().arguments,
+                 removal(u"results"_s).arguments);
     }
 
     void theReviewCommandHidesSecretsAndNormalisation()

@@ -431,7 +431,7 @@ private Q_SLOTS:
         QTRY_VERIFY(qobject_cast<QMenu *>(QApplication::activePopupWidget()));
         auto *fixes = qobject_cast<QMenu *>(QApplication::activePopupWidget());
         const QList<QAction *> offered = fixes->actions();
-        const auto replace = std::ranges::find(offered, u"Replace instance web…"_s, &QAction::text);
+        const auto replace = std::ranges::find(offered, u"Replace web"_s, &QAction::text);
         QVERIFY(replace != offered.end());
         fixes->setActiveAction(*replace);
         QTest::keyClick(fixes, Qt::Key_Return);

@@ -63,8 +63,7 @@ QWidget *closableTitleBar(QDockWidget *dock)
 
 } // namespace
 
-EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources,
-                   QWidget *history)
+EditPage::EditPage(Workspace *workspace, ItemOperations *items, QWidget *history)
     : m_workspace(workspace), m_items(items), m_navigator(new Navigator(workspace, m_references)),
       m_secrets(new SecretEditing(workspace)), m_prompts(new FilePrompts(workspace))
 {
@@ -82,7 +81,7 @@ EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperatio
     makeActions();
     connectViews();
     connectOutline();
-    connectRefresh(resources);
+    connectRefresh();
     m_defaultLayout = saveState();
 }
 
@@ -312,7 +311,7 @@ void EditPage::connectOutline()
     });
 }
 
-void EditPage::connectRefresh(ResourceOperations *resources)
+void EditPage::connectRefresh()
 {
     auto *binding = new FormBinding(m_workspace, m_form);
     connect(binding, &FormBinding::renameAsked, m_items, &ItemOperations::startRename);
@@ -322,8 +321,8 @@ void EditPage::connectRefresh(ResourceOperations *resources)
         m_form->focusField(key);
     });
     new DeletedFiles(m_workspace);
-    auto *editorFixes = new QuickFixes(m_workspace, resources);
-    auto *listFixes = new QuickFixes(m_workspace, resources);
+    auto *editorFixes = new QuickFixes(m_workspace);
+    auto *listFixes = new QuickFixes(m_workspace);
     m_workspace->tabs()->setFixSource(editorFixes->source());
     m_problems->setFixSource(listFixes->source());
     connect(m_workspace->tabs(), &EditorTabs::fixChosen, editorFixes, &QuickFixes::apply);

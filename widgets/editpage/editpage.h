@@ -15,7 +15,6 @@
 #include "widgets/forms/itemform.h"
 #include "widgets/log/logpanel.h"
 #include "widgets/operations/itemoperations.h"
-#include "widgets/operations/resourceoperations.h"
 #include "widgets/outline/outlineview.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/problems/problemview.h"
@@ -33,7 +32,7 @@ class EditPage : public QMainWindow
     Q_OBJECT
 public:
     /// `history` becomes one of the panels.
-    EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources, QWidget *history);
+    EditPage(Workspace *workspace, ItemOperations *items, QWidget *history);
     ~EditPage() override;
 
     outline::OutlineView *outline() const { return m_outline; }
@@ -62,7 +61,7 @@ private:
     void makeActions();
     void connectViews();
     void connectOutline();
-    void connectRefresh(ResourceOperations *resources);
+    void connectRefresh();
     QDockWidget *dock(const QString &id, const QString &title, QWidget *view, Qt::DockWidgetArea area);
     void showDock(const QString &id);
     void nextDock();

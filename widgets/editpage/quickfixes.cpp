@@ -16,20 +16,12 @@ namespace csis::shell {
 
 namespace {
 
-/// The action that runs the command which a problem's message names. Empty if there is none.
-QString actionFor(const Diagnostic &problem, const config::Configuration *project)
+// Several problems can share a line, and a fix is known by its title. "Delete it" must say what it deletes.
+QString titleOf(const Remedy &remedy, const QString &item)
 {
-    static const QHash<QString, QString> actions{{u"modules.outdated"_s, u"command.upgrade-modules"_s},
-                                                 {u"account.not-ready"_s, u"tools.bootstrap"_s},
-                                                 {u"account.role-parameters"_s, u"tools.bootstrap"_s},
-                                                 {u"account.unavailable"_s, u"command.sign-in"_s},
-                                                 {u"state.report"_s, u"state.drift"_s}};
-    if (project && project->defaultsVersion == 1 &&
-        (problem.id == "user.admin"_L1 || problem.id == "instance.gpu-driver"_L1))
-        return u"command.upgrade-defaults"_s;
-    if (project && (problem.id == "image.no-source"_L1 || problem.id == "image.bake"_L1))
-        return project->settings.config.bakeImages ? u"run.bake"_s : u"command.image-register"_s;
-    return actions.value(problem.id);
+    const bool isClear = item.isEmpty() || !remedy.task.isEmpty() || remedy.kind == Remedy::Kind::Bootstrap ||
+                         remedy.title.split(u' ').contains(item);
+    return isClear ? remedy.title : u"%1: %2"_s.arg(item, remedy.title);
 }
 
 // A fix that looks at the whole project, for a free name or for references, must not see only a part of it.
@@ -40,8 +32,7 @@ bool isFullyRead(const rules::VerdictPtr &verdict)
 
 } // namespace
 
-QuickFixes::QuickFixes(Workspace *workspace, ResourceOperations *operations)
-    : QObject(workspace), m_workspace(workspace), m_operations(operations)
+QuickFixes::QuickFixes(Workspace *workspace) : QObject(workspace), m_workspace(workspace)
 {
     connect(workspace, &Workspace::projectChanged, this, [this] {
         m_verdict.reset();
@@ -103,22 +94,21 @@ QList<Fix> QuickFixes::operationsFor(const Diagnostic &problem)
     const auto &project = m_verdict->loaded.configuration;
     const model::Item *item =
         project ? project->itemAt(problem.where.file, problem.where.range.begin.line) : nullptr;
-    QString title;
-    if (item && problem.id == "launch.immutable"_L1) {
-        title = tr("Replace instance %1…").arg(item->name);
-        m_offered.insert(title, [this, ref = item->ref()] { m_operations->start(Operation::Replace, ref); });
-    } else if (problem.id == "state.moved"_L1) {
+    QList<Fix> fixes;
+    const auto offer = [&](const QString &title, const std::function<void()> &start) {
+        m_offered.insert(title, start);
+        fixes.append({title, {}});
+    };
+    if (problem.id == "state.moved"_L1) {
         const QString root = problem.arguments.value(u"root"_s);
-        title = tr("Migrate the state of %1…").arg(root);
-        m_offered.insert(title, [this, root] { Q_EMIT m_workspace->migrationAsked(root); });
-    } else if (const QString id = actionFor(problem, project.get()); !id.isEmpty()) {
-        QAction *action = m_workspace->action(id);
-        title = action->text().remove(u'&');
-        m_offered.insert(title, [action] { action->trigger(); });
-    } else {
-        return {};
+        offer(project && project->defaultsVersion > 0 ? tr("Migrate the state…")
+                                                      : tr("Migrate the state of %1…").arg(root),
+              [this, root] { Q_EMIT m_workspace->migrationAsked(root); });
     }
-    return {Fix{title, {}}};
+    for (const Remedy &remedy : problem.advice.remedies)
+        offer(titleOf(remedy, problem.arguments.value(u"name"_s, item ? item->name : QString())),
+              [this, remedy] { Q_EMIT m_workspace->remedyAsked(remedy); });
+    return fixes;
 }
 
 void QuickFixes::apply(const Fix &fix)

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "core/rules/verdict.h"
-#include "widgets/operations/resourceoperations.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QHash>
@@ -18,7 +17,7 @@ class QuickFixes : public QObject
 {
     Q_OBJECT
 public:
-    QuickFixes(Workspace *workspace, ResourceOperations *operations);
+    explicit QuickFixes(Workspace *workspace);
     /// Sets the validation result that the view shows, which may be older than the workspace's.
     void setVerdict(const rules::VerdictPtr &verdict) { m_verdict = verdict; }
     FixSource source();
@@ -30,7 +29,6 @@ private:
     void reportOutdated();
 
     Workspace *m_workspace;
-    ResourceOperations *m_operations;
     rules::VerdictPtr m_verdict;
     QHash<QString, std::function<void()>>
         m_offered; ///< fixes that start an operation instead of editing text, by title

@@ -9,6 +9,7 @@
 #include "core/operations/pinning.h"
 #include "core/rules/verdict.h"
 #include "widgets/look/messagebar.h"
+#include "widgets/operations/commandcatalog.h"
 #include "widgets/operations/itemoperations.h"
 #include "widgets/operations/reviewoffer.h"
 #include "widgets/run/runchoice.h"
@@ -136,21 +137,32 @@ void ResourceOperations::perform(const Remedy &remedy)
                                                 {task::plan, u"run.plan"_s},
                                                 {task::validate, u"tools.validate"_s},
                                                 {task::checkAccount, u"tools.account"_s},
+                                                {task::checkDrift, u"state.drift"_s},
                                                 {task::bake, u"run.bake"_s},
                                                 {task::registerImage, u"command.image-register"_s},
-                                                {task::upgradeParent, u"command.upgrade-image"_s},
                                                 {task::upgradeDefaults, u"command.upgrade-defaults"_s},
                                                 {task::separateFiles, u"command.write-defaults"_s},
                                                 {task::newProject, u"command.project-new"_s},
                                                 {task::deleteEverything, u"command.destroy"_s},
                                                 {task::undoPreparation, u"command.bootstrap-remove"_s},
-                                                {task::restoreSnapshot, u"command.snapshot-restore"_s},
                                                 {task::deleteSnapshots, u"command.snapshot-delete"_s},
                                                 {task::chooseInState, u"view.state"_s}};
+    // The name follows the two words of the command. One in capitals is for the user to choose.
+    const auto openWithName = [&](const QString &id) {
+        const QString name = remedy.arguments.value(2);
+        Q_EMIT m_workspace->commandAsked(CommandCatalog(m_workspace)
+                                             .request(id, name == name.toUpper()
+                                                              ? QMap<QString, QString>()
+                                                              : QMap<QString, QString>{{u"name"_s, name}}));
+    };
     if (operations.contains(remedy.task))
         start(operations[remedy.task], {remedy.itemKind, remedy.itemName});
     else if (actions.contains(remedy.task))
         m_workspace->action(actions[remedy.task])->trigger();
+    else if (remedy.task == task::restoreSnapshot)
+        openWithName(u"snapshot-restore"_s);
+    else if (remedy.task == task::upgradeParent)
+        openWithName(u"upgrade-image"_s);
     else if (remedy.task == task::show)
         Q_EMIT m_workspace->commandAsked({remedy.title, {}, remedy.arguments});
     else if (remedy.task == task::start)

@@ -101,7 +101,7 @@ private:
     Workspace *m_workspace = new Workspace(this);
     ItemOperations *m_items = new ItemOperations(m_workspace);
     ResourceOperations *m_resources = new ResourceOperations(m_workspace);
-    EditPage *m_editPage = new EditPage(m_workspace, m_items, m_resources, new ItemHistory(m_workspace));
+    EditPage *m_editPage = new EditPage(m_workspace, m_items, new ItemHistory(m_workspace));
     MapPage *m_mapPage = new MapPage(m_workspace, m_items, m_resources);
     StatePage *m_statePage = new StatePage(m_workspace, m_resources);
     RunsPage *m_runsPage = new RunsPage(m_workspace, m_resources);
