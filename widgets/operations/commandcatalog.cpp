@@ -68,9 +68,11 @@ CommandRequest CommandCatalog::request(const QString &id, const QMap<QString, QS
             !std::ranges::contains(field.choices, field.value, &CommandField::Choice::value))
             field.choices.clear();
     }
+    const auto project = m_workspace->configuration();
+    if (project && project->defaultsVersion > 0) // it has only the implied one
+        request.withheld.append(u"--runtime"_s);
     // The self-test deletes only what it creates.
-    if (const auto project = m_workspace->configuration();
-        project && request.isIrreversible && id != "self-test"_L1)
+    if (project && request.isIrreversible && id != "self-test"_L1)
         request.namesToConfirm = {project->settings.id};
     return request;
 }
@@ -178,7 +180,7 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
                                       tr("Show the policy"), {member})}};
     all[u"ssh-config"_s].withheld = {u"--member"_s, u"--export"_s};
     all[u"member-kit"_s].withheld = {u"--user"_s, u"--out"_s, u"--os"_s, u"--portable"_s};
-    all[u"member-policy"_s].withheld = {u"--bootstrap"_s};
+    all[u"member-policy"_s].withheld = {u"--bootstrap"_s, u"--roles"_s};
     all[u"member-policy"_s].outputName = u"member-policy.json"_s;
     return all;
 }

@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "widgets/operations/advancedoptions.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -93,7 +94,13 @@ CommandForm::CommandForm(const QList<CommandField> &fields) : m_fields(fields)
     more->setCheckable(true);
     more->setIcon(look::icon(u"chevron-down"_s, look::Role::Muted));
     more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    connect(more, &QToolButton::toggled, advanced, &QWidget::setVisible);
+    connect(more, &QToolButton::toggled, this, [this, layout, advanced](bool isOpen) {
+        advanced->setVisible(isOpen);
+        // A window grows only to its minimum height, which leaves out the lines that a label wraps into.
+        layout->activate();
+        const QSize size = window()->size();
+        window()->resize(size.expandedTo({0, window()->heightForWidth(size.width())}));
+    });
     layout->addRow(more);
     layout->addRow(advanced);
 }
@@ -197,8 +204,6 @@ Result<CommandRequest> withDeclaration(CommandRequest request, const desk::Comma
     using Option = desk::CommandDeclaration::Option;
     const auto complete = [](CommandField &field, const Option &option) {
         field.type = option.type;
-        if (field.isAdvanced && field.label != option.help) // the help is written for a terminal
-            field.hint = option.help;
         if (field.pattern.isEmpty() && option.isRequired)
             field.pattern = uR"(.*\S.*)"_s;
         else if (field.pattern.isEmpty() && option.type == Option::Type::Number)
@@ -227,14 +232,7 @@ Result<CommandRequest> withDeclaration(CommandRequest request, const desk::Comma
             request.arguments.contains(option.name) ||
             std::ranges::contains(request.fields, option.name, &CommandField::option))
             continue;
-        QString label = option.help;
-        if (option.type != Option::Type::Flag) {
-            label = option.name.sliced(2).replace(u'-', u' ');
-            label[0] = label.at(0).toUpper();
-        }
-        complete(request.fields.emplaceBack(
-                     CommandField{.label = label, .option = option.name, .isAdvanced = true}),
-                 option);
+        complete(request.fields.emplaceBack(AdvancedOptions::fieldFor(option)), option);
     }
     return request;
 }
