@@ -105,12 +105,8 @@ private:
                 blockProtected(item);
             if (record.retained)
                 checkRetained(*storage, state);
-            if (const QString obstacle = aws::isRestoredInPlace(*storage, m_meta)
-                                             ? obstacleToRestore(m_configuration, m_meta, *storage)
-                                             : QString();
-                !obstacle.isEmpty())
-                block(u"restore"_s, item,
-                      obstacle + u' ' + tr("To cancel the restore, remove `replaces_volume`."));
+            if (aws::isRestoredInPlace(*storage, m_meta))
+                checkRestore(*storage);
         }
         const QString bucket = state.facts.value(u"bucket_name"_s);
         if (bucket.isEmpty() || (storage ? storage->state != "destroyed"_L1
@@ -122,6 +118,20 @@ private:
                      "rename, add `moved_from: [%1]` to '%2'. Otherwise give '%2' another bucket_name.")
                       .arg(name, user->name));
         }
+    }
+
+    void checkRestore(const model::Storage &storage)
+    {
+        const Result<void> possible = canRestore(m_configuration, m_meta, storage);
+        if (possible)
+            return;
+        const Error &obstacle = possible.error();
+        const QString cancel = u' ' + tr("To cancel the restore, remove `replaces_volume`.");
+        m_review.blocks.append({obstacle.id,
+                                obstacle.message + cancel,
+                                {storage.ref()},
+                                obstacle.advice.remedies,
+                                obstacle.advice.sentenceOr(obstacle.message) + cancel});
     }
 
     // A `snapshot_id` that the deleted volume was created from is a leftover, not a choice.
@@ -334,6 +344,11 @@ private:
                   tr("The %1 still exists, but its builder '%2' is no longer declared. Put the builder back, "
                      "and keep it until an apply has removed its resources.")
                       .arg(describeItem(item), record.root));
+            if (m_configuration.defaultsVersion > 0)
+                m_review.blocks.last().sentence =
+                    tr("%1 still exists, but this version of the defaults lacks its type. Set `defaults` "
+                       "back, and keep it until an apply has removed the storage.")
+                        .arg(item.name);
             return;
         }
         const RemovalDecision decision = decideRemoval(m_configuration, m_meta, m_options, item);
@@ -530,30 +545,46 @@ QStringList instancesMounting(const meta::MetaState &meta, const QString &storag
     return instances;
 }
 
-QString obstacleToRestore(const config::Configuration &configuration, const meta::MetaState &meta,
-                          const model::Storage &storage)
+Result<void> canRestore(const config::Configuration &configuration, const meta::MetaState &meta,
+                        const model::Storage &storage)
 {
+    const auto obstacle = [](const QString &message, const Advice &advice = {}) {
+        return failureWith(u"restore"_s, message, advice);
+    };
     if (storage.protect || meta::Resources(meta).find(storage.kind, storage.name).protect)
-        return IntentReviewer::tr("Storage '%1' is protected, so its volume cannot be replaced. First apply "
-                                  "it with `protect: false`.")
-            .arg(storage.name);
+        return obstacle(
+            IntentReviewer::tr("Storage '%1' is protected, so its volume cannot be replaced. First apply "
+                               "it with `protect: false`.")
+                .arg(storage.name));
     for (const QString &name : instancesMounting(meta, storage.name)) {
         if (aws::changesZone(storage, meta)) {
             if (meta.pins.pendingReplacements.contains(name))
                 continue;
-            return IntentReviewer::tr("Storage '%2' would leave the zone without instance '%1'. Run `%3`.")
-                .arg(name, storage.name,
-                     configuration.hints.mention(Remedies::move(name, storage.availabilityZone)));
+            const Remedy move = Remedies::move(name, storage.availabilityZone);
+            return obstacle(
+                IntentReviewer::tr("Storage '%2' would leave the zone without instance '%1'. Run `%3`.")
+                    .arg(name, storage.name, configuration.hints.mention(move)),
+                {IntentReviewer::tr(
+                     "Storage '%2' would leave the zone without instance '%1'. Move the instance too.")
+                     .arg(name, storage.name),
+                 {move}});
         }
         if (!configuration.instance(name) || meta.pins.pendingReplacements.contains(name))
-            return IntentReviewer::tr(
-                       "Apply the removal or the replacement of instance '%1' before you restore '%2'.")
-                .arg(name, storage.name);
+            return obstacle(
+                IntentReviewer::tr(
+                    "Apply the removal or the replacement of instance '%1' before you restore '%2'.")
+                    .arg(name, storage.name));
         if (!aws::updatesMountsAtBoot(configuration, meta, name))
-            return IntentReviewer::tr("Instance '%1' could not mount a new volume for '%2'. First apply with "
-                                      "live updates while it "
-                                      "is running, or restore the snapshot with --as.")
-                .arg(name, storage.name);
+            return obstacle(
+                IntentReviewer::tr("Instance '%1' could not mount a new volume for '%2'. First apply with "
+                                   "live updates while it "
+                                   "is running, or restore the snapshot with --as.")
+                    .arg(name, storage.name),
+                {IntentReviewer::tr(
+                     "Instance '%1' could not mount a new volume for '%2'. First apply with live updates "
+                     "while it is running, or restore the snapshot as a new storage.")
+                     .arg(name, storage.name),
+                 {Remedies::restoreSnapshot(storage.snapshotId.isEmpty() ? u"ID"_s : storage.snapshotId)}});
     }
     return {};
 }

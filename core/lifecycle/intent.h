@@ -35,9 +35,9 @@ IntentReview reviewIntent(const config::Configuration &configuration, const meta
 /// The launched instances that have a volume or a file system mounted, according to meta-state.
 QStringList instancesMounting(const meta::MetaState &meta, const QString &storage);
 
-/// Why a storage's volume cannot be replaced by a restored one; empty if it can.
-QString obstacleToRestore(const config::Configuration &configuration, const meta::MetaState &meta,
-                          const model::Storage &storage);
+/// Fails with the error "restore" if a storage's volume cannot be replaced by a restored one.
+Result<void> canRestore(const config::Configuration &configuration, const meta::MetaState &meta,
+                        const model::Storage &storage);
 
 /// The declared storage that keeps a bucket in use, or null.
 const model::Storage *storageUsingBucket(const config::Configuration &configuration, const QString &bucket);

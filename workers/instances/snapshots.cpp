@@ -343,9 +343,9 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
                 .arg(source->storage, process::hints().command({u"undelete"_s, u"storage"_s, source->storage,
                                                                 u"--snapshot"_s, snapshot})),
             adviceOnLostVolume(*source));
-    if (const QString obstacle = lifecycle::obstacleToRestore(*tree->configuration, tree->meta, *storage);
-        !obstacle.isEmpty())
-        return refusal(obstacle);
+    if (const Result<void> possible = lifecycle::canRestore(*tree->configuration, tree->meta, *storage);
+        !possible)
+        return refusal(possible.error());
     if (const model::EbsBuilder *builder = volumeBuilderOf(*tree, storage->name)) // it keeps its size
         requested.size = aws::volumeSettingsOf(*builder, *storage).size;
     const operations::EntryKeys keys = restoreKeys(*source, requested)
