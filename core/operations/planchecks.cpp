@@ -413,6 +413,9 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
         return root.lifecycle == "instance-image"_L1 && root.mayApply;
     });
     QList<lifecycle::Block> blocks;
+    const bool isSingleFile = configuration.defaultsVersion > 0;
+    const QString withoutInstances = PlanChecks::tr("Storage '%1' is still mounted on %2, but this run does "
+                                                    "not apply the instances. Apply them in the same run.");
     for (const lifecycle::Root &root : roots) {
         for (const QString &storage : mountedStoragesToDestroy(root, meta)) {
             const QString instances = lifecycle::instancesMounting(meta, storage).join(u", "_s);
@@ -430,8 +433,17 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
                 message = PlanChecks::tr("Storage '%1' is still mounted on %2. Apply instance-image first, "
                                          "or in the same run.")
                               .arg(storage, instances);
-            if (!message.isEmpty())
-                blocks.append({u"attached"_s, message, {{aws::storagesKind, storage}}, {}});
+            if (message.isEmpty())
+                continue;
+            blocks.append({u"attached"_s, message, {{aws::storagesKind, storage}}, {}});
+            if (isSingleFile)
+                blocks.last().sentence =
+                    !appliesInstancesFirst
+                        ? withoutInstances.arg(storage, instances)
+                        : PlanChecks::tr("Storage '%1' is still mounted on %2, which can change only once %3 "
+                                         "is applied. Keep the entry of '%1' active for one apply, without "
+                                         "mounting it, and then remove or archive it.")
+                              .arg(storage, instances, needed.join(u", "_s));
         }
     }
     const auto isApplied = [&](const QString &name) {
@@ -449,7 +461,8 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
                                    "Storage '%1' is still mounted on %2. Apply builder '%3' in the same run.")
                                    .arg(storage, name, other),
                                {item.ref()},
-                               {}});
+                               {},
+                               isSingleFile ? withoutInstances.arg(storage, name) : QString()});
         }
     };
     for (const aws::VolumeMove &move : aws::volumeMoves(configuration, meta))
