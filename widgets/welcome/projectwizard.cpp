@@ -147,7 +147,7 @@ void ProjectWizard::setProfiles(const QStringList &profiles)
 void ProjectWizard::setDiscovered(const Result<live::StarterValues> &account)
 {
     if (!account) {
-        showError(account.error().message);
+        showError(account.error().advice.sentenceOr(account.error().message));
         return;
     }
     if (m_asksOnlyForAccount) {

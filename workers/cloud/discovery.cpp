@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/discovery.h"
 
+#include "core/base/remedies.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/say.h"
@@ -24,11 +25,14 @@ Result<QString> selectVpc(const AwsClient &client, const QString &requested)
             return vpc.id;
         ids.append(vpc.id);
     }
-    return failure(
-        u"setup.vpc"_s,
-        ids.isEmpty()
-            ? tr("%1 has no VPC. Create one with `aws ec2 create-default-vpc`.").arg(client.region())
-            : tr("Select a VPC of %1 with --vpc: %2").arg(client.region(), ids.join(u", "_s)));
+    if (ids.isEmpty())
+        return failureWith(
+            u"setup.vpc"_s,
+            tr("%1 has no VPC. Create one with `aws ec2 create-default-vpc`.").arg(client.region()),
+            {tr("%1 has no VPC. Create a default VPC in the AWS console.").arg(client.region())});
+    return failureWith(u"setup.vpc"_s,
+                       tr("Select a VPC of %1 with --vpc: %2").arg(client.region(), ids.join(u", "_s)),
+                       {tr("Enter one of the VPCs of %1: %2").arg(client.region(), ids.join(u", "_s))});
 }
 
 Result<QList<live::Subnet>> selectSubnets(const AwsClient &client, const QString &vpc)
@@ -67,9 +71,11 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
     if (!user)
         return std::unexpected(user.error());
     if (!user->settings.hasProfile(profile))
-        return failure(
+        return failureWith(
             u"aws.profile"_s,
-            tr("Profile '%1' does not exist. Create it with `aws configure sso --profile %1`.").arg(profile));
+            tr("Profile '%1' does not exist. Create it with `aws configure sso --profile %1`.").arg(profile),
+            {tr("The profile %1 does not exist. Sign in to AWS to create it.").arg(profile),
+             {Remedies::signIn(profile)}});
     QStringList regions{region, user->settings.value(profile, u"region"_s),
                         environment.value(u"AWS_REGION"_s), environment.value(u"AWS_DEFAULT_REGION"_s)};
     regions.removeAll(QString());
