@@ -65,7 +65,12 @@ constexpr auto noticeRows = [] {
          .sentence = QT_TRANSLATE_NOOP(
              "csis::events::Notice",
              "Your edits are not committed yet. Share them, or your colleagues will lack them.")},
-        {.kind = HistoryUnread, .id = "history.unread", .meaning = Nothing},
+        {.kind = HistoryUnread,
+         .id = "history.unread",
+         .meaning = Nothing,
+         .sentence = QT_TRANSLATE_NOOP("csis::events::Notice",
+                                       "This is a shallow clone, and its history could not be fetched. Check "
+                                       "the connection to the shared repository, and try again.")},
         {.kind = NoLease,
          .id = "lease.none",
          .meaning = Nothing,
