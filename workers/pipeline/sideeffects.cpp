@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/events/codec.h"
 #include "core/gate/record.h"
@@ -342,7 +343,9 @@ Result<void> runSideEffect(const SideEffectRequest &request, const cloud::Progre
     return SideEffectRunner(request, *tree, *runtime, *environment,
                             [&](const QString &line) { progress(conceal(line)); })
         .run()
-        .transform_error([&](const Error &error) { return Error{error.id, conceal(error.message)}; });
+        .transform_error([&](const Error &error) {
+            return Error{error.id, conceal(error.message), {}, concealedAdvice(adviceOf(error), conceal)};
+        });
 }
 
 } // namespace csis::runs
