@@ -241,13 +241,15 @@ void ReviewBuilder::addNames(const config::Configuration &configuration, const m
         m_gates.addName(instance.kind, instance.name);
 }
 
-void ReviewBuilder::processEnded(bool stoppedByUser, const QString &errorOutput, bool failed)
+bool ReviewBuilder::processEnded(bool stoppedByUser, const QString &errorOutput, bool failed)
 {
-    if (!m_finished || (failed && m_finished->exit == 0))
-        m_finished = {.verdict = stoppedByUser ? events::RunVerdict::Stopped : events::RunVerdict::Failed,
-                      .exit = 1,
-                      .reason = errorOutput.isEmpty() ? tr("The process exited without reporting a result.")
-                                                      : errorOutput.right(errorOutputLimit).trimmed()};
+    if (m_finished && !(failed && m_finished->exit == 0))
+        return false;
+    m_finished = {.verdict = stoppedByUser ? events::RunVerdict::Stopped : events::RunVerdict::Failed,
+                  .exit = 1,
+                  .reason = errorOutput.isEmpty() ? tr("The process exited without reporting a result.")
+                                                  : errorOutput.right(errorOutputLimit).trimmed()};
+    return true;
 }
 
 QMap<QString, QString> ReviewBuilder::planFiles() const

@@ -24,8 +24,8 @@ public:
     /// The pending changes that Studio knows. They give the rows until the run has sent its own.
     void expect(const QList<events::PendingItem> &items) { m_expected = {items}; }
     /// Call when the process has exited. It matters if the run never sent `run-finished`, or if the command
-    /// went on afterward and `failed`.
-    void processEnded(bool stoppedByUser, const QString &errorOutput, bool failed = false);
+    /// went on afterward and `failed`. Returns whether that changed the review.
+    bool processEnded(bool stoppedByUser, const QString &errorOutput, bool failed = false);
 
     /// The path of each root module's plan JSON.
     QMap<QString, QString> planFiles() const;

@@ -113,12 +113,16 @@ void PreviewModel::setComparison(const ComparisonPtr &shown)
     m_shown = shown;
     for (const QString &path : step->added)
         addPath(path, true);
+    // The view measures a row for each signal, so there is one for each folder.
+    QSet<const Node *> folders;
     for (const QString &path : step->restated + step->added) {
         for (const Node *at = m_nodes.value(path); at && at->parent; at = at->parent) {
             at->common.reset();
-            Q_EMIT dataChanged(indexOf(at, 0), indexOf(at, ColumnCount - 1));
+            folders.insert(at->parent);
         }
     }
+    for (const Node *folder : std::as_const(folders))
+        Q_EMIT dataChanged(indexOf(folder->children.front().get(), 0), indexOf(folder->children.back().get(), ColumnCount - 1));
 }
 
 void PreviewModel::addPath(const QString &path, bool announce)

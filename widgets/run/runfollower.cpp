@@ -16,6 +16,7 @@ constexpr qsizetype piece = 8 * 1024;
 
 RunFollower::RunFollower(QObject *parent) : QObject(parent)
 {
+    connect(this, &RunFollower::reviewChanged, this, [this] { ++m_reviewRevision; });
     m_work.setInterval(0);
     connect(&m_work, &QTimer::timeout, this, &RunFollower::work);
     m_clock.setInterval(1000);
@@ -101,9 +102,10 @@ void RunFollower::work()
         m_pending.clear();
         m_taken = 0;
         m_work.stop();
-        if (m_end) {
+        if (m_end && (!m_isReadyToEnd || m_isReadyToEnd())) {
             m_state.childEnded(m_end->first, m_end->second);
-            m_review.processEnded(m_end->second, errorOutput(), m_choice.isShutdown && m_end->first != 0);
+            if (m_review.processEnded(m_end->second, errorOutput(), m_choice.isShutdown && m_end->first != 0))
+                ++m_reviewRevision;
             m_end.reset();
             m_clock.stop();
             refresh();

@@ -34,9 +34,14 @@ public:
     void feedError(const QByteArray &bytes);
     void stopStage(const QString &stage);
     void childEnded(int exitCode, bool byUser);
+    /// The run counts as active until `isReady` returns true. Call resume() when it might.
+    void setEndCondition(std::function<bool()> isReady) { m_isReadyToEnd = std::move(isReady); }
+    void resume() { m_work.start(); }
     void answered(bool yes);
     void setPlanDetails(const QString &root, const desk::PlanDetails &details);
     const desk::ReviewBuilder &review() const { return m_review; }
+    /// Grows with each change of review().
+    quint64 reviewRevision() const { return m_reviewRevision; }
 
     /// The end of what the process wrote beside its events.
     QString errorOutput() const { return QString::fromUtf8(m_errorTail).trimmed(); }
@@ -65,6 +70,7 @@ private:
     events::Decoder m_reader;
     RunState m_state;
     desk::ReviewBuilder m_review;
+    quint64 m_reviewRevision = 0;
     QByteArray m_errorTail;
     RunModel m_model;
     QHash<QString, log::LogDocument *> m_logs;
@@ -73,6 +79,7 @@ private:
     QTimer m_work;
     QTimer m_clock;
     std::optional<std::pair<int, bool>> m_end;
+    std::function<bool()> m_isReadyToEnd;
     QHash<QString, double> m_expected;
     bool m_attached = false;
 };

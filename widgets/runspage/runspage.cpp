@@ -59,6 +59,19 @@ QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
     return marks;
 }
 
+desk::Review withProcessState(desk::Review review, const run::RunFollower *follower)
+{
+    review.sandbox = follower->choice().target == run::Target::Sandbox;
+    if (!follower->state().isActive())
+        return review;
+    if (review.status == desk::Review::Status::None)
+        review.status = desk::Review::Status::Running;
+    // A shutdown goes on after its run, with the images and the account's preparation.
+    if (follower->choice().isShutdown && follower->state().finished && follower->state().finished->exit == 0)
+        review.status = desk::Review::Status::Applying;
+    return review;
+}
+
 // No apply creates them, so the toolbar has a cost that the first review lacks.
 QString endpointsNote(const cost::Estimate &estimate)
 {
@@ -94,7 +107,12 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
 
     m_refreshSoon.setSingleShot(true);
     m_refreshSoon.setInterval(30);
-    connect(&m_refreshSoon, &QTimer::timeout, this, &RunsPage::refreshReview);
+    connect(&m_refreshSoon, &QTimer::timeout, this, &RunsPage::refreshReviewWhenBuilt);
+    for (const ReviewCache *cache : {&m_currentReview, &m_pastReview})
+        connect(cache, &ReviewCache::built, this, &RunsPage::takeBuiltReview);
+    // Whoever sees that the run has ended finds its result on the page.
+    m_follower->setEndCondition([this] { return m_currentReview.prepare(sourceOf(m_follower)); });
+    connect(&m_currentReview, &ReviewCache::built, m_follower, &run::RunFollower::resume);
     for (const run::RunFollower *follower : {m_follower, m_past})
         connect(follower, &run::RunFollower::reviewChanged, this, [this] {
             if (!m_refreshSoon.isActive()) // a stream of events must not put it off
@@ -409,7 +427,7 @@ void RunsPage::answerIfDecided()
         Q_EMIT answerGiven(*asked, false);
         return;
     }
-    if (m_evaluated == asked->id)
+    if (m_evaluated == asked->id || !m_currentReview.prepare(sourceOf(m_follower)))
         return;
     const desk::Review review = reviewOf(m_follower);
     if (m_approval && review.loading)
@@ -423,24 +441,21 @@ void RunsPage::answerIfDecided()
     m_refreshSoon.start();
 }
 
-desk::Review RunsPage::reviewOf(const run::RunFollower *follower) const
+ReviewCache::Source RunsPage::sourceOf(const run::RunFollower *follower) const
 {
-    desk::ReviewBuilder builder = follower->review();
-    if (const auto project = m_workspace->configuration(); project && follower->state().started)
-        builder.addNames(*project, m_workspace->verdict()->meta);
-    if (follower == m_follower && !follower->isAttached() &&
-        follower->state().phase != run::RunState::Phase::Idle)
-        builder.expect(m_pending);
-    desk::Review review = builder.build();
-    review.sandbox = follower->choice().target == run::Target::Sandbox;
-    if (!follower->state().isActive())
-        return review;
-    if (review.status == desk::Review::Status::None)
-        review.status = desk::Review::Status::Running;
-    // A shutdown goes on after its run, with the images and the account's preparation.
-    if (follower->choice().isShutdown && follower->state().finished && follower->state().finished->exit == 0)
-        review.status = desk::Review::Status::Applying;
-    return review;
+    const bool isOwn = follower == m_follower && !follower->isAttached() &&
+                       follower->state().phase != run::RunState::Phase::Idle;
+    return {follower, m_workspace->verdict(), isOwn ? m_pending : QList<events::PendingItem>()};
+}
+
+ReviewCache &RunsPage::cacheOf(const run::RunFollower *follower)
+{
+    return follower == m_follower ? m_currentReview : m_pastReview;
+}
+
+desk::Review RunsPage::reviewOf(const run::RunFollower *follower)
+{
+    return withProcessState(cacheOf(follower).current(sourceOf(follower)), follower);
 }
 
 void RunsPage::reportResult()
@@ -581,11 +596,35 @@ bool RunsPage::isOutdated() const
 void RunsPage::refreshReview()
 {
     m_refreshSoon.stop();
+    showReview(reviewOf(m_runView->follower()));
+}
+
+void RunsPage::refreshReviewWhenBuilt()
+{
+    if (const run::RunFollower *shown = m_runView->follower(); cacheOf(shown).prepare(sourceOf(shown)))
+        refreshReview();
+}
+
+void RunsPage::takeBuiltReview()
+{
+    const run::RunFollower *shown = m_runView->follower();
+    const run::RunState &state = shown->state();
+    // Progress may lag by a few events, but a question and a result are shown only with their own review.
+    const bool isProgress =
+        state.isActive() && !state.asked && !state.finished && cacheOf(shown).isOfRun(shown);
+    if (isProgress)
+        showReview(withProcessState(cacheOf(shown).latest(), shown));
+    if (!(isProgress && cacheOf(shown).isCurrent(sourceOf(shown))) && !m_refreshSoon.isActive())
+        m_refreshSoon.start();
+    answerIfDecided();
+}
+
+void RunsPage::showReview(desk::Review review)
+{
     const run::RunFollower *shown = m_runView->follower();
     const bool isCurrent = shown == m_follower;
     const bool isOwn = isCurrent && !shown->isAttached();
     const bool sameTarget = shown->choice().target == m_workspace->target();
-    desk::Review review = reviewOf(shown);
     // A question that the approval may cover is not put to the user.
     const bool asks = isOwn && shown->state().asked && m_evaluated == shown->state().asked->id;
     if (isOwn && !asks && review.status == desk::Review::Status::AwaitingApproval)

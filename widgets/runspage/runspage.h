@@ -12,6 +12,7 @@
 #include "widgets/run/runfollower.h"
 #include "widgets/run/runview.h"
 #include "widgets/run/stopclicks.h"
+#include "widgets/runspage/reviewcache.h"
 #include "widgets/runspage/runoptions.h"
 #include "widgets/workspace/workspace.h"
 
@@ -56,7 +57,9 @@ private:
     void planAgain();
     void showHistory();
     void answerIfDecided();
-    desk::Review reviewOf(const run::RunFollower *follower) const;
+    ReviewCache::Source sourceOf(const run::RunFollower *follower) const;
+    ReviewCache &cacheOf(const run::RunFollower *follower);
+    desk::Review reviewOf(const run::RunFollower *follower);
     void reportResult();
     void applyRemedy(const desk::Remedy &remedy);
     void editItem(const desk::Remedy &remedy);
@@ -65,6 +68,9 @@ private:
     void showCurrentRun();
     bool isOutdated() const;
     void refreshReview();
+    void refreshReviewWhenBuilt();
+    void takeBuiltReview();
+    void showReview(desk::Review review);
     void refreshActions();
 
     Workspace *m_workspace;
@@ -74,6 +80,8 @@ private:
     run::RunView *m_runView;
     RunOptionsButton *m_options;
     run::ReviewPanel *m_review = nullptr;
+    ReviewCache m_currentReview;
+    ReviewCache m_pastReview;
     QTimer m_refreshSoon;
     run::RunChoice m_requested; ///< the current run, with the remedies chosen so far
     std::optional<desk::Approval> m_approval;

@@ -234,7 +234,7 @@ void DeployedView::setRunActive(bool active)
     if (std::exchange(m_runActive, active) == active)
         return;
     m_refresh->setEnabled(!active);
-    refreshRows();
+    m_workspace->refresher()->mark(u"deployed"_s);
     invalidate();
 }
 
