@@ -458,6 +458,24 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
                : Planned;
 }
 
+void ReviewBuilder::addFailures(Review &review) const
+{
+    for (const RunBlock &failure : m_failures) {
+        const events::Step step = m_steps.value(failure.step);
+        const std::optional<events::Gate> gate = m_roots.value(step.root).gate;
+        // A gate that cannot evaluate the plan also fails its step. Studio shows that once, with the log.
+        const bool isOfGate =
+            m_hints.isForStudio && step.kind == events::StepKind::Gate && gate && !gate->passed();
+        const auto shown =
+            isOfGate ? std::ranges::find(review.blocks, m_gates.blockOf(*gate).title, &RunBlock::title)
+                     : review.blocks.end();
+        if (shown == review.blocks.end())
+            review.blocks.append(failure);
+        else
+            shown->step = failure.step;
+    }
+}
+
 void ReviewBuilder::addErrors(Review &review) const
 {
     if (!m_validationErrors.isEmpty()) {
@@ -522,7 +540,7 @@ Review ReviewBuilder::build() const
             ++review.totals[resource.action];
     }
     if (review.status != Review::Status::Stopped && (!m_finished || m_finished->exit != 0))
-        review.blocks += m_failures;
+        addFailures(review);
     addErrors(review);
     if (m_remaining && !m_remaining->unchecked.isEmpty())
         review.notices.append(events::makeNote(events::Notice::SettingsUnknown,

@@ -61,6 +61,7 @@ private:
     void addEstate(Review &review) const;
     void addForecast(Review &review) const;
     void addCosts(Review &review) const;
+    void addFailures(Review &review) const;
     void addErrors(Review &review) const;
     QStringList rootNotes() const;
     Review::Status statusOf(const Review &review) const;

@@ -113,10 +113,11 @@ Result<QByteArray> output(const Command &command, int timeoutMs, const QString &
     const Result<Captured> done = capture(command, timeoutMs);
     if (!done)
         return std::unexpected(done.error());
-    if (done->exitCode != 0)
-        return failure(errorId, tr("`%1` exited with code %2: %3")
-                                    .arg(command.line()).arg(done->exitCode).arg(QString::fromUtf8(done->err).trimmed()));
-    return done->out;
+    if (done->exitCode == 0)
+        return done->out;
+    const QString cause = QString::fromUtf8(done->err).trimmed();
+    return failureWith(errorId, tr("`%1` exited with code %2: %3").arg(command.line(), QString::number(done->exitCode), cause),
+                       {tr("The program %1 failed: %2").arg(QFileInfo(command.program).fileName(), cause)});
 }
 
 QStringList namesIn(const QByteArray &list)
