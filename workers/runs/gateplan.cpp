@@ -153,7 +153,7 @@ private:
         }
         Result<QByteArray> json = m_request.planFile.isEmpty() ? planBytes(m_request.planJson) : shown();
         if (!json)
-            return ended(2, u"read"_s, u"gate-plan: "_s + json.error().message);
+            return ended(2, {{.rule = u"read"_s, .message = u"gate-plan: "_s + json.error().message, .sentence = json.error().advice.sentence}});
         if (!m_request.savePlanJson.isEmpty() && !keep(m_request.savePlanJson, *json))
             return ended(2, u"write"_s, tr("gate-plan: %1 cannot be written").arg(m_request.savePlanJson));
 
