@@ -227,6 +227,7 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
                                      {u"endpoint"_s, running.endpoint.toString()},
                                      {u"port"_s, running.endpoint.port()},
                                      {u"started"_s, running.started},
+                                     {u"account_id"_s, readObject(seedFile).value("account_id"_L1)},
                                      {u"log"_s, logFile()}};
             if (const auto written = writeFile(m_folder + u"/sandbox.json"_s, QJsonDocument(record).toJson()); !written) {
                 ::kill(static_cast<pid_t>(pid), SIGTERM);
@@ -286,6 +287,12 @@ Result<bool> Sandbox::stop(int timeoutMs, const std::stop_token &stop)
 
 Result<void> Sandbox::reset(const std::stop_token &stop)
 {
+    // An emulator keeps the account with which it started. The next run starts one for the project's new account.
+    if (readObject(m_folder + u"/sandbox.json"_s).value("account_id"_L1) != readObject(m_folder + u"/seed.json"_s).value("account_id"_L1)) {
+        constexpr int timeoutMs = 60000;
+        if (const Result<bool> stopped = this->stop(timeoutMs, stop); !stopped)
+            return std::unexpected(stopped.error());
+    }
     const std::optional<Running> running = status();
     if (const auto emptied = running ? post(running->endpoint, u"/_csis/reset"_s, stop) : removeEntry(m_folder + u"/data"_s); !emptied)
         return emptied;
