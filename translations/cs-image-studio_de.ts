@@ -93,6 +93,10 @@
         <source>meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `%2`</source>
         <translation>Die Meta-Zustandsdatei %1 hat einen Merge-Konflikt; übernehmen Sie eine Seite (`git checkout --theirs meta-state`) und führen Sie dann `%2` aus</translation>
     </message>
+    <message>
+        <source>Meta-state file %1 must hold a mapping at the top level</source>
+        <translation>Die Meta-Zustandsdatei %1 muss auf oberster Ebene eine Zuordnung enthalten</translation>
+    </message>
 </context>
 <context>
     <name>MetaShape</name>
@@ -614,6 +618,10 @@
     <message>
         <source>List the snapshots</source>
         <translation>Snapshots auflisten</translation>
+    </message>
+    <message>
+        <source>Check for drift</source>
+        <translation>Abweichungen suchen</translation>
     </message>
 </context>
 <context>
@@ -2425,6 +2433,18 @@
         <source>Your AWS session for the profile %1 has ended.</source>
         <translation>Ihre AWS-Sitzung für das Profil %1 ist abgelaufen.</translation>
     </message>
+    <message>
+        <source>%1 has no VPC. Create a default VPC in the AWS console.</source>
+        <translation>%1 hat keine VPC. Erstellen Sie in der AWS-Konsole eine Standard-VPC.</translation>
+    </message>
+    <message>
+        <source>Enter one of the VPCs of %1: %2</source>
+        <translation>Geben Sie eine der VPCs von %1 ein: %2</translation>
+    </message>
+    <message>
+        <source>The profile %1 does not exist. Sign in to AWS to create it.</source>
+        <translation>Das Profil %1 existiert nicht. Melden Sie sich bei AWS an, um es zu erstellen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::config</name>
@@ -2763,6 +2783,166 @@
     <message>
         <source>`type` must be ebs, efs or s3.</source>
         <translation>`type` muss ebs, efs oder s3 sein.</translation>
+    </message>
+    <message>
+        <source>Each item in &apos;%1&apos; must have a &apos;name&apos; and &apos;type&apos; field. </source>
+        <translation>Jeder Eintrag in „%1“ braucht die Felder `name` und `type`. </translation>
+    </message>
+    <message>
+        <source>Duplicate name &apos;%1&apos; found in list for key &apos;%2&apos;</source>
+        <translation>Der Name „%1“ kommt in der Liste „%2“ doppelt vor</translation>
+    </message>
+    <message>
+        <source>Type &apos;%1&apos; in list for key &apos;%2&apos; contains template markers.</source>
+        <translation>Der Typ „%1“ in der Liste „%2“ enthält Vorlagenzeichen.</translation>
+    </message>
+    <message>
+        <source>No default builder found in %1 list.</source>
+        <translation>Die Liste %1 hat keinen Standard-Builder.</translation>
+    </message>
+    <message>
+        <source>No runtime providers configured.</source>
+        <translation>Es ist keine Runtime konfiguriert.</translation>
+    </message>
+    <message>
+        <source>Expected exactly one root group (is_root: true), found %1</source>
+        <translation>Es muss genau eine Root-Gruppe geben (is_root: true), gefunden wurden %1</translation>
+    </message>
+    <message>
+        <source>No default subnet defined for network %1.</source>
+        <translation>Für das Netzwerk %1 ist kein Standard-Subnetz festgelegt.</translation>
+    </message>
+    <message>
+        <source>`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`.</source>
+        <translation>`network` braucht die `subnet_id` eines Subnetzes in dieser VPC. Ergänzen Sie sie, oder entfernen Sie `network`.</translation>
+    </message>
+    <message>
+        <source>`security_groups` can have five entries at most.</source>
+        <translation>`security_groups` darf höchstens fünf Einträge haben.</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos; does not chain to a base image (source_image=&apos;%2&apos;)</source>
+        <translation>Image „%1“ führt zu keinem Basis-Image (source_image=„%2“)</translation>
+    </message>
+    <message>
+        <source>YAML file %1 does not contain a top-level dictionary to extract &apos;%2&apos; from.</source>
+        <translation>Die YAML-Datei %1 hat auf oberster Ebene keine Zuordnung, aus der „%2“ gelesen werden könnte.</translation>
+    </message>
+    <message>
+        <source>Each entry needs a name. Begin it with `- name:`.</source>
+        <translation>Jeder Eintrag braucht einen Namen. Beginnen Sie ihn mit `- name:`.</translation>
+    </message>
+    <message>
+        <source>`min_size` has no effect. Set the `size` of the storage instead.</source>
+        <translation>`min_size` hat keine Wirkung. Setzen Sie stattdessen `size` beim Speicher.</translation>
+    </message>
+    <message>
+        <source>This key is not needed in csis.yaml. Remove it.</source>
+        <translation>Dieser Schlüssel wird in csis.yaml nicht gebraucht. Entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Overlay %1 does not exist</source>
+        <translation>Das Overlay %1 existiert nicht</translation>
+    </message>
+    <message>
+        <source>Overlay %1 must be a mapping at the top level</source>
+        <translation>Das Overlay %1 muss auf oberster Ebene eine Zuordnung sein</translation>
+    </message>
+    <message>
+        <source>Overlay %1: &apos;config&apos; must be a mapping</source>
+        <translation>Overlay %1: `config` muss eine Zuordnung sein</translation>
+    </message>
+    <message>
+        <source>Overlay %1: &apos;%2&apos; must be a list of named entries</source>
+        <translation>Overlay %1: „%2“ muss eine Liste benannter Einträge sein</translation>
+    </message>
+    <message>
+        <source>Overlay %1: %2 &apos;%3&apos; undeclared for this invocation</source>
+        <translation>Overlay %1: %2 „%3“ ist für diesen Aufruf nicht deklariert</translation>
+    </message>
+    <message>
+        <source>Overlay %1: %2 &apos;%3&apos; declared (transient)</source>
+        <translation>Overlay %1: %2 „%3“ ist vorübergehend deklariert</translation>
+    </message>
+    <message>
+        <source>Overlay %1: %2 &apos;%3&apos; updated (%4)</source>
+        <translation>Overlay %1: %2 „%3“ ist geändert (%4)</translation>
+    </message>
+    <message>
+        <source> -- `none` names nothing and is not this field&apos;s default: leave the field out (or write `default`) for the default</source>
+        <translation> – `none` benennt nichts und ist nicht der Standard dieses Felds: Lassen Sie das Feld weg oder schreiben Sie `default`</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: `%2` names &apos;%3&apos;, which is not declared (declared: %4)</source>
+        <translation>„%1“: `%2` nennt „%3“, das nicht deklariert ist (deklariert: %4)</translation>
+    </message>
+    <message>
+        <source>%1 builder &apos;%2&apos; specified for &apos;%3&apos; not configured</source>
+        <translation>Der %1-Builder „%2“, den „%3“ nennt, ist nicht konfiguriert</translation>
+    </message>
+    <message>
+        <source>Executable %1 specified for provider %2 not found in executables list.</source>
+        <translation>Das Programm %1, das %2 nennt, steht nicht in der Liste `executables`.</translation>
+    </message>
+    <message>
+        <source>workspace &apos;%1&apos; names state backend &apos;%2&apos;, which is not declared</source>
+        <translation>Das Root-Modul „%1“ nennt das State-Backend „%2“, das nicht deklariert ist</translation>
+    </message>
+    <message>
+        <source>image</source>
+        <translation>Image</translation>
+    </message>
+    <message>
+        <source>os builder</source>
+        <translation>OS-Builder</translation>
+    </message>
+    <message>
+        <source>Group %1 has member %2 which is not in the list of defined users</source>
+        <translation>Die Gruppe %1 hat das Mitglied %2, das nicht als Benutzer deklariert ist</translation>
+    </message>
+    <message>
+        <source>posix group %1: %2 has no posix account -- declare it as a user of a `type: posix` user builder, with a `uid:`</source>
+        <translation>POSIX-Gruppe %1: %2 hat kein POSIX-Konto; deklarieren Sie den Benutzer mit einer `uid:` für einen Benutzer-Builder mit `type: posix`</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; allows unknown group &apos;%2&apos;</source>
+        <translation>Speicher „%1“ erlaubt die unbekannte Gruppe „%2“</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos; names unknown owning group &apos;%2&apos;</source>
+        <translation>Image „%1“ nennt die unbekannte Gruppe „%2“ als Eigentümerin</translation>
+    </message>
+    <message>
+        <source>%1: %2: a mapping KEY may not be encrypted</source>
+        <translation>%1: %2: Ein Schlüssel darf nicht verschlüsselt sein</translation>
+    </message>
+    <message>
+        <source>%1: %2: an encrypted value is embedded in a longer string; make the marker the ENTIRE value (a composite carries no ciphertext, so the emission would write the secret in clear)</source>
+        <translation>%1: %2: Ein verschlüsselter Wert steckt in einer längeren Zeichenkette; verschlüsseln Sie den ganzen Wert, sonst enthielten die generierten Dateien das Geheimnis im Klartext</translation>
+    </message>
+    <message>
+        <source>%1: %2: this value cannot be encrypted; write it in plaintext</source>
+        <translation>%1: %2: Dieser Wert kann nicht verschlüsselt werden; schreiben Sie ihn im Klartext</translation>
+    </message>
+    <message>
+        <source>%1: %2: this value may not be encrypted -- it is read before the configuration loads, with no identity available</source>
+        <translation>%1: %2: Dieser Wert darf nicht verschlüsselt sein, denn er wird gelesen, bevor eine Identität verfügbar ist</translation>
+    </message>
+    <message>
+        <source>%1: %2: a declaration&apos;s &apos;%3&apos; may not be encrypted -- it names and dispatches the entry</source>
+        <translation>%1: %2: „%3“ einer Deklaration darf nicht verschlüsselt sein, denn es bestimmt den Eintrag</translation>
+    </message>
+    <message>
+        <source>This name is empty or reserved. Write another.</source>
+        <translation>Dieser Name ist leer oder reserviert. Schreiben Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>A name cannot contain a slash or a backslash.</source>
+        <translation>Ein Name darf weder Schrägstrich noch Backslash enthalten.</translation>
+    </message>
+    <message>
+        <source>Name &apos;%1&apos; in list for key &apos;%2&apos; contains template markers.</source>
+        <translation>Der Name „%1“ in der Liste „%2“ enthält Vorlagenzeichen.</translation>
     </message>
 </context>
 <context>
@@ -4621,6 +4801,10 @@
         <source>Your edits are not committed yet. Share them, or your colleagues will lack them.</source>
         <translation>Ihre Änderungen sind noch nicht committet. Teilen Sie sie, sonst fehlen sie Ihrem Team.</translation>
     </message>
+    <message>
+        <source>This is a shallow clone, and its history could not be fetched. Check the connection to the shared repository, and try again.</source>
+        <translation>Dies ist ein flacher Klon, und seine Historie ließ sich nicht abrufen. Prüfen Sie die Verbindung zum gemeinsamen Repository und versuchen Sie es erneut.</translation>
+    </message>
 </context>
 <context>
     <name>csis::files</name>
@@ -5592,6 +5776,18 @@
         <source>%1 cannot change its `type`, because it would be created again empty. Undo the edit, or declare a new storage and copy the data.</source>
         <translation>%1 kann seinen `type` nicht ändern, weil er leer neu angelegt würde. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
     </message>
+    <message>
+        <source>%1 still exists, but this version of the defaults lacks its type. Set `defaults` back, and keep it until an apply has removed the storage.</source>
+        <translation>%1 existiert noch, aber diese Version der Standardwerte kennt seinen Typ nicht. Setzen Sie `defaults` zurück, bis der Speicher durch Anwenden entfernt ist.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%2&apos; would leave the zone without instance &apos;%1&apos;. Move the instance too.</source>
+        <translation>Der Speicher „%2“ würde die Zone ohne die Instanz „%1“ verlassen. Verschieben Sie auch die Instanz.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; could not mount a new volume for &apos;%2&apos;. First apply with live updates while it is running, or restore the snapshot as a new storage.</source>
+        <translation>Die Instanz „%1“ könnte kein neues Volume für „%2“ einhängen. Wenden Sie zuerst mit Live-Aktualisierungen an, während sie läuft, oder stellen Sie den Snapshot als neuen Speicher wieder her.</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::ProjectComparison</name>
@@ -5980,10 +6176,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 hat in %2 keinen Endpunkt</translation>
     </message>
     <message>
-        <source>%1 has %2 switched off, which EFS mounts and SSM endpoints need. Run `aws ec2 modify-vpc-attribute --vpc-id %1 %3`.</source>
-        <translation>In %1 ist die Einstellung %2 ausgeschaltet, die EFS-Mounts und SSM-Endpunkte benötigen. Führen Sie `aws ec2 modify-vpc-attribute --vpc-id %1 %3` aus.</translation>
-    </message>
-    <message>
         <source>DNS hostnames</source>
         <translation>DNS-Hostnamen</translation>
     </message>
@@ -5992,12 +6184,32 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>DNS-Auflösung</translation>
     </message>
     <message>
-        <source>The %2 endpoint %1 has no private DNS, so instances cannot reach it unless your own DNS points to it. Run `aws ec2 modify-vpc-endpoint --vpc-endpoint-id %1 --private-dns-enabled`.</source>
-        <translation>Der %2-Endpunkt %1 hat kein privates DNS. Instanzen erreichen ihn daher nur, wenn Ihr eigenes DNS auf ihn zeigt. Führen Sie `aws ec2 modify-vpc-endpoint --vpc-endpoint-id %1 --private-dns-enabled` aus.</translation>
-    </message>
-    <message>
         <source>Every user of an instance with role %1 can read all secrets in Parameter Store, through %2. Run `%3` in the checkout that created the role, or replace that policy with AmazonSSMManagedEC2InstanceDefaultPolicy.</source>
         <translation>Jeder Benutzer einer Instanz mit der Rolle %1 kann über %2 alle Geheimnisse im Parameter Store lesen. Führen Sie `%3` in dem Checkout aus, der die Rolle erstellt hat, oder ersetzen Sie diese Richtlinie durch AmazonSSMManagedEC2InstanceDefaultPolicy.</translation>
+    </message>
+    <message>
+        <source>Run `%1`.</source>
+        <translation>Führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>%1 has %2 switched off, which EFS mounts and SSM endpoints need.</source>
+        <translation>In %1 ist Folgendes ausgeschaltet, das EFS und SSM-Endpunkte brauchen: %2.</translation>
+    </message>
+    <message>
+        <source>Switch it on in the VPC&apos;s settings in the AWS console.</source>
+        <translation>Schalten Sie es in der AWS-Konsole in den Einstellungen der VPC ein.</translation>
+    </message>
+    <message>
+        <source>The %2 endpoint %1 has no private DNS, so instances cannot reach it unless your own DNS points to it.</source>
+        <translation>Der %2-Endpunkt %1 hat kein privates DNS. Instanzen erreichen ihn daher nur, wenn Ihr eigenes DNS auf ihn zeigt.</translation>
+    </message>
+    <message>
+        <source>Switch on its private DNS name in the AWS console.</source>
+        <translation>Schalten Sie seinen privaten DNS-Namen in der AWS-Konsole ein.</translation>
+    </message>
+    <message>
+        <source>The profile %1 signs in through the AWS CLI. Install its version 2.9 or later.</source>
+        <translation>Das Profil %1 meldet sich über die AWS CLI an. Installieren Sie deren Version 2.9 oder neuer.</translation>
     </message>
 </context>
 <context>
@@ -8781,6 +8993,54 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>set it on the instance, as in `storages: [{name: NAME, mount_point: PATH}]`</source>
         <translation>setzen Sie es an der Instanz, wie in `storages: [{name: NAME, mount_point: PATH}]`</translation>
     </message>
+    <message>
+        <source>AWS runtime %1: unknown session mechanism &apos;%2&apos; (supported: ssm)</source>
+        <translation>AWS-Runtime %1: unbekannter Sitzungsmechanismus „%2“ (unterstützt: ssm)</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos;: retention_keep must be a non-negative int, got %2</source>
+        <translation>Runtime „%1“: retention_keep muss eine ganze Zahl ab 0 sein, ist aber %2</translation>
+    </message>
+    <message>
+        <source>state backend &apos;%1&apos;: `path: %2` has a `.` or `..` segment; write the directory once, without them</source>
+        <translation>State-Backend „%1“: `path: %2` enthält das Segment `.` oder `..`; schreiben Sie das Verzeichnis ohne diese</translation>
+    </message>
+    <message>
+        <source>%1 &apos;%2&apos;: teardown_after: duration &apos;%3&apos; must be &lt;number&gt;&lt;m|h|d&gt;</source>
+        <translation>%1 „%2“: teardown_after: Die Dauer „%3“ muss eine Zahl mit m, h oder d sein</translation>
+    </message>
+    <message>
+        <source>`mount_point` is empty. Write a path such as /data, or remove the key.</source>
+        <translation>`mount_point` ist leer. Schreiben Sie einen Pfad wie /data, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>`min_size` must be above 0, and has no effect. Remove it, and set the `size` of the storage instead.</source>
+        <translation>`min_size` muss größer als 0 sein und hat keine Wirkung. Entfernen Sie es und setzen Sie stattdessen `size` des Speichers.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot be finalized without an image specified.</source>
+        <translation>Die Instanz „%1“ braucht ein Image.</translation>
+    </message>
+    <message>
+        <source>Group %1 has gid %2; gid must be at least 1024 (or &apos;default&apos;/0/None to defer it).</source>
+        <translation>Die Gruppe %1 hat die gid %2; sie muss mindestens 1024 sein (oder `default`, 0 oder None, um sie später festzulegen).</translation>
+    </message>
+    <message>
+        <source>User %1 has uid %2; uid must be at least 1024.</source>
+        <translation>Der Benutzer %1 hat die uid %2; sie muss mindestens 1024 sein.</translation>
+    </message>
+    <message>
+        <source>Aliases are not allowed for User items. Found aliases: {%1} in %2.</source>
+        <translation>Benutzer dürfen keine Aliase haben. Gefunden: {%1} in %2.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; uses the retired &apos;ALL&apos; group value; declare the specific allowed groups, or &apos;public_read: true&apos; for an open mount (DESIGN Q3/N3)</source>
+        <translation>Der Speicher „%1“ verwendet den abgeschafften Wert `ALL`; nennen Sie die erlaubten Gruppen, oder öffnen Sie ihn mit `public_read: true`</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; declares &apos;groups&apos;; V2 removed per-instance groups (and the ALL magic value): the owning group lives on the instance image (DESIGN §3F2, rev 12). Set &apos;group:&apos; on the image instead.</source>
+        <translation>Die Instanz „%1“ deklariert `groups`, aber die Gruppe gehört zum Image der Instanz. Setzen Sie stattdessen `group:` am Image.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -9231,6 +9491,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>The homes of instance %1 are not on %2 yet, so the replacement would lose them. Keep the instance, and apply first.</source>
         <translation>Die Home-Verzeichnisse der Instanz %1 liegen noch nicht auf %2 und gingen beim Ersetzen verloren. Behalten Sie die Instanz, und wenden Sie zuerst an.</translation>
     </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2, but this run does not apply the instances. Apply them in the same run.</source>
+        <translation>Der Speicher „%1“ ist noch auf %2 eingehängt, aber dieser Lauf wendet die Instanzen nicht an. Wenden Sie sie im selben Lauf an.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2, which can change only once %3 is applied. Keep the entry of &apos;%1&apos; active for one apply, without mounting it, and then remove or archive it.</source>
+        <translation>Der Speicher „%1“ ist noch auf %2 eingehängt, was sich erst ändern kann, wenn %3 angewendet ist. Lassen Sie den Eintrag von „%1“ für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::StopReason</name>
@@ -9519,6 +9787,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>its builds could not be told from those of its OS builder; rename one of the two</source>
         <translation>seine Builds wären nicht von denen seines OS-Builders zu unterscheiden; benennen Sie eines von beiden um</translation>
+    </message>
+    <message>
+        <source>Packer plugin &apos;%1&apos; requested with different sources: %2 (requested by %3)</source>
+        <translation>Das Packer-Plugin „%1“ wird aus verschiedenen Quellen verlangt: %2 (verlangt von %3)</translation>
+    </message>
+    <message>
+        <source>Packer variable &apos;%1&apos; redefined with different attributes in workspace &apos;%2&apos;</source>
+        <translation>Die Packer-Variable „%1“ ist in „%2“ mit anderen Attributen erneut definiert</translation>
     </message>
 </context>
 <context>
@@ -9993,6 +10269,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>This program runs in a private Debian 13, which sees only part of your computer; see docs/dev/environment.md</source>
         <translation>Dieses Programm läuft in einem privaten Debian 13, das nur einen Teil Ihres Computers sieht; siehe docs/dev/environment.md</translation>
+    </message>
+    <message>
+        <source>The program %1 failed: %2</source>
+        <translation>Das Programm %1 ist fehlgeschlagen: %2</translation>
     </message>
 </context>
 <context>
@@ -10660,10 +10940,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 schreiben</translation>
     </message>
     <message>
-        <source>Remove the data lifecycle</source>
-        <translation>Den Lebenslauf der Daten entfernen</translation>
-    </message>
-    <message>
         <source>Set `state: active`</source>
         <translation>`state: active` setzen</translation>
     </message>
@@ -10898,6 +11174,1290 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Storage %1 exists already, so `snapshot_id` has no effect. Restore the snapshot as a new storage, or roll this one back.</source>
         <translation>Der Speicher %1 existiert bereits, daher wirkt `snapshot_id` nicht. Stellen Sie den Snapshot als neuen Speicher wieder her, oder setzen Sie diesen zurück.</translation>
     </message>
+    <message>
+        <source>`account_id` is %1, but you are signed in to account %2. Correct it, or sign in to the right account.</source>
+        <translation>`account_id` ist %1, aber Sie sind beim Konto %2 angemeldet. Korrigieren Sie den Wert oder melden Sie sich beim richtigen Konto an.</translation>
+    </message>
+    <message>
+        <source>The account has no VPC %1 in this region.</source>
+        <translation>Das Konto hat in dieser Region keine VPC %1.</translation>
+    </message>
+    <message>
+        <source>The account has no default VPC in %1. Name a VPC as `network`, with one of its subnets.</source>
+        <translation>Das Konto hat in %1 keine Standard-VPC. Nennen Sie unter `network` eine VPC, dazu eines ihrer Subnetze.</translation>
+    </message>
+    <message>
+        <source>The default VPC has no subnet in %1. Set `availability_zone` to another zone.</source>
+        <translation>Die Standard-VPC hat kein Subnetz in %1. Setzen Sie `availability_zone` auf eine andere Zone.</translation>
+    </message>
+    <message>
+        <source>Subnet %1 is not in VPC %2.</source>
+        <translation>Das Subnetz %1 liegt nicht in der VPC %2.</translation>
+    </message>
+    <message>
+        <source>The account has no security group %1 in this region.</source>
+        <translation>Das Konto hat in dieser Region keine Sicherheitsgruppe %1.</translation>
+    </message>
+    <message>
+        <source>Security group %1 is in VPC %2, not in VPC %3.</source>
+        <translation>Die Sicherheitsgruppe %1 liegt in der VPC %2, nicht in der VPC %3.</translation>
+    </message>
+    <message>
+        <source>The zone %1 is not available in AWS now.</source>
+        <translation>Die Zone %1 ist bei AWS derzeit nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The account has no zone %1 in %2.</source>
+        <translation>Das Konto hat in %2 keine Zone %1.</translation>
+    </message>
+    <message>
+        <source>Subnet %1 is in the zone %2, not in %3.</source>
+        <translation>Das Subnetz %1 liegt in der Zone %2, nicht in %3.</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>The account was not checked with this region and profile. Check it again.</source>
+        <translation>Das Konto wurde mit dieser Region und diesem Profil nicht geprüft. Prüfen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>identity</source>
+        <translation>Identität</translation>
+    </message>
+    <message>
+        <source>VPC</source>
+        <translation>VPC</translation>
+    </message>
+    <message>
+        <source>subnets</source>
+        <translation>Subnetze</translation>
+    </message>
+    <message>
+        <source>security groups</source>
+        <translation>Sicherheitsgruppen</translation>
+    </message>
+    <message>
+        <source>availability zones</source>
+        <translation>Verfügbarkeitszonen</translation>
+    </message>
+    <message>
+        <source>DNS settings</source>
+        <translation>DNS-Einstellungen</translation>
+    </message>
+    <message>
+        <source>instance roles</source>
+        <translation>Instanzrollen</translation>
+    </message>
+    <message>
+        <source>The account could not be queried, so this was not checked: %1. Cause: %2</source>
+        <translation>Das Konto ließ sich nicht abfragen, daher wurde dies nicht geprüft: %1. Ursache: %2</translation>
+    </message>
+    <message>
+        <source>Answers of account %1 in %2: %3.</source>
+        <translation>Antworten des Kontos %1 in %2: %3.</translation>
+    </message>
+    <message>
+        <source>repeats an earlier free line</source>
+        <translation>wiederholt eine frühere freie Zeile</translation>
+    </message>
+    <message>
+        <source>is a name the configuration already gives an instance</source>
+        <translation>ist schon der Name einer Instanz</translation>
+    </message>
+    <message>
+        <source>alias pool aliases.txt: line %1: &apos;%2&apos; %3</source>
+        <translation>Alias-Vorrat aliases.txt: Zeile %1: „%2“ %3</translation>
+    </message>
+    <message>
+        <source>The alias &apos;%1&apos; is not a valid host name. Use at most 63 letters, digits and hyphens, and no hyphen at either end.</source>
+        <translation>Der Alias „%1“ ist kein gültiger Hostname. Verwenden Sie höchstens 63 Buchstaben, Ziffern und Bindestriche, ohne Bindestrich am Anfang oder Ende.</translation>
+    </message>
+    <message>
+        <source>must have 3 to 63 characters</source>
+        <translation>muss 3 bis 63 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>must consist of lowercase letters, digits, periods and hyphens, and begin and end with a letter or digit</source>
+        <translation>muss aus Kleinbuchstaben, Ziffern, Punkten und Bindestrichen bestehen und mit einem Buchstaben oder einer Ziffer beginnen und enden</translation>
+    </message>
+    <message>
+        <source>must not contain two adjacent periods</source>
+        <translation>darf keine zwei Punkte nacheinander enthalten</translation>
+    </message>
+    <message>
+        <source>must not look like an IP address</source>
+        <translation>darf nicht wie eine IP-Adresse aussehen</translation>
+    </message>
+    <message>
+        <source>must not use a prefix or suffix that AWS reserves</source>
+        <translation>darf kein Präfix oder Suffix verwenden, das AWS reserviert</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: bucket name &apos;%2&apos; %3</source>
+        <translation>Speicher „%1“: Der Bucket-Name „%2“ %3</translation>
+    </message>
+    <message>
+        <source>the key must have 1 to 128 characters</source>
+        <translation>der Schlüssel muss 1 bis 128 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>the prefix aws: is reserved</source>
+        <translation>das Präfix aws: ist reserviert</translation>
+    </message>
+    <message>
+        <source>the value must have at most 256 characters</source>
+        <translation>der Wert darf höchstens 256 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>S3 and EFS allow only letters, digits, spaces and _ . : / = + - @</source>
+        <translation>S3 und EFS erlauben nur Buchstaben, Ziffern, Leerzeichen und _ . : / = + - @</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; would have %2 tags, including generated and inherited ones; AWS allows 50</source>
+        <translation>„%1“ hätte %2 Tags, mit den generierten und geerbten; AWS erlaubt 50</translation>
+    </message>
+    <message>
+        <source>`member_tags` needs `csis_config_tag: true`, which limits a member&apos;s policy to this project</source>
+        <translation>`member_tags` braucht `csis_config_tag: true`, das die Richtlinie eines Mitglieds auf dieses Projekt beschränkt</translation>
+    </message>
+    <message>
+        <source>Members&apos; policies need this tag. Remove the key, or also write `member_tags: false`.</source>
+        <translation>Die Richtlinien der Mitglieder brauchen dieses Tag. Entfernen Sie den Schlüssel, oder schreiben Sie auch `member_tags: false`.</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos;: `ignore_tags` covers the tag %2, so removing a member would not revoke their access; use a longer prefix or exact keys</source>
+        <translation>Runtime „%1“: `ignore_tags` erfasst das Tag %2, daher verlöre ein entferntes Mitglied seinen Zugriff nicht; verwenden Sie ein längeres Präfix oder genaue Schlüssel</translation>
+    </message>
+    <message>
+        <source>`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys.</source>
+        <translation>`ignore_tags` erfasst ein Tag, das dieses Projekt setzt. Verwenden Sie ein längeres Präfix oder andere Schlüssel.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: the tag %2 is generated from its accounts; remove it from `tags`</source>
+        <translation>Instanz „%1“: Das Tag %2 wird aus ihren Konten generiert; entfernen Sie es aus `tags`</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: the tag %2 would list %3 uids in %4 characters, and AWS allows 256; give the instance fewer accounts, or set `config.member_tags: false`</source>
+        <translation>Instanz „%1“: Das Tag %2 würde %3 uids in %4 Zeichen aufzählen, und AWS erlaubt 256; geben Sie der Instanz weniger Konten oder setzen Sie `config.member_tags: false`</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; would have %2 tags, %3 of them for its members, and AWS allows 50; remove some from `tags`</source>
+        <translation>Die Instanz „%1“ hätte %2 Tags, davon %3 für ihre Mitglieder, und AWS erlaubt 50; entfernen Sie einige aus `tags`</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos;: five security groups and the generated one exceed AWS&apos;s default quota of five; remove one or raise the quota</source>
+        <translation>Runtime „%1“: Fünf Sicherheitsgruppen und die generierte überschreiten das Standardkontingent von fünf; entfernen Sie eine oder erhöhen Sie das Kontingent</translation>
+    </message>
+    <message>
+        <source>With the project&apos;s own group, these exceed AWS&apos;s default quota of five. Remove one, or raise the quota.</source>
+        <translation>Mit der eigenen Gruppe des Projekts überschreiten diese das AWS-Standardkontingent von fünf. Entfernen Sie eine, oder erhöhen Sie das Kontingent.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: more than 100 volumes in %2 have a `backup`, and AWS allows 100 lifecycle policies in a region by default; remove some or raise the quota</source>
+        <translation>Speicher „%1“: Mehr als 100 Volumes in %2 haben ein `backup`, und AWS erlaubt standardmäßig 100 Lebenszyklusrichtlinien je Region; entfernen Sie einige oder erhöhen Sie das Kontingent</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: Parameter Store does not allow + = , @ in a name, so instances with the profile &apos;%2&apos; cannot fetch their accounts at boot; use a profile without these characters</source>
+        <translation>„%1“: Parameter Store erlaubt in einem Namen kein + = , @, daher können Instanzen mit dem Profil „%2“ ihre Konten beim Start nicht abrufen; verwenden Sie ein Profil ohne diese Zeichen</translation>
+    </message>
+    <message>
+        <source>Parameter Store does not allow + = , @ in a name, so instances with this profile cannot fetch their accounts at boot. Use a profile without these characters.</source>
+        <translation>Parameter Store erlaubt in einem Namen kein + = , @, daher können Instanzen mit diesem Profil ihre Konten beim Start nicht abrufen. Verwenden Sie ein Profil ohne diese Zeichen.</translation>
+    </message>
+    <message>
+        <source>use live updates or declare fewer or shorter SSH keys</source>
+        <translation>verwenden Sie Live-Aktualisierungen oder weniger oder kürzere SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>use live updates or shorten `userdata`</source>
+        <translation>verwenden Sie Live-Aktualisierungen oder kürzen Sie `userdata`</translation>
+    </message>
+    <message>
+        <source>run `%1`</source>
+        <translation>führen Sie `%1` aus</translation>
+    </message>
+    <message>
+        <source>; it hides the image&apos;s files at a mount point, does not make new files writable for the group, and sets aside the SSH keys in a kept home</source>
+        <translation>; es verdeckt die Dateien des Images an einem Einhängepunkt, macht neue Dateien nicht für die Gruppe beschreibbar und legt die SSH-Schlüssel eines behaltenen Home-Verzeichnisses beiseite</translation>
+    </message>
+    <message>
+        <source>; it also formats a new volume without sampling it for data</source>
+        <translation>; es formatiert außerdem ein neues Volume, ohne es auf Daten zu prüfen</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: its launch script has no room for the reconciler, so a basic script sets it up once%2; to get the reconciler, %3</source>
+        <translation>Instanz „%1“: Ihr Startskript hat keinen Platz für den Reconciler, daher richtet ein einfaches Skript sie einmalig ein%2; um den Reconciler zu erhalten, %3</translation>
+    </message>
+    <message>
+        <source>run `%1`, so that it can be compressed</source>
+        <translation>führen Sie `%1` aus, damit es komprimiert werden kann</translation>
+    </message>
+    <message>
+        <source>shorten `userdata`, or set `config.live_updates: true`, so that the instance fetches its SSH keys</source>
+        <translation>kürzen Sie `userdata` oder setzen Sie `config.live_updates: true`, damit die Instanz ihre SSH-Schlüssel abruft</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: the launch script has %2 bytes (%3 compressed) and EC2 allows 16384; %4</source>
+        <translation>Instanz „%1“: Das Startskript hat %2 Bytes (komprimiert %3), und EC2 erlaubt 16384; %4</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: `userdata` is appended to a bash script, so only shell commands work here, not cloud-config or other languages</source>
+        <translation>Instanz „%1“: `userdata` wird an ein Bash-Skript angehängt, daher funktionieren hier nur Shell-Befehle, nicht cloud-config oder andere Sprachen</translation>
+    </message>
+    <message>
+        <source>state backend &apos;%1&apos;: use_lockfile requires version 1.10, but %2 is %3; upgrade it, or set `use_lockfile: false` and `dynamodb_table`</source>
+        <translation>State-Backend „%1“: use_lockfile braucht Version 1.10, aber %2 hat %3; aktualisieren Sie es oder setzen Sie `use_lockfile: false` und `dynamodb_table`</translation>
+    </message>
+    <message>
+        <source>`state: s3` needs version 1.10 or later, but %1 is %2. Upgrade it.</source>
+        <translation>`state: s3` braucht Version 1.10 oder neuer, aber %1 hat %2. Aktualisieren Sie es.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; is ephemeral, so it cannot have `%2`</source>
+        <translation>Die Instanz „%1“ ist kurzlebig und kann daher kein `%2` haben</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: `%2` needs `config.live_updates: true` and `session_mechanism: ssm`</source>
+        <translation>Instanz „%1“: `%2` braucht `config.live_updates: true` und `session_mechanism: ssm`</translation>
+    </message>
+    <message>
+        <source>`%1` needs live updates. Remove `live_updates` under `config`.</source>
+        <translation>`%1` braucht Live-Aktualisierungen. Entfernen Sie `live_updates` unter `config`.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: `users` cannot limit accounts that this project does not manage; use a stock or baked image with a posix group, or remove the key</source>
+        <translation>Instanz „%1“: `users` kann keine Konten einschränken, die dieses Projekt nicht verwaltet; verwenden Sie ein fertiges oder gebackenes Image mit einer POSIX-Gruppe oder entfernen Sie den Schlüssel</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: user &apos;%2&apos; is not in its group; add them to the `members` of &apos;%3&apos;</source>
+        <translation>Instanz „%1“: Der Benutzer „%2“ ist nicht in ihrer Gruppe; fügen Sie ihn zu `members` von „%3“ hinzu</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; has only the accounts of its AMI, so changes to group &apos;%2&apos; neither grant nor revoke access there; name the AMI under `stock_image`, and replace the instance</source>
+        <translation>Die Instanz „%1“ hat nur die Konten ihres AMI, daher gewähren oder entziehen Änderungen der Gruppe „%2“ dort keinen Zugriff; nennen Sie das AMI unter `stock_image` und ersetzen Sie die Instanz</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; has only the accounts of its AMI, so changes to `users` neither grant nor revoke access there. Replace the instance.</source>
+        <translation>Die Instanz „%1“ hat nur die Konten ihres AMI, daher gewähren oder entziehen Änderungen an `users` dort keinen Zugriff. Ersetzen Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: `admin` must be true or false</source>
+        <translation>Benutzer „%1“: `admin` muss true oder false sein</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: `admin` has no effect with `defaults: 1`, where everyone has sudo; run `%2`</source>
+        <translation>Benutzer „%1“: `admin` hat mit `defaults: 1` keine Wirkung, weil dort alle sudo haben; führen Sie `%2` aus</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: `admin` has no effect in a project with separate files; list administrators under a group&apos;s `admins`</source>
+        <translation>Benutzer „%1“: `admin` hat in einem Projekt mit getrennten Dateien keine Wirkung; nennen Sie Administratoren unter `admins` einer Gruppe</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: `docker` needs a stock or baked image of Amazon Linux, Debian or Ubuntu; use one, or install Docker in `userdata`</source>
+        <translation>Instanz „%1“: `docker` braucht ein fertiges oder gebackenes Image von Amazon Linux, Debian oder Ubuntu; verwenden Sie eines oder installieren Sie Docker in `userdata`</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: on %2, the package `docker` is not Docker; remove it, and set `docker: true`</source>
+        <translation>Instanz „%1“: Unter %2 ist das Paket `docker` nicht Docker; entfernen Sie es und setzen Sie `docker: true`</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: `shell` is ignored, because it is not a shell&apos;s name or path, such as zsh or /bin/zsh</source>
+        <translation>Benutzer „%1“: `shell` wird ignoriert, weil es kein Name oder Pfad einer Shell ist, etwa zsh oder /bin/zsh</translation>
+    </message>
+    <message>
+        <source>set `image: gpu`</source>
+        <translation>setzen Sie `image: gpu`</translation>
+    </message>
+    <message>
+        <source>run `%1` and set `image: gpu`</source>
+        <translation>führen Sie `%1` aus und setzen Sie `image: gpu`</translation>
+    </message>
+    <message>
+        <source>use `stock_image: {distribution: gpu}`</source>
+        <translation>verwenden Sie `stock_image: {distribution: gpu}`</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: %2 has a GPU, but image &apos;%3&apos; has no driver for it; %4</source>
+        <translation>Instanz „%1“: %2 hat eine GPU, aber das Image „%3“ hat keinen Treiber dafür; %4</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; cannot install packages, because %2 needs the internet for that; set `internet: true`</source>
+        <translation>Die Instanz „%1“ kann keine Pakete installieren, weil %2 dafür das Internet braucht; setzen Sie `internet: true`</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; needs %2 security groups, one of them for each file system, but AWS allows %3 by default; attach fewer file systems</source>
+        <translation>Die Instanz „%1“ braucht %2 Sicherheitsgruppen, davon eine je Dateisystem, aber AWS erlaubt standardmäßig %3; hängen Sie weniger Dateisysteme an</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos;: %2.</source>
+        <translation>Speicher „%1“: %2.</translation>
+    </message>
+    <message>
+        <source>`lifecycle` has no key %1. It accepts %2</source>
+        <translation>`lifecycle` hat keinen Schlüssel %1. Erlaubt sind %2</translation>
+    </message>
+    <message>
+        <source>`lifecycle.%1` must be one of %2</source>
+        <translation>`lifecycle.%1` muss einer dieser Werte sein: %2</translation>
+    </message>
+    <message>
+        <source>`lifecycle.%1` must be a number above 0</source>
+        <translation>`lifecycle.%1` muss eine Zahl größer als 0 sein</translation>
+    </message>
+    <message>
+        <source>`lifecycle.%1` must be greater than `%2`, which is %3</source>
+        <translation>`lifecycle.%1` muss größer sein als `%2`, also als %3</translation>
+    </message>
+    <message>
+        <source>`lifecycle` must be a mapping</source>
+        <translation>`lifecycle` muss eine Zuordnung sein</translation>
+    </message>
+    <message>
+        <source>`lifecycle.storage_class` must be one of %1</source>
+        <translation>`lifecycle.storage_class` muss einer dieser Werte sein: %1</translation>
+    </message>
+    <message>
+        <source>`lifecycle` needs `transition_days` or `expire_days`</source>
+        <translation>`lifecycle` braucht `transition_days` oder `expire_days`</translation>
+    </message>
+    <message>
+        <source>The program &apos;%1&apos; was not found. Install it, so that it is on PATH.</source>
+        <translation>Das Programm „%1“ wurde nicht gefunden. Installieren Sie es so, dass es im PATH liegt.</translation>
+    </message>
+    <message>
+        <source>%1 %2 does not meet its requirement %3.</source>
+        <translation>%1 %2 erfüllt die Anforderung %3 nicht.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; and &apos;%2&apos; both claim to be the former &apos;%3&apos;, but only one can get its resource; remove `moved_from` from the copy</source>
+        <translation>„%1“ und „%2“ geben beide an, früher „%3“ geheißen zu haben, aber nur eines kann dessen Ressource erhalten; entfernen Sie `moved_from` aus der Kopie</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos;: group &apos;%2&apos; has no identity builder</source>
+        <translation>Image „%1“: Die Gruppe „%2“ hat keinen Identitäts-Builder</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; uses image &apos;%2&apos;, which has no group. Add `group` to the image.</source>
+        <translation>Die Instanz „%1“ verwendet das Image „%2“, das keine Gruppe hat. Ergänzen Sie `group` am Image.</translation>
+    </message>
+    <message>
+        <source>add `group:` to this image</source>
+        <translation>ergänzen Sie `group:` an diesem Image</translation>
+    </message>
+    <message>
+        <source>declared here</source>
+        <translation>hier deklariert</translation>
+    </message>
+    <message>
+        <source>Image &apos;%1&apos; belongs to a %2 group, but its base &apos;%3&apos; supports only these identity types: %4 (from %5).</source>
+        <translation>Das Image „%1“ gehört zu einer %2-Gruppe, aber seine Basis „%3“ unterstützt nur diese Identitätstypen: %4 (laut %5).</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; attaches %2 storage &apos;%3&apos;, but its base &apos;%4&apos; supports only these storage types: %5 (from %6).</source>
+        <translation>Die Instanz „%1“ hängt den %2-Speicher „%3“ an, aber ihre Basis „%4“ unterstützt nur diese Speichertypen: %5 (laut %6).</translation>
+    </message>
+    <message>
+        <source>OS builder &apos;%1&apos; lists the storage type &apos;%2&apos;, but no builder provides it. Available: %3.</source>
+        <translation>Der OS-Builder „%1“ nennt den Speichertyp „%2“, den kein Builder bereitstellt. Verfügbar: %3.</translation>
+    </message>
+    <message>
+        <source>OS builder &apos;%1&apos; lists the identity type &apos;%2&apos;, but no builder provides it. Available: %3.</source>
+        <translation>Der OS-Builder „%1“ nennt den Identitätstyp „%2“, den kein Builder bereitstellt. Verfügbar: %3.</translation>
+    </message>
+    <message>
+        <source>base image &apos;%1&apos;: admin_user may not be empty (the local admin user is mandatory)</source>
+        <translation>Basis-Image „%1“: admin_user darf nicht leer sein, denn der lokale Administrator ist Pflicht</translation>
+    </message>
+    <message>
+        <source>config.admin_public_keys: admin public key rejected: %1</source>
+        <translation>config.admin_public_keys: Der öffentliche Schlüssel wurde abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>base image &apos;%1&apos;: admin public key rejected: %2</source>
+        <translation>Basis-Image „%1“: Der öffentliche Schlüssel des Administrators wurde abgelehnt: %2</translation>
+    </message>
+    <message>
+        <source>base image &apos;%1&apos; on runtime &apos;%2&apos; has NO debug path: no admin public key (config.admin_public_keys / admin_public_keys) and no session mechanism on the runtime (N9 dead end)</source>
+        <translation>Niemand könnte sich am Basis-Image „%1“ auf der Runtime „%2“ anmelden: Es hat keinen öffentlichen Schlüssel (config.admin_public_keys oder admin_public_keys), und die Runtime hat keinen Sitzungsmechanismus</translation>
+    </message>
+    <message>
+        <source>Duplicate OS runtime configuration name found: %1. Global ids must be unique across all builders.</source>
+        <translation>Der Name %1 einer OS-Runtime kommt doppelt vor. Er muss über alle Builder hinweg eindeutig sein.</translation>
+    </message>
+    <message>
+        <source>of base image &apos;%1&apos;</source>
+        <translation>des Basis-Images „%1“</translation>
+    </message>
+    <message>
+        <source>instances &apos;%1&apos; and &apos;%2&apos; both become the label &apos;%3&apos; in generated files; rename one of them</source>
+        <translation>Die Instanzen „%1“ und „%2“ werden in den generierten Dateien beide zu „%3“; benennen Sie eine um</translation>
+    </message>
+    <message>
+        <source>storages &apos;%1&apos; and &apos;%2&apos; both become the label &apos;%3&apos; in generated files; rename one of them</source>
+        <translation>Die Speicher „%1“ und „%2“ werden in den generierten Dateien beide zu „%3“; benennen Sie einen um</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; becomes it too</source>
+        <translation>auch die Instanz „%1“ wird dazu</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; becomes it too</source>
+        <translation>auch der Speicher „%1“ wird dazu</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot be finalized without an image specified.</source>
+        <translation>Die Instanz „%1“ braucht ein Image.</translation>
+    </message>
+    <message>
+        <source>`image` needs a name, such as linux.</source>
+        <translation>`image` braucht einen Namen, etwa linux.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: the machine type is empty, so it becomes the runtime&apos;s &apos;%2&apos;</source>
+        <translation>Instanz „%1“: Der Instanztyp ist leer, daher gilt „%2“ der Runtime</translation>
+    </message>
+    <message>
+        <source>`machine_type` is empty. Write a type such as t3.large, or remove the key.</source>
+        <translation>`machine_type` ist leer. Schreiben Sie einen Typ wie t3.large, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; names no machine_type, so it gets the default size of runtime &apos;%2&apos;: &apos;%3&apos;</source>
+        <translation>Die Instanz „%1“ nennt keinen machine_type und erhält daher den Standard der Runtime „%2“: „%3“</translation>
+    </message>
+    <message>
+        <source>a change here resizes it</source>
+        <translation>eine Änderung hier ändert ihre Größe</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; mounts storage &apos;%2&apos; of &apos;%3&apos; (%4), which is externally managed; it will not be mounted</source>
+        <translation>Die Instanz „%1“ nennt den extern verwalteten Speicher „%2“ von „%3“ (%4); er wird nicht eingehängt</translation>
+    </message>
+    <message>
+        <source>No provider-specific image for image &apos;%1&apos; of instance %2; the module call will not resolve an AMI: the image is not baked on runtime &apos;%3&apos;</source>
+        <translation>Für das Image „%1“ der Instanz %2 lässt sich kein AMI finden, denn es wird nicht auf der Runtime „%3“ gebacken</translation>
+    </message>
+    <message>
+        <source>where it is baked</source>
+        <translation>wo es gebacken wird</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: NOT JUDGED whether canonical hostname &apos;%2&apos; is already claimed: the server registry of group &apos;%3&apos; belongs to &apos;%4&apos; (%5), which is realised elsewhere</source>
+        <translation>Instanz „%1“: Ob der Hostname „%2“ schon vergeben ist, wurde nicht geprüft: Das Serververzeichnis der Gruppe „%3“ gehört zum extern verwalteten „%4“ (%5)</translation>
+    </message>
+    <message>
+        <source>the tag &apos;%1&apos; is reserved for AWS or CSIS Studio; choose another key</source>
+        <translation>Das Tag „%1“ ist für AWS oder CSIS Studio reserviert; wählen Sie einen anderen Schlüssel</translation>
+    </message>
+    <message>
+        <source>the tag &apos;%1&apos; does not fit every resource; use up to 128 characters for the key and 256 for the value, and only letters, digits, spaces and _.:/=+@-</source>
+        <translation>Das Tag „%1“ passt nicht zu jeder Ressource; verwenden Sie bis zu 128 Zeichen für den Schlüssel und 256 für den Wert, und nur Buchstaben, Ziffern, Leerzeichen und _.:/=+@-</translation>
+    </message>
+    <message>
+        <source>the tag &apos;%1&apos; is both set and ignored; remove it from one of the two</source>
+        <translation>Das Tag „%1“ wird zugleich gesetzt und ignoriert; entfernen Sie es an einer der beiden Stellen</translation>
+    </message>
+    <message>
+        <source>%1 tags on everything are too many; the limit is 30, or 10 in a project with a bucket</source>
+        <translation>%1 Tags an allem sind zu viele; die Grenze ist 30, in einem Projekt mit einem Bucket 10</translation>
+    </message>
+    <message>
+        <source>`access` names the state bucket, whose secrets every user could then read; remove %1</source>
+        <translation>`access` nennt den State-Bucket, dessen Geheimnisse dann jeder Benutzer lesen könnte; entfernen Sie %1</translation>
+    </message>
+    <message>
+        <source>the role always has AmazonSSMManagedEC2InstanceDefaultPolicy; remove it from `access`</source>
+        <translation>Die Rolle hat immer AmazonSSMManagedEC2InstanceDefaultPolicy; entfernen Sie sie aus `access`</translation>
+    </message>
+    <message>
+        <source>`access` does not fit in a role, which takes about 40 buckets and 9 policies; combine some in a policy of your own</source>
+        <translation>`access` passt nicht in eine Rolle, die etwa 40 Buckets und 9 Richtlinien fasst; fassen Sie einige in einer eigenen Richtlinie zusammen</translation>
+    </message>
+    <message>
+        <source>`budget_email` needs a `monthly_budget` above 0; set it</source>
+        <translation>`budget_email` braucht ein `monthly_budget` über 0; setzen Sie es</translation>
+    </message>
+    <message>
+        <source>`budget_email` takes up to 10 different addresses, such as [lab@example.org]</source>
+        <translation>`budget_email` nimmt bis zu 10 verschiedene Adressen, etwa [lab@example.org]</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: `archive_days` needs `throughput_mode: elastic`</source>
+        <translation>Speicher „%1“: `archive_days` braucht `throughput_mode: elastic`</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: each weekly snapshot would expire before the next; set `keep_days` to 7 or more</source>
+        <translation>Speicher „%1“: Jeder wöchentliche Snapshot liefe vor dem nächsten ab; setzen Sie `keep_days` auf mindestens 7</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: &apos;%2&apos; is not a known instance type; did you mean &apos;%3&apos;?</source>
+        <translation>„%1“: „%2“ ist kein bekannter Instanztyp; meinten Sie „%3“?</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: &apos;%2&apos; is not an instance type; use a name such as &apos;t3.large&apos;</source>
+        <translation>„%1“: „%2“ ist kein Instanztyp; verwenden Sie einen Namen wie t3.large</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; is an %3 type, but its AMI of image &apos;%4&apos; is %5; use a type such as &apos;%6&apos;</source>
+        <translation>Instanz „%1“: „%2“ ist ein %3-Typ, aber ihr AMI des Images „%4“ ist %5; verwenden Sie einen Typ wie „%6“</translation>
+    </message>
+    <message>
+        <source>Remove `groups` from &apos;%1&apos;</source>
+        <translation>`groups` aus „%1“ entfernen</translation>
+    </message>
+    <message>
+        <source>`%1` has no effect: it is not a setting, and no template uses it</source>
+        <translation>`%1` hat keine Wirkung: Es ist keine Einstellung, und keine Vorlage verwendet es</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: %2. `is_enabled` and `admin` decide a user&apos;s access.</source>
+        <translation>„%1“: %2. `is_enabled` und `admin` bestimmen den Zugriff eines Benutzers.</translation>
+    </message>
+    <message>
+        <source>`state_bucket` has no effect without `state: s3`, so the state stays on this computer</source>
+        <translation>`state_bucket` hat ohne `state: s3` keine Wirkung, daher bleibt der Zustand auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: two keys are written as one, so the second is only a comment of the first. Give each a line that begins with `- `.</source>
+        <translation>„%1“: Zwei Schlüssel sind als einer geschrieben, daher ist der zweite nur ein Kommentar des ersten. Geben Sie jedem eine Zeile, die mit `- ` beginnt.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a zone of the region; write one such as %2a or %2b</source>
+        <translation>„%1“ ist keine Zone der Region; schreiben Sie etwa %2a oder %2b</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: `%2` is %3 GiB, because the point is a decimal point. Write thousands without it.</source>
+        <translation>„%1“: `%2` sind %3 GiB, weil der Punkt ein Dezimalpunkt ist. Schreiben Sie Tausender ohne ihn.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: `userdata` is the script itself, so this path would be run as a command on the instance. Paste the script after `userdata: |`.</source>
+        <translation>„%1“: `userdata` ist das Skript selbst, daher würde dieser Pfad auf der Instanz als Befehl ausgeführt. Fügen Sie das Skript nach `userdata: |` ein.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; holds the homes of &apos;%2&apos;, and has no backups. Write `backup: true`, or `backup: false` if you want none.</source>
+        <translation>Der Speicher „%1“ enthält die Home-Verzeichnisse von „%2“ und hat keine Sicherungen. Schreiben Sie `backup: true`, oder `backup: false`, wenn Sie keine wollen.</translation>
+    </message>
+    <message>
+        <source>%1 &apos;%2&apos;: the project&apos;s modules do not support `%3`; %4</source>
+        <translation>%1 „%2“: Die Module des Projekts unterstützen `%3` nicht; %4</translation>
+    </message>
+    <message>
+        <source>The project&apos;s modules do not support `%1`, which %2 uses. Upgrade them.</source>
+        <translation>Die Module des Projekts unterstützen `%1` nicht, das %2 verwendet. Aktualisieren Sie sie.</translation>
+    </message>
+    <message>
+        <source>storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>remove the key, because the Python program&apos;s EFS module cannot be upgraded while it is in use</source>
+        <translation>entfernen Sie den Schlüssel, denn das EFS-Modul des Python-Programms lässt sich nicht aktualisieren, solange es verwendet wird</translation>
+    </message>
+    <message>
+        <source>the project&apos;s modules are from an earlier version and create unencrypted root volumes; run `%1`, which replaces nothing, and then `%2` to check the instance roles</source>
+        <translation>Die Module des Projekts stammen aus einer früheren Version und erstellen unverschlüsselte Root-Volumes; führen Sie `%1` aus, was nichts ersetzt, und dann `%2`, um die Instanzrollen zu prüfen</translation>
+    </message>
+    <message>
+        <source>The project&apos;s modules are from an earlier version, and create unencrypted root volumes. Upgrading them replaces nothing.</source>
+        <translation>Die Module des Projekts stammen aus einer früheren Version und erstellen unverschlüsselte Root-Volumes. Ihre Aktualisierung ersetzt nichts.</translation>
+    </message>
+    <message>
+        <source>instance</source>
+        <translation>Instanz</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: the project&apos;s modules cannot publish its accounts, so they are not managed while it is stopped, and a removed user keeps access until an apply reaches it; run `%2`</source>
+        <translation>Instanz „%1“: Die Module des Projekts können ihre Konten nicht veröffentlichen. Diese werden daher nicht verwaltet, solange sie gestoppt ist, und ein entfernter Benutzer behält den Zugriff, bis ein Anwenden sie erreicht; führen Sie `%2` aus</translation>
+    </message>
+    <message>
+        <source>The project&apos;s modules cannot publish the accounts of %1, so a removed user keeps access while it is stopped. Upgrade the modules.</source>
+        <translation>Die Module des Projekts können die Konten von %1 nicht veröffentlichen. Daher behält ein entfernter Benutzer den Zugang, solange die Instanz gestoppt ist. Aktualisieren Sie die Module.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: mounting &apos;%2&apos; at &apos;%3&apos; %4</source>
+        <translation>Instanz „%1“: Das Einhängen von „%2“ unter „%3“ %4</translation>
+    </message>
+    <message>
+        <source>hides files that the system needs; use a directory of its own, such as /data</source>
+        <translation>verdeckt Dateien, die das System braucht; verwenden Sie ein eigenes Verzeichnis, etwa /data</translation>
+    </message>
+    <message>
+        <source>hides &apos;%1&apos;; give each its own directory</source>
+        <translation>verdeckt „%1“; geben Sie jedem ein eigenes Verzeichnis</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; cannot be a host name, which has up to 59 letters, digits and inner hyphens.</source>
+        <translation>&apos;%1&apos; kann kein Hostname sein. Erlaubt sind bis zu 59 Buchstaben, Ziffern und Bindestriche im Inneren.</translation>
+    </message>
+    <message>
+        <source>%1 Write %2.</source>
+        <translation>%1 Schreiben Sie %2.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a zone of %2. Write a name such as %2a or %2b.</source>
+        <translation>&apos;%1&apos; ist keine Zone von %2. Schreiben Sie einen Namen wie %2a oder %2b.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a zone of %2. Write %3.</source>
+        <translation>&apos;%1&apos; ist keine Zone von %2. Schreiben Sie %3.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: %2</source>
+        <translation>Instanz „%1“: %2</translation>
+    </message>
+    <message>
+        <source>a schedule needs `start`, `stop`, or both with different times</source>
+        <translation>Ein Zeitplan braucht `start`, `stop` oder beides mit verschiedenen Zeiten</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a day; use %2, or a range such as mon-fri</source>
+        <translation>„%1“ ist kein Tag; verwenden Sie %2 oder einen Bereich wie mon-fri</translation>
+    </message>
+    <message>
+        <source>`days` is empty; name a day, or remove the key for every day</source>
+        <translation>`days` ist leer; nennen Sie einen Tag, oder entfernen Sie den Schlüssel für jeden Tag</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a known time zone; use an IANA name such as Europe/Berlin</source>
+        <translation>„%1“ ist keine bekannte Zeitzone; verwenden Sie einen IANA-Namen wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos;: `ignore_tags` covers the tag %2, which CSIS Studio manages; use a longer prefix or exact keys</source>
+        <translation>Runtime „%1“: `ignore_tags` erfasst das Tag %2, das CSIS Studio verwaltet; verwenden Sie ein längeres Präfix oder genaue Schlüssel</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; declares the tag %2, which runtime &apos;%3&apos; ignores; remove it from `tags` or from `ignore_tags`</source>
+        <translation>„%1“ deklariert das Tag %2, das die Runtime „%3“ ignoriert; entfernen Sie es aus `tags` oder aus `ignore_tags`</translation>
+    </message>
+    <message>
+        <source>. To keep the instance, set `config.live_updates: true`</source>
+        <translation>. Um die Instanz zu behalten, setzen Sie `config.live_updates: true`</translation>
+    </message>
+    <message>
+        <source>. To keep the instance, detach the storage, apply, and attach it again with live updates</source>
+        <translation>. Um die Instanz zu behalten, hängen Sie den Speicher ab, wenden Sie an und hängen Sie ihn mit Live-Aktualisierungen wieder an</translation>
+    </message>
+    <message>
+        <source>posix group %1: %2 has no posix account -- declare it as a user of a `type: posix` user builder, with a `uid:`</source>
+        <translation>POSIX-Gruppe %1: %2 hat kein POSIX-Konto; deklarieren Sie den Benutzer mit einer `uid:` für einen Benutzer-Builder mit `type: posix`</translation>
+    </message>
+    <message>
+        <source>%1 %2: not a name a machine accepts -- lower case, a letter or underscore first, at most 32 characters, `.`, `_` and `-` allowed</source>
+        <translation>%1 %2: Diesen Namen akzeptiert eine Instanz nicht; erlaubt sind höchstens 32 Kleinbuchstaben, Ziffern, `.`, `_` und `-`, mit einem Buchstaben oder Unterstrich am Anfang</translation>
+    </message>
+    <message>
+        <source>group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>A user&apos;s name starts with a letter or _, and has up to 32 of a to z, digits and . _ -</source>
+        <translation>Ein Benutzername beginnt mit einem Buchstaben oder _ und hat bis zu 32 Zeichen aus a bis z, Ziffern und . _ -</translation>
+    </message>
+    <message>
+        <source>%1 %2: no side supplies its id (the configuration); declare one (`%3:`)</source>
+        <translation>%1 %2: Die ID fehlt; deklarieren Sie eine (`%3:`)</translation>
+    </message>
+    <message>
+        <source>Each user needs a different `uid` of at least 1024. Write another, or remove the key.</source>
+        <translation>Jeder Benutzer braucht eine eigene `uid` ab 1024. Schreiben Sie eine andere, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>groups %1 all have id %2 -- a machine could not tell them apart</source>
+        <translation>Die Gruppen %1 haben alle die ID %2, daher könnte eine Instanz sie nicht unterscheiden</translation>
+    </message>
+    <message>
+        <source>users %1 all have id %2 -- a machine could not tell them apart</source>
+        <translation>Die Benutzer %1 haben alle die ID %2, daher könnte eine Instanz sie nicht unterscheiden</translation>
+    </message>
+    <message>
+        <source>%1 %2 has it too</source>
+        <translation>auch %1 %2 hat sie</translation>
+    </message>
+    <message>
+        <source>identity: group &apos;%1&apos; was managed by the system but is missing from the YAML; groups never leave the configuration (keep the entry with &apos;unmanaged: true&apos; to stop managing it, or add a new group under a new name to rename)</source>
+        <translation>Die Gruppe „%1“ wurde verwaltet, fehlt aber im YAML. Gruppen bleiben immer in der Konfiguration: Behalten Sie den Eintrag mit `unmanaged: true`, um sie nicht mehr zu verwalten, oder fügen Sie zum Umbenennen eine neue Gruppe hinzu</translation>
+    </message>
+    <message>
+        <source>Group &apos;%1&apos; is a POSIX group, which has no attributes. Remove %2, and set its ID with `gid`.</source>
+        <translation>Die Gruppe „%1“ ist eine POSIX-Gruppe, die keine Attribute hat. Entfernen Sie %2 und setzen Sie ihre ID mit `gid`.</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos;</source>
+        <translation>Runtime „%1“</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos; subnet &apos;%2&apos;</source>
+        <translation>Runtime „%1“, Subnetz „%2“</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; cannot be in %2, because the project&apos;s subnet is in %3. Remove its `availability_zone`.</source>
+        <translation>&apos;%1&apos; kann nicht in %2 liegen, weil das Subnetz des Projekts in %3 liegt. Entfernen Sie dort `availability_zone`.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is in %2, so it cannot attach &apos;%3&apos;, which is in %4. Give both the same `availability_zone`.</source>
+        <translation>&apos;%1&apos; liegt in %2 und kann daher &apos;%3&apos; in %4 nicht einbinden. Geben Sie beiden dieselbe `availability_zone`.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; declares availability zone &apos;%2&apos; but %3 is in &apos;%4&apos;: a zonal storage must be where its runtime puts it (changing a zone REPLACES the storage)</source>
+        <translation>Der Speicher „%1“ deklariert die Zone „%2“, aber %3 liegt in „%4“: Ein zonaler Speicher muss in der Zone seiner Runtime liegen (eine andere Zone ersetzt den Speicher)</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;</source>
+        <translation>Speicher „%1“</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;</source>
+        <translation>Instanz „%1“</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; cannot be in more than one availability zone: %2</source>
+        <translation>Die Instanz „%1“ kann nicht in mehreren Zonen liegen: %2</translation>
+    </message>
+    <message>
+        <source>%1 is in &apos;%2&apos;</source>
+        <translation>%1 liegt in „%2“</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos;: retention must be {keep: &lt;non-negative int&gt;}, got %2</source>
+        <translation>Image „%1“: retention muss {keep: ganze Zahl ab 0} sein, ist aber %2</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos;: release must be {model: &lt;name&gt;}, got %2</source>
+        <translation>Image „%1“: release muss {model: Name} sein, ist aber %2</translation>
+    </message>
+    <message>
+        <source>Removing an entry deletes its resource. To require a request and keep a snapshot, set `explicit_removal` and `final_snapshots` to true under `config`.</source>
+        <translation>Das Entfernen eines Eintrags löscht seine Ressource. Um eine Anforderung zu verlangen und einen Snapshot zu behalten, setzen Sie unter `config` `explicit_removal` und `final_snapshots` auf true.</translation>
+    </message>
+    <message>
+        <source>key %1 of `%2` is cut off or damaged, so nobody can log in with it; paste the whole line of the .pub file</source>
+        <translation>Schlüssel %1 von `%2` ist abgeschnitten oder beschädigt, daher kann sich niemand damit anmelden; fügen Sie die ganze Zeile der .pub-Datei ein</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos; has no SSH key and cannot log in; add one under `public_keys`</source>
+        <translation>Der Benutzer „%1“ hat keinen SSH-Schlüssel und kann sich nicht anmelden; fügen Sie einen unter `public_keys` hinzu</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; would lose every SSH key, because `%2` is not read; write `public_keys`</source>
+        <translation>„%1“ würde jeden SSH-Schlüssel verlieren, weil `%2` nicht gelesen wird; schreiben Sie `public_keys`</translation>
+    </message>
+    <message>
+        <source>empty key</source>
+        <translation>leerer Schlüssel</translation>
+    </message>
+    <message>
+        <source>PRIVATE key material (never allowed; the config repo is public)</source>
+        <translation>ein privater Schlüssel (nie erlaubt, denn das Repository ist öffentlich)</translation>
+    </message>
+    <message>
+        <source>multi-line value is not a public key</source>
+        <translation>ein mehrzeiliger Wert ist kein öffentlicher Schlüssel</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is a file path, not a key; paste the contents of %2</source>
+        <translation>„%1“ ist ein Dateipfad, kein Schlüssel; fügen Sie den Inhalt von %2 ein</translation>
+    </message>
+    <message>
+        <source>not an OpenSSH public key line (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)</source>
+        <translation>keine Zeile eines öffentlichen OpenSSH-Schlüssels (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a known AWS region</source>
+        <translation>„%1“ ist keine bekannte AWS-Region</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is an availability zone, not a region</source>
+        <translation>„%1“ ist eine Verfügbarkeitszone, keine Region</translation>
+    </message>
+    <message>
+        <source>; use a name such as us-east-1</source>
+        <translation>; verwenden Sie einen Namen wie us-east-1</translation>
+    </message>
+    <message>
+        <source>lineage does not record the build</source>
+        <translation>der Build ist nicht verzeichnet</translation>
+    </message>
+    <message>
+        <source>the build is not the head of series &apos;%1&apos; on its runtime</source>
+        <translation>der Build ist auf seiner Runtime nicht der neueste der Serie „%1“</translation>
+    </message>
+    <message>
+        <source>the build carries no in-bake verification record</source>
+        <translation>für den Build ist keine Prüfung beim Backen verzeichnet</translation>
+    </message>
+    <message>
+        <source>the build FAILED its post-bake tests in run %1</source>
+        <translation>der Build hat im Lauf %1 seine Tests nach dem Backen nicht bestanden</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; neither stands on the build nor is a pending replacement onto it</source>
+        <translation>„%1“ verwendet den Build nicht und wird auch nicht mit ihm ersetzt</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; is pinned to build %2 of &apos;%3&apos;, which is not a released build (config.require_released_builds; no grace: %4)</source>
+        <translation>Die Instanz „%1“ ist auf den Build %2 von „%3“ fixiert, der nicht freigegeben ist (config.require_released_builds; keine Ausnahme: %4)</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; is pinned to build %2 of &apos;%3&apos;, which is not released yet; it is allowed while it is the newest verified build</source>
+        <translation>Die Instanz „%1“ ist auf den Build %2 von „%3“ fixiert, der noch nicht freigegeben ist; er ist erlaubt, solange er der neueste geprüfte Build ist</translation>
+    </message>
+    <message>
+        <source>state: the report %1 cannot be read; re-run &apos;state query&apos;, or remove the file</source>
+        <translation>Der Bericht %1 ist nicht lesbar; suchen Sie erneut nach Abweichungen oder entfernen Sie die Datei</translation>
+    </message>
+    <message>
+        <source>state: %1 %2 %3: %4 (from state-report.json; re-run &apos;state query&apos; after fixing)</source>
+        <translation>Zustand: %1 %2 %3: %4 (aus state-report.json; suchen Sie nach der Behebung erneut nach Abweichungen)</translation>
+    </message>
+    <message>
+        <source>state location collision: workspaces %1, %1 would share the state object %2</source>
+        <translation>Die Root-Module %1 und %1 würden sich das Zustandsobjekt %2 teilen</translation>
+    </message>
+    <message>
+        <source>storage builder &apos;%1&apos; keeps its state there</source>
+        <translation>der Speicher-Builder „%1“ legt dort seinen Zustand ab</translation>
+    </message>
+    <message>
+        <source>storage %1 (%2)</source>
+        <translation>Speicher %1 (%2)</translation>
+    </message>
+    <message>
+        <source>instance %1</source>
+        <translation>Instanz %1</translation>
+    </message>
+    <message>
+        <source>The state of &apos;%1&apos; is at %2 and contains %3. A plan at %4 would create everything again. To move the state, run `%5`. If this is a copy of another project, run `%6` instead.</source>
+        <translation>Der Zustand von „%1“ liegt in %2 und enthält %3. Ein Plan in %4 würde alles neu erstellen. Um den Zustand zu verschieben, führen Sie `%5` aus. Wenn dies die Kopie eines anderen Projekts ist, führen Sie stattdessen `%6` aus.</translation>
+    </message>
+    <message>
+        <source>workspace &apos;%1&apos; moves its state from %2 to %3; it has no resources, so no migration is needed</source>
+        <translation>Das Root-Modul „%1“ verschiebt seinen Zustand von %2 nach %3; es hat keine Ressourcen, daher ist keine Migration nötig</translation>
+    </message>
+    <message>
+        <source>The state is now kept elsewhere. It has no resources, so no migration is needed.</source>
+        <translation>Der Zustand liegt jetzt an einem anderen Ort. Er hat keine Ressourcen, daher ist keine Migration nötig.</translation>
+    </message>
+    <message>
+        <source>workspace &apos;%1&apos; keeps its state at %2 and %3 stand(s) in it; with use_state_backends: false the root starts from an empty state beside its files, and the next plan would create everything again</source>
+        <translation>Der Zustand des Root-Moduls „%1“ liegt in %2 und enthält %3; mit use_state_backends: false beginnt es mit einem leeren Zustand, und der nächste Plan würde alles neu erstellen</translation>
+    </message>
+    <message>
+        <source>Without `use_state_backends`, the next plan would not find the state, and would create everything again. Remove the key.</source>
+        <translation>Ohne `use_state_backends` fände der nächste Plan den Zustand nicht und würde alles neu erstellen. Entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>state backend &apos;%1&apos;: `%2` must not be in plaintext, because generated files are committed; encrypt the value, or omit the key and set TF_HTTP_%3</source>
+        <translation>State-Backend „%1“: `%2` darf nicht im Klartext stehen, weil generierte Dateien committet werden; verschlüsseln Sie den Wert, oder lassen Sie den Schlüssel weg und setzen Sie TF_HTTP_%3</translation>
+    </message>
+    <message>
+        <source>state backend &apos;%1&apos;: the password and every state are sent in plaintext to %2; use an https:// address</source>
+        <translation>State-Backend „%1“: Das Passwort und jeder Zustand werden im Klartext an %2 gesendet; verwenden Sie eine https://-Adresse</translation>
+    </message>
+    <message>
+        <source>config.use_state_backends is false, but the root &apos;%1&apos; reads %2 through terraform remote state, which the flag turns off; set use_state_backends: true (with a declared state backend) or remove what it reads</source>
+        <translation>config.use_state_backends ist false, aber das Root-Modul „%1“ liest den Zustand von %2, was damit ausgeschaltet ist; setzen Sie use_state_backends: true (mit einem deklarierten State-Backend) oder entfernen Sie, was es liest</translation>
+    </message>
+    <message>
+        <source>The instances need `use_state_backends` to find their storages. Remove the key.</source>
+        <translation>Die Instanzen brauchen `use_state_backends`, um ihre Speicher zu finden. Entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>reads &apos;%1&apos;</source>
+        <translation>liest „%1“</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos; has no AMI on runtime &apos;%2&apos;; %3</source>
+        <translation>Das Image „%1“ hat auf der Runtime „%2“ kein AMI; %3</translation>
+    </message>
+    <message>
+        <source>add `stock_image:`, run `%1`, or set `bake_images: true`</source>
+        <translation>ergänzen Sie `stock_image:`, führen Sie `%1` aus oder setzen Sie `bake_images: true`</translation>
+    </message>
+    <message>
+        <source>Not all standard images can be baked. Remove `bake_images`, or convert the project to separate files and declare your own.</source>
+        <translation>Nicht alle Standard-Images lassen sich bauen. Entfernen Sie `bake_images`, oder wandeln Sie das Projekt in einzelne Dateien um und deklarieren Sie eigene.</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos; is not baked on runtime &apos;%2&apos;, so its instances boot the stock image without these modifications; run `%3`</source>
+        <translation>Das Image „%1“ ist auf der Runtime „%2“ nicht gebacken, daher starten seine Instanzen das fertige Image ohne diese Änderungen; führen Sie `%3` aus</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: stock_image needs exactly one of `distribution`, `ami_id`, `ssm_parameter`, or `owner` with `name`</source>
+        <translation>„%1“: stock_image braucht genau eines von `distribution`, `ami_id`, `ssm_parameter` oder `owner` mit `name`</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: &apos;%2&apos; is not an AMI ID such as ami-0123456789abcdef0</source>
+        <translation>„%1“: „%2“ ist keine AMI-ID wie ami-0123456789abcdef0</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos;: the launch script needs bash and systemd, which stock Alpine lacks; use another OS</source>
+        <translation>Image „%1“: Das Startskript braucht bash und systemd, die dem fertigen Alpine fehlen; verwenden Sie ein anderes Betriebssystem</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos;: %2 needs an OS builder of type %3, but &apos;%4&apos; has the type %5</source>
+        <translation>Image „%1“: %2 braucht einen OS-Builder vom Typ %3, aber „%4“ hat den Typ %5</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos;: first boot cannot install the %2 agent; use a posix group, or an AMI that has it and `preinstalled: [%2]`</source>
+        <translation>Image „%1“: Der erste Start kann den %2-Agenten nicht installieren; verwenden Sie eine POSIX-Gruppe oder ein AMI, das ihn hat, mit `preinstalled: [%2]`</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; cannot mount EFS storage &apos;%2&apos;: `%4` needs an access point, and %3 has no amazon-efs-utils package; use Amazon Linux, or an AMI that has it and `preinstalled: [efs]`</source>
+        <translation>Die Instanz „%1“ kann den EFS-Speicher „%2“ nicht einhängen: `%4` braucht einen Zugriffspunkt, und %3 hat kein Paket amazon-efs-utils; verwenden Sie Amazon Linux oder ein AMI, das es hat, mit `preinstalled: [efs]`</translation>
+    </message>
+    <message>
+        <source>`%1` contains a key from the examples, which first boot would authorize; replace it with your own</source>
+        <translation>`%1` enthält einen Schlüssel aus den Beispielen, den der erste Start zulassen würde; ersetzen Sie ihn durch Ihren eigenen</translation>
+    </message>
+    <message>
+        <source>%1 &apos;%2&apos; already exists on %3 instances with another ID; choose another name</source>
+        <translation>%1 „%2“ existiert auf %3-Instanzen schon mit einer anderen ID; wählen Sie einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: public key rejected: %2</source>
+        <translation>Benutzer „%1“: Der öffentliche Schlüssel wurde abgelehnt: %2</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; attaches group-gated storage &apos;%2&apos; but its image &apos;%3&apos; has no owning group</source>
+        <translation>Die Instanz „%1“ hängt den auf Gruppen beschränkten Speicher „%2“ an, aber ihr Image „%3“ hat keine Gruppe</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot attach storage &apos;%2&apos;, because its group &apos;%3&apos; is not allowed. Allowed: %4. Add it to the storage&apos;s `groups`.</source>
+        <translation>Die Instanz „%1“ kann den Speicher „%2“ nicht anhängen, weil ihre Gruppe „%3“ nicht erlaubt ist. Erlaubt: %4. Ergänzen Sie sie in `groups` des Speichers.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot attach storage &apos;%2&apos;, because its `groups` leave out the project&apos;s users. Remove `groups` from the storage.</source>
+        <translation>Die Instanz „%1“ kann den Speicher „%2“ nicht anhängen, weil dessen `groups` die Benutzer des Projekts auslassen. Entfernen Sie `groups` aus dem Speicher.</translation>
+    </message>
+    <message>
+        <source>the storage&apos;s groups</source>
+        <translation>die Gruppen des Speichers</translation>
+    </message>
+    <message>
+        <source>the image&apos;s group</source>
+        <translation>die Gruppe des Images</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; can be attached to only one instance, but %2 attach it. Attach it to one of them, or use %3.</source>
+        <translation>Der Speicher „%1“ lässt sich nur an eine Instanz anhängen, aber %2 hängen ihn an. Hängen Sie ihn an eine davon an oder verwenden Sie %3.</translation>
+    </message>
+    <message>
+        <source>an EFS or S3 storage</source>
+        <translation>einen EFS- oder S3-Speicher</translation>
+    </message>
+    <message>
+        <source>a shared type: %1</source>
+        <translation>einen gemeinsam nutzbaren Typ: %1</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; attaches it</source>
+        <translation>die Instanz „%1“ hängt ihn an</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: mount point &apos;%2&apos; of storage &apos;%3&apos; is not absolute; begin it with &apos;/&apos;</source>
+        <translation>Instanz „%1“: Der Einhängepunkt „%2“ des Speichers „%3“ ist nicht absolut; beginnen Sie ihn mit /</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; mounts &apos;%2&apos; and &apos;%3&apos; both at &apos;%4&apos;; give each storage its own mount_point</source>
+        <translation>Die Instanz „%1“ hängt „%2“ und „%3“ beide unter „%4“ ein; geben Sie jedem Speicher einen eigenen mount_point</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is mounted there</source>
+        <translation>„%1“ ist dort eingehängt</translation>
+    </message>
+    <message>
+        <source>storages &apos;%1&apos; and &apos;%2&apos; both own the bucket &apos;%3&apos;; give each its own `bucket_name:`</source>
+        <translation>Die Speicher „%1“ und „%2“ besitzen beide den Bucket „%3“; geben Sie jedem einen eigenen `bucket_name:`</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; owns it</source>
+        <translation>der Speicher „%1“ besitzt ihn</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; allows no group and is not public_read, so no instance may attach it; name groups under `groups:`</source>
+        <translation>Der Speicher „%1“ erlaubt keine Gruppe und ist nicht public_read, daher darf ihn keine Instanz anhängen; nennen Sie Gruppen unter `groups:`</translation>
+    </message>
+    <message>
+        <source>With no `groups`, no instance can attach it. Remove the key.</source>
+        <translation>Ohne `groups` kann keine Instanz ihn einbinden. Entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>storage builder &apos;%1&apos;: its file systems get no mount target, so nothing can mount them; runtime &apos;%2&apos; needs a private subnet and `addl_security_groups:` under `networking:`, or its storages `mount_targets: attached`</source>
+        <translation>Speicher-Builder „%1“: Seine Dateisysteme erhalten kein Mount-Ziel und lassen sich daher nicht einhängen; die Runtime „%2“ braucht unter `networking:` ein privates Subnetz und `addl_security_groups:`, oder seine Speicher brauchen `mount_targets: attached`</translation>
+    </message>
+    <message>
+        <source>With this value, no mount target is created for it. Write `attached`, or remove the key.</source>
+        <translation>Mit diesem Wert wird dafür kein Mount-Ziel angelegt. Schreiben Sie `attached`, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>storage: %1</source>
+        <translation>Speicher: %1</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is %2, but it is attached to %3.</source>
+        <translation>Der Speicher „%1“ ist %2, aber an %3 angehängt.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; cannot be archived. Only EBS volumes can.</source>
+        <translation>Der Speicher „%1“ lässt sich nicht archivieren. Das geht nur mit EBS-Volumes.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; has never been applied; a new storage must start &apos;active&apos;, not &apos;%2&apos;</source>
+        <translation>„%1“ wurde nie angewendet; ein neuer Speicher muss als `active` beginnen, nicht als „%2“</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: transition %2 -&gt; %3 is not legal</source>
+        <translation>„%1“: Der Übergang von %2 zu %3 ist nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>Detach storage &apos;%1&apos; from %2 and apply, before you set its state to %3.</source>
+        <translation>Hängen Sie den Speicher „%1“ von %2 ab und wenden Sie an, bevor Sie seinen Zustand auf %3 setzen.</translation>
+    </message>
+    <message>
+        <source>storage: storage &apos;%1&apos; is recorded %2 but no longer declared, and its record names no storage builder: re-declare it (or record it with `state import`) so the destroy can be planned</source>
+        <translation>Der Speicher „%1“ ist als %2 verzeichnet, aber nicht mehr deklariert, und sein Eintrag nennt keinen Speicher-Builder: Deklarieren oder importieren Sie ihn erneut, damit sich das Löschen planen lässt</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos; has the uid that was applied for &apos;%2&apos;, and would get their files; for the same person, add `moved_from: [%2]`, and otherwise set `uid: %3`</source>
+        <translation>Der Benutzer „%1“ hat die uid, die für „%2“ angewendet wurde, und erhielte dessen Dateien; ergänzen Sie für dieselbe Person `moved_from: [%2]`, und setzen Sie andernfalls `uid: %3`</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos; has another uid than &apos;%2&apos; had, and would lose their files; set %3</source>
+        <translation>Der Benutzer „%1“ hat eine andere uid als zuvor „%2“ und verlöre seine Dateien; setzen Sie %3</translation>
+    </message>
+    <message>
+        <source>the earlier `uid`</source>
+        <translation>die frühere `uid`</translation>
+    </message>
+    <message>
+        <source>it is read as packer-ebs</source>
+        <translation>wird es als packer-ebs gelesen</translation>
+    </message>
+    <message>
+        <source>it is read as bash-remote</source>
+        <translation>wird es als bash-remote gelesen</translation>
+    </message>
+    <message>
+        <source>nothing is generated for it</source>
+        <translation>wird nichts dafür generiert</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: &apos;%2&apos; is not a known type of %3, so %4</source>
+        <translation>„%1“: „%2“ ist kein bekannter Typ von %3, daher %4</translation>
+    </message>
+    <message>
+        <source>%1 &apos;%2&apos; will not be created: CSIS Studio generates nothing for &apos;%3&apos; (%4)</source>
+        <translation>%1 „%2“ wird nicht erstellt: CSIS Studio generiert nichts für „%3“ (%4)</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; (%2) is externally managed: CSIS Studio generates nothing for it</source>
+        <translation>„%1“ (%2) wird extern verwaltet: CSIS Studio generiert nichts dafür</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: `%2` has no effect: %3</source>
+        <translation>„%1“: `%2` hat keine Wirkung: %3</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: `%2` has no effect: it is used for baking, which requires `bake_images: true`</source>
+        <translation>„%1“: `%2` hat keine Wirkung: Es dient dem Backen, das `bake_images: true` erfordert</translation>
+    </message>
+    <message>
+        <source>. The same holds for the other baking keys: %1</source>
+        <translation>. Dasselbe gilt für die anderen Schlüssel zum Backen: %1</translation>
+    </message>
+    <message>
+        <source>CSIS Studio does not know this key</source>
+        <translation>CSIS Studio kennt diesen Schlüssel nicht</translation>
+    </message>
+    <message>
+        <source>it applies to EBS only</source>
+        <translation>Es gilt nur für EBS</translation>
+    </message>
+    <message>
+        <source>it applies to EFS only</source>
+        <translation>Es gilt nur für EFS</translation>
+    </message>
+    <message>
+        <source>it applies to S3 only</source>
+        <translation>Es gilt nur für S3</translation>
+    </message>
+    <message>
+        <source>it applies to EBS only; use `protect` or `on_remove: retain`</source>
+        <translation>Es gilt nur für EBS; verwenden Sie `protect` oder `on_remove: retain`</translation>
+    </message>
+    <message>
+        <source>a bucket has no file modes</source>
+        <translation>Ein Bucket hat keine Dateirechte</translation>
+    </message>
+    <message>
+        <source>S3 encrypts every bucket</source>
+        <translation>S3 verschlüsselt jeden Bucket</translation>
+    </message>
+    <message>
+        <source>EFS keeps automatic backups for 35 days</source>
+        <translation>EFS bewahrt automatische Sicherungen 35 Tage auf</translation>
+    </message>
+    <message>
+        <source>an adopted file system keeps its own lifecycle policy</source>
+        <translation>Ein übernommenes Dateisystem behält seine eigene Lebenszyklusrichtlinie</translation>
+    </message>
+    <message>
+        <source>an adopted file system keeps its own</source>
+        <translation>Ein übernommenes Dateisystem behält seinen eigenen Wert</translation>
+    </message>
+    <message>
+        <source>an adopted file system keeps its own backup policy</source>
+        <translation>Ein übernommenes Dateisystem behält seine eigene Sicherungsrichtlinie</translation>
+    </message>
+    <message>
+        <source>this storage already has its own file system; adopt the other one under a new storage name</source>
+        <translation>Dieser Speicher hat schon ein eigenes Dateisystem; übernehmen Sie das andere unter einem neuen Namen</translation>
+    </message>
+    <message>
+        <source>it applies to bash-remote only</source>
+        <translation>Es gilt nur für bash-remote</translation>
+    </message>
+    <message>
+        <source>it applies to ansible only</source>
+        <translation>Es gilt nur für ansible</translation>
+    </message>
+    <message>
+        <source>it applies to a `query` with `filters` only</source>
+        <translation>Es gilt nur für eine `query` mit `filters`</translation>
+    </message>
+    <message>
+        <source>`verify` runs those of the instance&apos;s image only</source>
+        <translation>`verify` führt nur die des Images der Instanz aus</translation>
+    </message>
+    <message>
+        <source>the update policy is none</source>
+        <translation>Die Aktualisierungsrichtlinie ist none</translation>
+    </message>
+    <message>
+        <source>`%1` has no effect: %2</source>
+        <translation>`%1` hat keine Wirkung: %2</translation>
+    </message>
+    <message>
+        <source>This key is not needed in csis.yaml. Remove it.</source>
+        <translation>Dieser Schlüssel wird in csis.yaml nicht gebraucht. Entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>no group builder has `server_registry.identity_root`</source>
+        <translation>Kein Gruppen-Builder hat `server_registry.identity_root`</translation>
+    </message>
+    <message>
+        <source>releasing requires `bake_images: true`</source>
+        <translation>Das Freigeben erfordert `bake_images: true`</translation>
+    </message>
+    <message>
+        <source>only storage, instance and image builders run a program</source>
+        <translation>Nur Speicher-, Instanz- und Image-Builder führen ein Programm aus</translation>
+    </message>
+    <message>
+        <source>an image uses its `image_builder`, or else the default one</source>
+        <translation>Ein Image verwendet seinen `image_builder`, sonst den Standard</translation>
+    </message>
+    <message>
+        <source>a POSIX account is named by the user&apos;s `name`</source>
+        <translation>Ein POSIX-Konto heißt wie der `name` des Benutzers</translation>
+    </message>
+    <message>
+        <source>it requires `session_mechanism: ssm`</source>
+        <translation>Es erfordert `session_mechanism: ssm`</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is created on runtime &apos;%2&apos;, which is that of its builder &apos;%3&apos;. To use &apos;%4&apos;, set `type` to a builder with that runtime.</source>
+        <translation>„%1“ wird auf der Runtime „%2“ erstellt, der seines Builders „%3“. Um „%4“ zu verwenden, setzen Sie `type` auf einen Builder mit dieser Runtime.</translation>
+    </message>
+    <message>
+        <source>an image is baked from its `source_image`</source>
+        <translation>Ein Image wird aus seinem `source_image` gebacken</translation>
+    </message>
+    <message>
+        <source>a modification is not an AWS resource</source>
+        <translation>Eine Änderung ist keine AWS-Ressource</translation>
+    </message>
+    <message>
+        <source>it applies to stock images only; set `root_volume_size` on the instances</source>
+        <translation>Es gilt nur für fertige Images; setzen Sie `root_volume_size` an den Instanzen</translation>
+    </message>
+    <message>
+        <source>the storage&apos;s own builder is used</source>
+        <translation>Es gilt der eigene Builder des Speichers</translation>
+    </message>
+    <message>
+        <source>an ephemeral instance is destroyed in the same run</source>
+        <translation>Eine kurzlebige Instanz wird im selben Lauf gelöscht</translation>
+    </message>
+    <message>
+        <source>it applies to ephemeral instances only</source>
+        <translation>Es gilt nur für kurzlebige Instanzen</translation>
+    </message>
+    <message>
+        <source>a group is not an AWS resource</source>
+        <translation>Eine Gruppe ist keine AWS-Ressource</translation>
+    </message>
+    <message>
+        <source>a user is not an AWS resource</source>
+        <translation>Ein Benutzer ist keine AWS-Ressource</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: `%2` must be from 1 to 65536 GiB</source>
+        <translation>„%1“: `%2` muss zwischen 1 und 65536 GiB liegen</translation>
+    </message>
+    <message>
+        <source>storage builder &apos;%1&apos;</source>
+        <translation>Speicher-Builder „%1“</translation>
+    </message>
+    <message>
+        <source>%1: volume_type must be one of %2</source>
+        <translation>%1: volume_type muss einer dieser Werte sein: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 volumes must have %3 to %4 GiB, but `size` is %5</source>
+        <translation>%1: %2-Volumes müssen %3 bis %4 GiB haben, aber `size` ist %5</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: %2 volumes have no `%3` setting; remove it or use gp3</source>
+        <translation>Speicher „%1“: %2-Volumes haben keine Einstellung `%3`; entfernen Sie sie oder verwenden Sie gp3</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: `%2` must be from %3 to %4 for a %5 volume of this %6</source>
+        <translation>Speicher „%1“: `%2` muss bei einem %5-Volume mit diesem Wert für %6 zwischen %3 und %4 liegen</translation>
+    </message>
+    <message>
+        <source>size</source>
+        <translation>die Größe</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: &apos;%2&apos; is not a snapshot ID; `%3` shows them</source>
+        <translation>Speicher „%1“: „%2“ ist keine Snapshot-ID; `%3` zeigt sie an</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: `replaces_volume` needs a volume ID and `snapshot_id`; remove it, or let `%2` write both</source>
+        <translation>Speicher „%1“: `replaces_volume` braucht eine Volume-ID und `snapshot_id`; entfernen Sie es, oder lassen Sie `%2` beides schreiben</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: the project&apos;s modules do not support %2; run `%3`</source>
+        <translation>Speicher „%1“: Die Module des Projekts unterstützen %2 nicht; führen Sie `%3` aus</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: its volume has %2 GiB and cannot shrink to %3; set `%4` to at least %2</source>
+        <translation>„%1“: Das Volume hat %2 GiB und kann nicht auf %3 schrumpfen; setzen Sie `%4` auf mindestens %2</translation>
+    </message>
+    <message>
+        <source>`primary_disk_size` applies at launch, so instance &apos;%1&apos; keeps its root volume of %2 GiB; set `root_volume_size` on the instance to grow it</source>
+        <translation>`primary_disk_size` gilt beim Start, daher behält die Instanz „%1“ ihr Root-Volume von %2 GiB; setzen Sie `root_volume_size` an der Instanz, um es zu vergrößern</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; exists already, so `snapshot_id` has no effect; `%2` restores it as another storage, and --in-place as this one</source>
+        <translation>Der Speicher „%1“ existiert schon, daher hat `snapshot_id` keine Wirkung; `%2` stellt den Snapshot als anderen Speicher wieder her, und --in-place als diesen</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -10978,123 +12538,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::rules::KeyWording</name>
-    <message>
-        <source>This key is not needed in csis.yaml. Remove it.</source>
-        <translation>Dieser Schlüssel wird in csis.yaml nicht gebraucht. Entfernen Sie ihn.</translation>
-    </message>
-    <message>
-        <source>`ignore_tags` covers a tag that this project sets. Use a longer prefix, or other keys.</source>
-        <translation>`ignore_tags` erfasst ein Tag, das dieses Projekt setzt. Verwenden Sie ein längeres Präfix oder andere Schlüssel.</translation>
-    </message>
-    <message>
-        <source>Members&apos; policies need this tag. Remove the key, or also write `member_tags: false`.</source>
-        <translation>Die Richtlinien der Mitglieder brauchen dieses Tag. Entfernen Sie den Schlüssel, oder schreiben Sie auch `member_tags: false`.</translation>
-    </message>
-    <message>
-        <source>Each user needs a different `uid` of at least 1024. Write another, or remove the key.</source>
-        <translation>Jeder Benutzer braucht eine eigene `uid` ab 1024. Schreiben Sie eine andere, oder entfernen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>A user&apos;s name starts with a letter or _, and has up to 32 of a to z, digits and . _ -</source>
-        <translation>Ein Benutzername beginnt mit einem Buchstaben oder _ und hat bis zu 32 Zeichen aus a bis z, Ziffern und . _ -</translation>
-    </message>
-    <message>
-        <source>Not all standard images can be baked. Remove `bake_images`, or convert the project to separate files and declare your own.</source>
-        <translation>Nicht alle Standard-Images lassen sich bauen. Entfernen Sie `bake_images`, oder wandeln Sie das Projekt in einzelne Dateien um und deklarieren Sie eigene.</translation>
-    </message>
-    <message>
-        <source>`image` needs a name, such as linux.</source>
-        <translation>`image` braucht einen Namen, etwa linux.</translation>
-    </message>
-    <message>
-        <source>`machine_type` is empty. Write a type such as t3.large, or remove the key.</source>
-        <translation>`machine_type` ist leer. Schreiben Sie einen Typ wie t3.large, oder entfernen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>`mount_point` is empty. Write a path such as /data, or remove the key.</source>
-        <translation>`mount_point` ist leer. Schreiben Sie einen Pfad wie /data, oder entfernen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>Each entry needs a name. Begin it with `- name:`.</source>
-        <translation>Jeder Eintrag braucht einen Namen. Beginnen Sie ihn mit `- name:`.</translation>
-    </message>
-    <message>
-        <source>With the project&apos;s own group, these exceed AWS&apos;s default quota of five. Remove one, or raise the quota.</source>
-        <translation>Mit der eigenen Gruppe des Projekts überschreiten diese das AWS-Standardkontingent von fünf. Entfernen Sie eine, oder erhöhen Sie das Kontingent.</translation>
-    </message>
-    <message>
-        <source>A name cannot contain a slash or a backslash.</source>
-        <translation>Ein Name darf weder Schrägstrich noch Backslash enthalten.</translation>
-    </message>
-    <message>
-        <source>This name is empty or reserved. Write another.</source>
-        <translation>Dieser Name ist leer oder reserviert. Schreiben Sie einen anderen.</translation>
-    </message>
-    <message>
-        <source>`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`.</source>
-        <translation>`network` braucht die `subnet_id` eines Subnetzes in dieser VPC. Ergänzen Sie sie, oder entfernen Sie `network`.</translation>
-    </message>
-    <message>
-        <source>`security_groups` can have five entries at most.</source>
-        <translation>`security_groups` darf höchstens fünf Einträge haben.</translation>
-    </message>
-    <message>
-        <source>`min_size` has no effect. Set the `size` of the storage instead.</source>
-        <translation>`min_size` hat keine Wirkung. Setzen Sie stattdessen `size` beim Speicher.</translation>
-    </message>
-    <message>
-        <source>The instances need `use_state_backends` to find their storages. Remove the key.</source>
-        <translation>Die Instanzen brauchen `use_state_backends`, um ihre Speicher zu finden. Entfernen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>With this value, no mount target is created for it. Write `attached`, or remove the key.</source>
-        <translation>Mit diesem Wert wird dafür kein Mount-Ziel angelegt. Schreiben Sie `attached`, oder entfernen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>With no `groups`, no instance can attach it. Remove the key.</source>
-        <translation>Ohne `groups` kann keine Instanz ihn einbinden. Entfernen Sie den Schlüssel.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::rules::ModuleCopyText</name>
-    <message>
-        <source>The project&apos;s modules do not support `%1`, which %2 uses. Upgrade them.</source>
-        <translation>Die Module des Projekts unterstützen `%1` nicht, das %2 verwendet. Aktualisieren Sie sie.</translation>
-    </message>
-    <message>
-        <source>The project&apos;s modules are from an earlier version, and create unencrypted root volumes. Upgrading them replaces nothing.</source>
-        <translation>Die Module des Projekts stammen aus einer früheren Version und erstellen unverschlüsselte Root-Volumes. Ihre Aktualisierung ersetzt nichts.</translation>
-    </message>
-    <message>
-        <source>The project&apos;s modules cannot publish the accounts of %1, so a removed user keeps access while it is stopped. Upgrade the modules.</source>
-        <translation>Die Module des Projekts können die Konten von %1 nicht veröffentlichen. Daher behält ein entfernter Benutzer den Zugang, solange die Instanz gestoppt ist. Aktualisieren Sie die Module.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::rules::NameHint</name>
-    <message>
-        <source>&apos;%1&apos; cannot be a host name, which has up to 59 letters, digits and inner hyphens.</source>
-        <translation>&apos;%1&apos; kann kein Hostname sein. Erlaubt sind bis zu 59 Buchstaben, Ziffern und Bindestriche im Inneren.</translation>
-    </message>
-    <message>
-        <source>%1 Write %2.</source>
-        <translation>%1 Schreiben Sie %2.</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a zone of %2. Write a name such as %2a or %2b.</source>
-        <translation>&apos;%1&apos; ist keine Zone von %2. Schreiben Sie einen Namen wie %2a oder %2b.</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a zone of %2. Write %3.</source>
-        <translation>&apos;%1&apos; ist keine Zone von %2. Schreiben Sie %3.</translation>
-    </message>
-    <message>
-        <source>Write %1</source>
-        <translation>%1 schreiben</translation>
-    </message>
-</context>
-<context>
     <name>csis::rules::ValueChecker</name>
     <message>
         <source>Linux reserves this `uid`. Choose one from 1024 to 60000.</source>
@@ -11171,17 +12614,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The # starts a comment, so the number is not part of the tag. Remove the #.</source>
         <translation>Das # beginnt einen Kommentar, daher gehört die Zahl nicht zum Tag. Entfernen Sie das #.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::rules::ZoneText</name>
-    <message>
-        <source>&apos;%1&apos; cannot be in %2, because the project&apos;s subnet is in %3. Remove its `availability_zone`.</source>
-        <translation>&apos;%1&apos; kann nicht in %2 liegen, weil das Subnetz des Projekts in %3 liegt. Entfernen Sie dort `availability_zone`.</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is in %2, so it cannot attach &apos;%3&apos;, which is in %4. Give both the same `availability_zone`.</source>
-        <translation>&apos;%1&apos; liegt in %2 und kann daher &apos;%3&apos; in %4 nicht einbinden. Geben Sie beiden dieselbe `availability_zone`.</translation>
     </message>
 </context>
 <context>
@@ -14838,6 +16270,54 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>not an ENC[age:...] marker: its content is not base64</source>
         <translation>kein Wert der Form ENC[age:...]: der Inhalt ist kein Base64</translation>
     </message>
+    <message>
+        <source>character</source>
+        <translation>(Zeichen)</translation>
+    </message>
+    <message>
+        <source>case: upper and lower are mixed</source>
+        <translation>(Groß- und Kleinbuchstaben sind gemischt)</translation>
+    </message>
+    <message>
+        <source>text: there is no separator</source>
+        <translation>(das Trennzeichen fehlt)</translation>
+    </message>
+    <message>
+        <source>payload length</source>
+        <translation>(Länge der Daten)</translation>
+    </message>
+    <message>
+        <source>checksum</source>
+        <translation>(Prüfsumme)</translation>
+    </message>
+    <message>
+        <source>%1: no AGE-SECRET-KEY-1 line</source>
+        <translation>%1: keine Zeile mit AGE-SECRET-KEY-1</translation>
+    </message>
+    <message>
+        <source>an encrypted value is present but CSIS_CONFIG_IDENTITY is not set -- export the age identity (the AGE-SECRET-KEY-1 string, an identity file, or a directory of *.age-identity files)</source>
+        <translation>Es gibt einen verschlüsselten Wert, aber CSIS_CONFIG_IDENTITY ist nicht gesetzt; setzen Sie es auf die age-Identität (die Zeichenkette AGE-SECRET-KEY-1, eine Identitätsdatei oder ein Verzeichnis mit *.age-identity-Dateien)</translation>
+    </message>
+    <message>
+        <source>CSIS_CONFIG_IDENTITY=%1: no *.age-identity files in that directory</source>
+        <translation>CSIS_CONFIG_IDENTITY=%1: Das Verzeichnis hat keine *.age-identity-Dateien</translation>
+    </message>
+    <message>
+        <source>CSIS_CONFIG_IDENTITY=&apos;%1&apos;: not an AGE-SECRET-KEY-1 string, an identity file or a directory</source>
+        <translation>CSIS_CONFIG_IDENTITY=„%1“ ist weder eine Zeichenkette AGE-SECRET-KEY-1 noch eine Identitätsdatei oder ein Verzeichnis</translation>
+    </message>
+    <message>
+        <source>no recipients: declare encryption.recipients in cfg/_config.yml</source>
+        <translation>keine Empfänger: Deklarieren Sie encryption.recipients in cfg/_config.yml</translation>
+    </message>
+    <message>
+        <source>not an ENC[age:...] marker</source>
+        <translation>kein verschlüsselter Wert der Form ENC[age:...]</translation>
+    </message>
+    <message>
+        <source>no identity in CSIS_CONFIG_IDENTITY can decrypt this value (%1 tried; it was encrypted to other recipients)</source>
+        <translation>Keine Identität in CSIS_CONFIG_IDENTITY kann diesen Wert entschlüsseln (%1 versucht; er wurde für andere Empfänger verschlüsselt)</translation>
+    </message>
 </context>
 <context>
     <name>csis::settings::KeyboardPage</name>
@@ -15342,6 +16822,125 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>%1 is already on %2. For several instances, use a shared folder.</source>
         <translation>%1 ist schon an %2 angehängt. Verwenden Sie für mehrere Instanzen einen gemeinsamen Ordner.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::AdvancedOptions</name>
+    <message>
+        <source>Allowed changes</source>
+        <translation>Erlaubte Änderungen</translation>
+    </message>
+    <message>
+        <source>ADDRESS=RULE, as a blocked plan names them</source>
+        <translation>ADRESSE=REGEL, wie ein blockierter Plan sie nennt</translation>
+    </message>
+    <message>
+        <source>List of exceptions</source>
+        <translation>Liste der Ausnahmen</translation>
+    </message>
+    <message>
+        <source>a YAML file with public_safe.allow</source>
+        <translation>eine YAML-Datei mit public_safe.allow</translation>
+    </message>
+    <message>
+        <source>Only show the policy that the test needs</source>
+        <translation>Nur die Richtlinie anzeigen, die der Test braucht</translation>
+    </message>
+    <message>
+        <source>Private key</source>
+        <translation>Privater Schlüssel</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>optional</translation>
+    </message>
+    <message>
+        <source>Also scan the files that git ignores</source>
+        <translation>Auch die Dateien durchsuchen, die git ignoriert</translation>
+    </message>
+    <message>
+        <source>Seconds to wait for a lock</source>
+        <translation>Wartezeit auf eine Sperre in Sekunden</translation>
+    </message>
+    <message>
+        <source>Instance type (x86)</source>
+        <translation>Instanztyp (x86)</translation>
+    </message>
+    <message>
+        <source>Model</source>
+        <translation>Modell</translation>
+    </message>
+    <message>
+        <source>the image&apos;s model</source>
+        <translation>das Modell des Images</translation>
+    </message>
+    <message>
+        <source>Operating system</source>
+        <translation>Betriebssystem</translation>
+    </message>
+    <message>
+        <source>Part of the policy</source>
+        <translation>Teil der Richtlinie</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>Find the instances by their tags, so that the entries survive a replacement</source>
+        <translation>Instanzen über ihre Tags finden, damit die Einträge ein Ersetzen überstehen</translation>
+    </message>
+    <message>
+        <source>Prefix of the host names</source>
+        <translation>Präfix der Hostnamen</translation>
+    </message>
+    <message>
+        <source>AWS profile</source>
+        <translation>AWS-Profil</translation>
+    </message>
+    <message>
+        <source>the project&apos;s profile</source>
+        <translation>das Profil des Projekts</translation>
+    </message>
+    <message>
+        <source>Show the roles that an administrator must create</source>
+        <translation>Die Rollen anzeigen, die ein Administrator erstellen muss</translation>
+    </message>
+    <message>
+        <source>Runtime</source>
+        <translation>Laufzeit</translation>
+    </message>
+    <message>
+        <source>Region of the portal</source>
+        <translation>Region des Portals</translation>
+    </message>
+    <message>
+        <source>the profile&apos;s region</source>
+        <translation>die Region des Profils</translation>
+    </message>
+    <message>
+        <source>Scan only the files that are staged for the next commit</source>
+        <translation>Nur die für den nächsten Commit vorgemerkten Dateien durchsuchen</translation>
+    </message>
+    <message>
+        <source>Seconds to wait for the first boot</source>
+        <translation>Wartezeit auf den ersten Start in Sekunden</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>Verzeichnis</translation>
+    </message>
+    <message>
+        <source>the project&apos;s directory</source>
+        <translation>das Verzeichnis des Projekts</translation>
+    </message>
+    <message>
+        <source>VPC</source>
+        <translation>VPC</translation>
+    </message>
+    <message>
+        <source>the default VPC</source>
+        <translation>die Standard-VPC</translation>
     </message>
 </context>
 <context>
@@ -18253,16 +19852,16 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
 <context>
     <name>csis::shell::QuickFixes</name>
     <message>
-        <source>Replace instance %1…</source>
-        <translation>Instanz %1 ersetzen …</translation>
-    </message>
-    <message>
         <source>Migrate the state of %1…</source>
         <translation>Zustand von %1 migrieren …</translation>
     </message>
     <message>
         <source>Nothing was edited: the file has changed since this fix was offered. Choose it again.</source>
         <translation>Nichts wurde bearbeitet: Die Datei wurde geändert, seit diese Korrektur angeboten wurde. Wählen Sie sie erneut.</translation>
+    </message>
+    <message>
+        <source>Migrate the state…</source>
+        <translation>Zustand migrieren…</translation>
     </message>
 </context>
 <context>
@@ -22018,6 +23617,86 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Checks the generated files for errors before planning.</source>
         <translation>Prüft die erzeugten Dateien vor dem Planen auf Fehler.</translation>
+    </message>
+    <message>
+        <source>State backend &apos;%1&apos; (type &apos;%2&apos;) was registered without a kind: the plugin that declares the type must supply its renderings; bind the root to a backend of type s3, local, gcs or http</source>
+        <translation>Das State-Backend „%1“ hat den nicht unterstützten Typ „%2“; verwenden Sie für das Root-Modul ein Backend vom Typ s3, local, gcs oder http</translation>
+    </message>
+    <message>
+        <source>state key &apos;%1&apos; carries a &apos;%2&apos; segment</source>
+        <translation>Der Zustandsschlüssel „%1“ enthält das Segment „%2“</translation>
+    </message>
+    <message>
+        <source>State backend &apos;%1&apos; registered twice with different configurations</source>
+        <translation>Das State-Backend „%1“ ist zweimal mit verschiedenen Konfigurationen deklariert</translation>
+    </message>
+    <message>
+        <source>Multiple default state backends registered: %1</source>
+        <translation>Mehrere State-Backends sind der Standard: %1</translation>
+    </message>
+    <message>
+        <source>the estate name of builder &apos;%1&apos; must start with a letter and have at most %2 characters; set `estate_prefix` on state backend &apos;%3&apos;, in plaintext</source>
+        <translation>Der Estate-Name des Builders „%1“ muss mit einem Buchstaben beginnen und darf höchstens %2 Zeichen haben; setzen Sie `estate_prefix` am State-Backend „%3“, im Klartext</translation>
+    </message>
+    <message>
+        <source>Provider &apos;%1&apos; requested with different sources: %2 (requested by %3)</source>
+        <translation>Der Provider „%1“ wird aus verschiedenen Quellen verlangt: %2 (verlangt von %3)</translation>
+    </message>
+    <message>
+        <source>state location collision: workspaces %1 would share the state object %2</source>
+        <translation>Die Root-Module %1 würden sich das Zustandsobjekt %2 teilen</translation>
+    </message>
+    <message>
+        <source>A plugin has different sources in %1. Use the same `source` in all of them.</source>
+        <translation>Ein Plugin hat in %1 verschiedene Quellen. Verwenden Sie überall dieselbe `source`.</translation>
+    </message>
+    <message>
+        <source>More than one state backend is the default: %1. Keep `is_default` on one.</source>
+        <translation>Mehr als ein State-Backend ist der Standard: %1. Behalten Sie `is_default` bei einem.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; in the version constraint &apos;%2&apos; cannot be read; use an optional operator (&gt;=, &gt;, &lt;=, &lt;, ~&gt;, = or !=) and a version, such as `~&gt; 5.1`</source>
+        <translation>„%1“ in der Versionsbedingung „%2“ ist nicht lesbar; verwenden Sie einen optionalen Operator (&gt;=, &gt;, &lt;=, &lt;, ~&gt;, = oder !=) und eine Version, etwa `~&gt; 5.1`</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; as required by %2: %3</source>
+        <translation>„%1“, wie von %2 verlangt: %3</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; requested by %2</source>
+        <translation>„%1“, verlangt von %2</translation>
+    </message>
+    <message>
+        <source>Irreconcilable version constraints for &apos;%1&apos;: %2</source>
+        <translation>Unvereinbare Versionsbedingungen für „%1“: %2</translation>
+    </message>
+    <message>
+        <source>Provider &apos;%1&apos; (alias=%2) configured twice with different arguments in workspace &apos;%3&apos;</source>
+        <translation>Der Provider „%1“ (alias=%2) ist im Root-Modul „%3“ zweimal mit verschiedenen Argumenten konfiguriert</translation>
+    </message>
+    <message>
+        <source>Variable &apos;%1&apos; redefined with different attributes in workspace &apos;%2&apos;</source>
+        <translation>Die Variable „%1“ ist im Root-Modul „%2“ mit anderen Attributen erneut definiert</translation>
+    </message>
+    <message>
+        <source>Workspace &apos;%1&apos; is bound to state backend &apos;%2&apos; and cannot be rebound to &apos;%3&apos;: a workspace keeps its state in exactly one location</source>
+        <translation>Das Root-Modul „%1“ verwendet das State-Backend „%2“ und kann nicht auch „%3“ verwenden: Sein Zustand liegt an genau einem Ort</translation>
+    </message>
+    <message>
+        <source>Workspace &apos;%1&apos; references remote state of &apos;%2&apos; but no backend is registered for it</source>
+        <translation>Das Root-Modul „%1“ liest den Zustand von „%2“, für das es kein Backend gibt</translation>
+    </message>
+    <message>
+        <source>Workspace &apos;%1&apos; reads the states of &apos;%2&apos; and &apos;%3&apos; under one label &apos;%4&apos;; give one of them another name</source>
+        <translation>Das Root-Modul „%1“ liest die Zustände von „%2“ und „%3“ unter derselben Bezeichnung „%4“; benennen Sie eines um</translation>
+    </message>
+    <message>
+        <source>Sensitive value &apos;%1&apos; registered twice with different ciphertexts in workspace &apos;%2&apos;</source>
+        <translation>Der vertrauliche Wert „%1“ kommt im Root-Modul „%2“ zweimal mit verschiedenen Geheimtexten vor</translation>
+    </message>
+    <message>
+        <source>Sensitive value &apos;%1&apos; of workspace &apos;%2&apos;: the key must be a name of letters, digits, &apos;_&apos; and &apos;-&apos;</source>
+        <translation>Vertraulicher Wert „%1“ des Root-Moduls „%2“: Der Schlüssel muss ein Name aus Buchstaben, Ziffern, _ und - sein</translation>
     </message>
 </context>
 <context>
