@@ -7,6 +7,7 @@
 #include "tests/shell/userinput.h"
 #include "tests/simulation/lab.h"
 #include "widgets/look/look.h"
+#include "widgets/operations/commandcatalog.h"
 
 #include <QDirIterator>
 #include <QTranslator>
@@ -31,6 +32,8 @@ class ScreensTest : public QObject
     /// What is visible, in English. Its faults fail the function at its end.
     QString screen()
     {
+        m_visitedBlocks += blockRules();
+        m_visitedBlocks.removeDuplicates();
         const QStringList texts = screenTexts(window());
         for (const QString &text : texts) {
             if (const QString fault = faultOfScreenText(text); !fault.isEmpty())
@@ -74,6 +77,14 @@ class ScreensTest : public QObject
             QVERIFY(m_studio->settle());
             screen();
         }
+    }
+
+    QStringList blockRules()
+    {
+        QStringList rules;
+        for (const desk::RunBlock &block : window().runsPage()->review()->review().blocks)
+            rules += block.rules;
+        return rules;
     }
 
     void await(Status status)
@@ -176,7 +187,41 @@ class ScreensTest : public QObject
         reread();
     }
 
+    /// Makes the project the last applied text with these edits: each text is followed by its replacement.
+    void editApplied(const QByteArrayList &edits = {})
+    {
+        QVERIFY(writeBytes(m_project->path(), m_applied));
+        for (qsizetype i = 0; i < edits.size(); i += 2)
+            m_project->edit(edits.at(i), edits.at(i + 1));
+        edit("id: lab", "id: lab");
+    }
+
+    void applyEdits(const QByteArrayList &edits)
+    {
+        editApplied(edits);
+        review();
+        approve();
+        m_applied = fileBytes(m_project->path());
+    }
+
+    static QByteArray snapshotOf(const char *storage)
+    {
+        for (const QJsonObject &one : SimulatedAccount().all(u"aws_ebs_snapshot"_s)) {
+            if (one[u"volume_id"] == volumeOf(storage).value(u"id"))
+                return one[u"id"].toString().toUtf8();
+        }
+        return {};
+    }
+
+    static QByteArray rollbackOf(const char *storage, const QByteArray &snapshot)
+    {
+        return "name: " + QByteArray(storage) + ", snapshot_id: " + snapshot +
+               ", replaces_volume: " + volumeOf(storage).value(u"id").toString().toUtf8();
+    }
+
     QTemporaryDir m_folder;
+    QByteArray m_applied;
+    QStringList m_visitedBlocks;
     QString m_catalog;
     QTranslator m_translator;
     std::optional<SimulatedProject> m_project;
@@ -601,6 +646,7 @@ private Q_SLOTS:
                                      Remedies::restoreSnapshot(u"snap-1"_s),
                                      Remedies::deleteSnapshots(),
                                      Remedies::listSnapshots(),
+                                     Remedies::checkDrift(),
                                      Remedies::sync()}) {
             window().workspace()->remedyActions({remedy}).first()->trigger();
             QTRY_VERIFY2_WITH_TIMEOUT(QApplication::activeModalWidget(), qPrintable(remedy.title), patience);
@@ -695,6 +741,23 @@ private Q_SLOTS:
         cancel();
     }
 
+    void gettingTheChangesEndsTheBlock()
+    {
+        const QString root = m_project->request.root;
+        git(colleague(), "add csis.yaml meta-state");
+        git(colleague(), "commit -m theirs");
+        for (const char *line : {"checkout .", "remote add origin ../project-colleague", "fetch origin",
+                                 "branch -u origin/main"})
+            git(root, line);
+        reread();
+        review(Status::Blocked);
+        push("Get changes");
+        QTRY_VERIFY2_WITH_TIMEOUT(fileBytes(m_project->path()).contains("admin: false"), qPrintable(screen()),
+                                  patience);
+        reread();
+        review(Status::NoChanges);
+    }
+
     void aShutdownLastsUntilItIsTakenBack()
     {
         trigger("command.destroy");
@@ -708,12 +771,286 @@ private Q_SLOTS:
         SCREEN_HAS("The project is shut down. It is unknown whether more remains"); // the simulation lists
                                                                                     // too little
         QVERIFY(instanceId("web").isEmpty());
-        edit("admin: true", "admin: false");
+        edit("size: 5", "size: 6");
         review(Status::Blocked);
         push("Redeploy with the data of all volumes");
         await(Status::AwaitingApproval);
         SCREEN_HAS("Restore Storage data");
         cancel();
+    }
+
+    // From here on, the project is a third one. Each function starts from the text that was last applied.
+    void aProjectWithEveryKindOfStorage()
+    {
+        m_studio.reset();
+        m_applied =
+            labProject().left(labProject().indexOf("storages:")) + R"(config: {explicit_removal: false}
+storages:
+  - {name: data, size: 5}
+  - {name: logs, size: 5}
+  - {name: one, size: 5}
+  - {name: two, size: 5}
+  - {name: files, type: s3, bucket_name: lab-files}
+instances:
+  - {name: web, storages: [data]}
+  - {name: db, on_remove: retain, home: none, storages: [logs]}
+)";
+        m_project.emplace(m_applied);
+        openProject();
+        applyEdits({});
+        chooseFromMenu(m_data, "Snapshot…");
+        finishDialog("Take snapshot");
+        QVERIFY(!snapshotOf("data").isEmpty());
+    }
+
+    void eachBlockedEditNamesItsWayOut_data()
+    {
+        QTest::addColumn<QString>("reason");
+        QTest::addColumn<QByteArrayList>("edits");
+        QTest::addColumn<QByteArray>("sentence");
+        QTest::addColumn<QByteArray>("button");
+        const auto add = [](const char *name, const QByteArrayList &edits, const QByteArray &sentence,
+                            const QByteArray &button = {}) {
+            QTest::newRow(name) << QString::fromUtf8(name).section(u' ', 0, 0) << edits << sentence << button;
+        };
+        const QByteArray rollback = rollbackOf("data", snapshotOf("data"));
+        const QByteArray request = "id: lab\nremoved: [{kind: storage, name: one, id: " +
+                                   volumeOf("one").value(u"id").toString().toUtf8() + "}]";
+        add("bucket", {"name: files", "name: docs"}, "would delete the bucket");
+        add("builder", {"one, size: 5", "one, type: efs"}, "one cannot change its");
+        add("requested", {"id: lab", request}, "requests its deletion", "Withdraw the request");
+        add("name-reused at-once", {"{name: one,", "{name: one}\n  - {name: first, moved_from: [one],"},
+            "Apply it before you use the name");
+        add("name-reused swap",
+            {"name: one", "moved_from: [two], name: one", "name: two", "moved_from: [one], name: two"},
+            "names cannot be swapped");
+        add("name-reused taken",
+            {"  - {name: one, size: 5}\n", "", "name: two", "name: two, moved_from: [one]"},
+            "another resource still has the name");
+        add("attached retained",
+            {"  - {name: db, on_remove: retain, home: none, storages: [logs]}\n", "", "[data]",
+             "[data, logs]"},
+            "stays in AWS with its volumes");
+        add("attached without-instances",
+            {"  - {name: data, size: 5}\n", "", "[data]", "[]", "config: {",
+             "config: {apply_instances: false, "},
+            "is still mounted on web");
+        add("attached rollback-without-instances",
+            {"name: data", rollback, "config: {", "config: {apply_instances: false, "},
+            "is still mounted on web");
+        add("attached renamed",
+            {"{name: data,", "{name: fresh}\n  - {name: old, moved_from: [data], state: archived,",
+             "[data]}\n  - {name: db", "[fresh]}\n  - {name: db"},
+            "is still mounted on web");
+        add("restore protected", {"name: data", rollback + ", protect: true"}, "is protected");
+        add("restore zone", {"name: data", rollback + ", availability_zone: us-east-2b", "[data]", "[]"},
+            "would leave the zone", "Move web to another zone");
+        add("restore without-live-updates",
+            {"name: data", rollback, "config: {", "config: {live_updates: false, "},
+            "could not mount a new volume", "Restore a snapshot as a new storage");
+    }
+
+    void eachBlockedEditNamesItsWayOut()
+    {
+        QFETCH(const QString, reason);
+        QFETCH(const QByteArrayList, edits);
+        QFETCH(const QByteArray, sentence);
+        QFETCH(const QByteArray, button);
+        // A run records a declared rename before it is blocked.
+        QMap<QString, QByteArray> records;
+        for (const QFileInfo &file : QDir(m_project->path(u"meta-state"_s)).entryInfoList(QDir::Files))
+            records.insert(file.filePath(), fileBytes(file.filePath()));
+        const auto restore = qScopeGuard([&] {
+            for (const auto &[path, bytes] : records.asKeyValueRange())
+                writeBytes(path, bytes);
+        });
+        editApplied(edits);
+        review(Status::Blocked);
+        picture(QByteArray(QTest::currentDataTag()).replace(' ', '-').constData());
+        QVERIFY2(blockRules().contains(reason), qPrintable(screen()));
+        VERIFY_HAS(screen(), sentence);
+        QVERIFY2(button.isEmpty() || findButton(button.constData()), qPrintable(screen()));
+    }
+
+    void aRemedyFillsItsDialog()
+    {
+        window().workspace()->remedyActions({Remedies::restoreSnapshot(u"snap-1"_s)}).first()->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(dialog(), patience);
+        QCOMPARE(control<QLineEdit>(*dialog(), u"name"_s)->text(), u"snap-1"_s);
+    }
+
+    void severalRemovalsNeedAConfirmation()
+    {
+        editApplied({"  - {name: one, size: 5}\n  - {name: two, size: 5}\n", ""});
+        review(Status::Blocked);
+        picture("removals");
+        SCREEN_HAS("2 applied entries are no longer declared");
+        push("Confirm the removals");
+        await(Status::AwaitingApproval);
+        SCREEN_HAS("Gate passed: deletes only one, two, which you requested.");
+        cancel();
+    }
+
+    void aStoppedInstanceIsStartedForACopyOfItsVolume()
+    {
+        editApplied({"[data]", "[data, copy]", "storages:\n",
+                     "storages:\n  - {name: copy, size: 5, snapshot_id: " + snapshotOf("data") + "}\n"});
+        SimulatedAccount().set(u"aws_instance"_s, instanceId("web"), u"instance_state"_s, u"stopped"_s);
+        review(Status::Blocked);
+        picture("must-run");
+        SCREEN_HAS("Instance web is stopped, and must run for this change of its storages.");
+        push("Start web");
+        finishDialog("Start");
+        push("Review");
+        QTRY_VERIFY(window().runsPage()->current()->state().isActive());
+        await(Status::AwaitingApproval);
+        cancel();
+    }
+
+    void theGateKeepsHomesThatHaveNotMoved()
+    {
+        editApplied({", home: none", ""});
+        CSIS_ENDS_WITH(m_project->command("replace db"), 0);
+        reread();
+        review();
+        approve(Status::Blocked); // the instances are planned once the home volume exists
+        picture("homes");
+        const QString blocked = screen();
+        CSIS_ENDS_WITH(m_project->command("replace db --cancel"), 0);
+        VERIFY_HAS(blocked, "The homes of instance db are not on db-home yet");
+        applyEdits({", home: none", ""});
+    }
+
+    void eachFailureNamesItsCause_data()
+    {
+        QTest::addColumn<QByteArrayList>("edits");
+        QTest::addColumn<QString>("refused");
+        QTest::addColumn<bool>("isApproved");
+        QTest::addColumn<QByteArray>("sentence");
+        const auto add = [](const char *name, const QByteArrayList &edits, const char *refused,
+                            bool isApproved, const QByteArray &sentence) {
+            QTest::newRow(name) << edits << QString::fromUtf8(refused) << isApproved << sentence;
+        };
+        add("other account", {"id: lab", "id: lab\naccount_id: '210987654321'"}, "", false, "210987654321");
+        add("stock image", {"instances:\n", "instances:\n  - {name: new, image: debian-13}\n"},
+            "GetParameter", false, "Refused");
+        add("unreadable plan", {"id: lab", "id: lab\ntags: {a: b}"}, "show", false, "Refused");
+        add("missing snapshot", {"name: data", rollbackOf("data", "snap-0123456789abcdef0")}, "", false,
+            "snap-0123456789abcdef0 does not exist");
+        add("final snapshot", {"  - {name: two, size: 5}\n", ""}, "CreateSnapshot", true, "Refused");
+        add("apply", {"two, size: 5", "two, size: 6"}, "apply", true, "Refused");
+    }
+
+    void eachFailureNamesItsCause()
+    {
+        QFETCH(const QByteArrayList, edits);
+        QFETCH(const QString, refused);
+        QFETCH(const bool, isApproved);
+        QFETCH(const QByteArray, sentence);
+        editApplied(edits);
+        SimulatedAccount().refuse(refused, u"Refused"_s);
+        const auto allow = qScopeGuard([&] { SimulatedAccount().refuse(refused, {}); });
+        startReview();
+        if (isApproved) {
+            await(Status::AwaitingApproval);
+            approve(Status::Failed);
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(!window().runsPage()->current()->state().isActive() &&
+                                     !window().runsPage()->review()->review().blocks.isEmpty(),
+                                 patience);
+        picture(QByteArray(QTest::currentDataTag()).replace(' ', '-').prepend("failed-").constData());
+        SCREEN_HAS(sentence);
+        if (sentence.startsWith("snap-"))
+            QVERIFY(findButton("List the snapshots"));
+        if (refused == "show"_L1) // the gate's block has the cause, so its step needs none
+            QVERIFY(std::ranges::all_of(
+                window().runsPage()->review()->review().blocks,
+                [](const desk::RunBlock &block) { return block.rules == QStringList{u"read"_s}; }));
+    }
+
+    void aRunCanBeStopped()
+    {
+        editApplied({"one, size: 5", "one, size: 6"});
+        review();
+        trigger("run.stop");
+        QTRY_VERIFY_WITH_TIMEOUT(!window().runsPage()->current()->state().isActive(), patience);
+        SCREEN_HAS("Plan again to see which changes remain.");
+    }
+
+    void aProtectedStorageBlocksAShutdown()
+    {
+        editApplied({"name: one", "name: one, protect: true"});
+        trigger("command.destroy");
+        QTRY_VERIFY_WITH_TIMEOUT(dialog(), patience);
+        push("Show what is deleted");
+        await(Status::Blocked);
+        QCOMPARE(blockRules(), QStringList{u"protected"_s});
+        SCREEN_HAS("protect: false");
+    }
+
+    void theFormOfEachKindOfItem()
+    {
+        editApplied();
+        for (const model::ItemRef &item :
+             {m_web, m_data, {u"storages"_s, u"files"_s}, {u"users"_s, u"owner"_s}}) {
+            window().workspace()->showItem(item);
+            if (!shell::isInView(window().editPage()->form()->parentWidget()))
+                clickTab(window(), withPseudo(u"Form"_s));
+            QVERIFY(m_studio->settle());
+            if (!screen().contains("Description"_L1))
+                push("Advanced");
+            picture(qPrintable(u"form-"_s + item.name));
+            SCREEN_HAS("Description");
+        }
+    }
+
+    void theAdvancedOptionsOfEachDialog()
+    {
+        editApplied();
+        QStringList opened;
+        for (const QString &id : shell::CommandCatalog(window().workspace()).requests().keys()) {
+            trigger(qPrintable(u"command."_s + id));
+            QTRY_VERIFY2_WITH_TIMEOUT(dialog(), qPrintable(id), patience);
+            if (QAbstractButton *advanced = findButton("Advanced")) {
+                advanced->click();
+                opened.append(id);
+                picture(qPrintable(u"advanced-"_s + id));
+                // A label of one word has none of the words by which screen() knows English.
+                for (const QWidget *input : dialog()->findChildren<QWidget *>(QRegularExpression(u"^--"_s))) {
+                    CHECK_TEXT(input->height() >= input->sizeHint().height(),
+                               qPrintable(id + u" squeezes "_s + input->objectName()));
+                    CHECK_TEXT(input->accessibleName() != withoutPseudo(input->accessibleName()) ||
+                                   input->accessibleName() == withPseudo(input->accessibleName()),
+                               qPrintable(id + u' ' + input->objectName()));
+                }
+            }
+            screen();
+            dialog()->close();
+            QTRY_VERIFY(!dialog());
+        }
+        QVERIFY(opened.contains("bootstrap"_L1));
+    }
+
+    void theAccountCheckNamesWhatItCouldNotRead()
+    {
+        editApplied({"id: lab", "id: lab\nsubnet_id: subnet-0123abcd\nsecurity_groups: [sg-0123abcd]"});
+        trigger("tools.account");
+        trigger("view.problems");
+        SCREEN_HAS("could not be queried");
+        picture("account-check");
+    }
+
+    void everyReasonOfABlockWasVisited()
+    {
+        const QString reference = QString::fromUtf8(fileBytes(sourceDir() + u"/docs/reference/events.md"_s));
+        const QString listed =
+            QRegularExpression(u"Reasons: (.*); for stateless"_s).match(reference).captured(1);
+        QStringList reasons = QString(listed).remove(u'`').split(u", "_s);
+        QVERIFY(reasons.contains("locked"_L1));
+        // Validation reports these two, so Studio does not start the run.
+        for (const QString &visited : m_visitedBlocks + QStringList{u"project"_s, u"region"_s})
+            reasons.removeAll(visited);
+        QCOMPARE(reasons.join(u' '), QString());
     }
 };
 
