@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/effectsrun.h"
 
+#include "core/base/remedies.h"
 #include "core/events/codec.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/runs/say.h"
@@ -75,7 +76,8 @@ Result<void> EffectsRun::beforeStep(PlannedStep &step)
                                   : kind == StepKind::Apply ? applyEffects()
                                                             : Result<void>();
         return done.transform([] { return 0; }).transform_error([this](const Error &error) {
-            return Error{error.id, m_context.conceal(error.message)};
+            const auto conceal = [this](const QString &text) { return m_context.conceal(text); };
+            return Error{error.id, conceal(error.message), {}, concealedAdvice(adviceOf(error), conceal)};
         });
     };
     return {};

@@ -3,6 +3,7 @@
 #include "workers/pipeline/shutdown.h"
 
 #include "core/aws/projecttag.h"
+#include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/gate/datalesstypes.h"
 #include "workers/bake/builddisposer.h"
@@ -76,7 +77,8 @@ Result<void> Shutdown::run()
     for (QString &problem : remains.problems)
         problem = conceal(problem);
     return status.transform_error([this](const Error &error) {
-        return Error{error.id, conceal(error.message), {}, {conceal(error.advice.sentence)}};
+        const auto hide = [this](const QString &text) { return conceal(text); };
+        return Error{error.id, hide(error.message), {}, concealedAdvice(error.advice, hide)};
     });
 }
 
