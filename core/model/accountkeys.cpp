@@ -68,12 +68,10 @@ const Kind &accessKind()
 
 Field accessField()
 {
-    return {
-        .name = u"access"_s,
-        .type = FieldType::Object,
-        .doc = Say::tr(
-            "Existing buckets and services that every user of the instances can use. `bootstrap` grants it."),
-        .form = {Say::tr("Access to existing data")}};
+    return {.name = u"access"_s,
+            .type = FieldType::Object,
+            .doc = Say::tr("Existing buckets and services that every user of the instances can use."),
+            .form = {Say::tr("Access to existing data")}};
 }
 
 Field defaultTagsField(const QString &name)
@@ -101,7 +99,7 @@ Field permissionsBoundaryField()
 {
     return {.name = u"permissions_boundary"_s,
             .mayBeEncrypted = false,
-            .doc = Say::tr("ARN of the policy that limits every role that `bootstrap` creates."),
+            .doc = Say::tr("ARN of the policy that limits every role that the project creates."),
             .check = checkPolicyArn,
             .form = {Say::tr("Permissions boundary")}};
 }

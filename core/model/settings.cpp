@@ -159,7 +159,7 @@ const Kind &configMapKind()
                   .form = {Say::tr("Monthly budget"), Section::General, 0, u"USD"_s}})
             .add(&ConfigMap::budgetEmails,
                  {.name = u"budget_email"_s, .type = FieldType::TextList, .effect = Effect::Tooling,
-                  .doc = Say::tr("Who gets mail when the whole account has spent 50, 80, 100 and 150% of `monthly_budget`. `bootstrap` sets that up."),
+                  .doc = Say::tr("Who gets mail when the whole account has spent 50, 80, 100 and 150% of `monthly_budget`."),
                   .form = {Say::tr("Mail about the budget to"), Section::General}})
             .add(&ConfigMap::gateGuards,
                  {.name = u"gate_guards"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Gate,

@@ -167,7 +167,7 @@ const schema::Kind &singleFileKeysKind()
                   .mayBeEncrypted = false,
                   .foldCase = true,
                   .doc = Say::tr("Where the state is stored: in the directory `state`, or in a bucket that "
-                                 "`bootstrap` creates and a team can share."),
+                                 "the first apply creates and a team can share."),
                   .synonyms = {u"backend"_s, u"state_backend"_s},
                   .form = {Say::tr("Where the state is kept"), Section::General}})
             .add(&SingleFileKeys::stateBucket,
@@ -183,8 +183,8 @@ const schema::Kind &singleFileKeysKind()
             .add(&SingleFileKeys::instanceProfile,
                  {.name = u"instance_profile"_s,
                   .mayBeEncrypted = false,
-                  .doc = Say::tr(
-                      "The name of an existing instance profile, in place of the one from `bootstrap`."),
+                  .doc = Say::tr("The name of an existing instance profile, in place of the one that the "
+                                 "project creates."),
                   .check = looksLike(u"[\\w+=,.@-]{1,128}"_s, u"lab-instances"_s),
                   .synonyms = {u"role"_s, u"iam_role"_s},
                   .form = {Say::tr("Instance profile")}})

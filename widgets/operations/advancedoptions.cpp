@@ -24,10 +24,12 @@ CommandField AdvancedOptions::fieldFor(const desk::CommandDeclaration::Option &o
          {tr("Find the instances by their tags, so that the entries survive a replacement"), {}}},
         {u"--prefix"_s, {tr("Prefix of the host names"), tr("optional")}},
         {u"--profile"_s, {tr("AWS profile"), tr("the project's profile")}},
+        {u"--restore-access"_s, {tr("Withdrawn access to grant again"), tr("a location or a policy")}},
         {u"--roles"_s, {tr("Show the roles that an administrator must create"), {}}},
         {u"--runtime"_s, {tr("Runtime"), tr("optional")}},
         {u"--sso-region"_s, {tr("Region of the portal"), tr("the profile's region")}},
         {u"--staged"_s, {tr("Scan only the files that are staged for the next commit"), {}}},
+        {u"--sync"_s, {tr("First take over what colleagues have applied"), {}}},
         {u"--timeout"_s, {tr("Seconds to wait for the first boot"), u"600"_s}},
         {u"--tree"_s, {tr("Directory"), tr("the project's directory")}},
         {u"--vpc"_s, {tr("VPC"), tr("the default VPC")}}};
