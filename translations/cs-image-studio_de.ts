@@ -623,6 +623,18 @@
         <source>Check for drift</source>
         <translation>Abweichungen suchen</translation>
     </message>
+    <message>
+        <source>Connect to %1</source>
+        <translation>Mit %1 verbinden</translation>
+    </message>
+    <message>
+        <source>Continue anyway</source>
+        <translation>Trotzdem fortfahren</translation>
+    </message>
+    <message>
+        <source>Show the permissions to ask for</source>
+        <translation>Zu erbittende Berechtigungen anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws</name>
@@ -1545,10 +1557,6 @@
     <message>
         <source>%1 (root)</source>
         <translation>%1 (Root)</translation>
-    </message>
-    <message>
-        <source>Run `bootstrap` now, and then apply? It shows its plan and asks first.</source>
-        <translation>Jetzt `bootstrap` ausführen und danach anwenden? Es zeigt seinen Plan und fragt zuerst.</translation>
     </message>
     <message>
         <source>iam-policy: the project&apos;s buckets are named after its account. Add `account_id` to csis.yaml.</source>
@@ -3309,10 +3317,6 @@
         <translation>%1: %2 behalten</translation>
     </message>
     <message>
-        <source>closes port %1 where the project does not open it</source>
-        <translation>schließt Port %1, soweit das Projekt ihn nicht öffnet</translation>
-    </message>
-    <message>
         <source>opens port %1</source>
         <translation>öffnet Port %1</translation>
     </message>
@@ -3514,6 +3518,18 @@
     <message>
         <source>When %1 starts: %2</source>
         <translation>Beim Start von %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 gets back the revoked access to %2.</source>
+        <translation>%1 erhält den entzogenen Zugriff auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 gets back the revoked sudo on %2.</source>
+        <translation>%1 erhält die entzogenen sudo-Rechte auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>A revoked key of %1 works again on %2.</source>
+        <translation>Ein widerrufener Schlüssel von %1 funktioniert wieder auf %2.</translation>
     </message>
 </context>
 <context>
@@ -4805,6 +4821,10 @@
         <source>This is a shallow clone, and its history could not be fetched. Check the connection to the shared repository, and try again.</source>
         <translation>Dies ist ein flacher Klon, und seine Historie ließ sich nicht abrufen. Prüfen Sie die Verbindung zum gemeinsamen Repository und versuchen Sie es erneut.</translation>
     </message>
+    <message>
+        <source>The failed change has left instance {item} stopped.</source>
+        <translation>Nach der fehlgeschlagenen Änderung ist die Instanz {item} gestoppt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::files</name>
@@ -5478,6 +5498,10 @@
         <source>%1 (storages)</source>
         <translation>%1 (Speicher)</translation>
     </message>
+    <message>
+        <source>the roles, endpoints or budget of the account were changed (%1, by %2)</source>
+        <translation>die Rollen, die Endpunkte oder das Budget des Kontos wurden geändert (%1, von %2)</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::InstanceUpdates</name>
@@ -5822,10 +5846,6 @@
         <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug kopieren Sie das Verzeichnis, führen in der Kopie `cs-image-system project new ID` aus und wenden sie in der neuen Region an. Kopieren Sie dann Ihre Daten und führen Sie hier `%2` aus.</translation>
     </message>
     <message>
-        <source>This project was shut down with `destroy`. To create its resources again, run `%1` if you had used it, and run again with --redeploy. Add --restore-volumes to get the data of its volumes back.</source>
-        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu anzulegen, führen Sie `%1` aus, falls Sie es verwendet hatten, und starten Sie erneut mit --redeploy. Mit --restore-volumes erhalten Sie die Daten der Volumes zurück.</translation>
-    </message>
-    <message>
         <source>The deployed resources belong to project %1, but `id` is now %2. If that is a mistake, set it back.</source>
         <translation>Die bereitgestellten Ressourcen gehören zum Projekt %1, aber `id` ist jetzt %2. Wenn das ein Versehen ist, setzen Sie den Wert zurück.</translation>
     </message>
@@ -5834,8 +5854,12 @@
         <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug machen Sie eine Kopie des Verzeichnisses zu einem neuen Projekt, wenden es in der neuen Region an und kopieren Ihre Daten.</translation>
     </message>
     <message>
-        <source>Everything in this project was deleted. If you had prepared the account, prepare it again before you deploy.</source>
-        <translation>Alles in diesem Projekt wurde gelöscht. Wenn Sie das Konto vorbereitet hatten, bereiten Sie es vor dem Bereitstellen erneut vor.</translation>
+        <source>This project was shut down with `destroy`. To create its resources again, run again with --redeploy. Add --restore-volumes to get the data of its volumes back.</source>
+        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu zu erstellen, wiederholen Sie den Befehl mit --redeploy. Mit --restore-volumes erhalten Sie die Daten seiner Volumes zurück.</translation>
+    </message>
+    <message>
+        <source>Everything in this project was deleted.</source>
+        <translation>Alles in diesem Projekt wurde gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -6024,6 +6048,22 @@
     <message>
         <source>Get your colleagues&apos; changes, or remove that access here too.</source>
         <translation>Holen Sie die Änderungen Ihres Teams, oder entfernen Sie diesen Zugang auch hier.</translation>
+    </message>
+    <message>
+        <source>read access to %1</source>
+        <translation>Lesezugriff auf %1</translation>
+    </message>
+    <message>
+        <source>write access to %1</source>
+        <translation>Schreibzugriff auf %1</translation>
+    </message>
+    <message>
+        <source>the policy %1</source>
+        <translation>die Richtlinie %1</translation>
+    </message>
+    <message>
+        <source>Grant %1 again</source>
+        <translation>%1 wieder gewähren</translation>
     </message>
 </context>
 <context>
@@ -6241,6 +6281,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>AWS has no instance of that type free in this zone now. Try again in a few minutes, apply another `machine_type`, or run `%1`. Its storages are kept.</source>
         <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut, wenden Sie einen anderen `machine_type` an, oder führen Sie `%1` aus. Die Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>AWS denied a request.</source>
+        <translation>AWS hat eine Anfrage verweigert.</translation>
+    </message>
+    <message>
+        <source>AWS denied %1.</source>
+        <translation>AWS hat %1 verweigert.</translation>
     </message>
 </context>
 <context>
@@ -8306,10 +8354,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>„%1“ ist eine Availability Zone, keine Region; schreiben Sie `region: %2` und `availability_zone: %1`</translation>
     </message>
     <message>
-        <source>Where the state is stored: in the directory `state`, or in a bucket that `bootstrap` creates and a team can share.</source>
-        <translation>Wo der Zustand gespeichert wird: im Verzeichnis `state` oder in einem Bucket, den `bootstrap` erstellt und den ein Team teilen kann.</translation>
-    </message>
-    <message>
         <source>The bucket of `state: s3`. By default it is named after the project, the account and the region.</source>
         <translation>Der Bucket für `state: s3`. Standardmäßig ist er nach Projekt, Konto und Region benannt.</translation>
     </message>
@@ -8818,10 +8862,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>IAM-Richtlinien</translation>
     </message>
     <message>
-        <source>Existing buckets and services that every user of the instances can use. `bootstrap` grants it.</source>
-        <translation>Vorhandene Buckets und Dienste, die jeder Benutzer der Instanzen verwenden kann. `bootstrap` gewährt den Zugriff.</translation>
-    </message>
-    <message>
         <source>Access to existing data</source>
         <translation>Zugriff auf vorhandene Daten</translation>
     </message>
@@ -8836,10 +8876,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Ignored tags</source>
         <translation>Ignorierte Tags</translation>
-    </message>
-    <message>
-        <source>ARN of the policy that limits every role that `bootstrap` creates.</source>
-        <translation>ARN der Richtlinie, die jede von `bootstrap` erstellte Rolle begrenzt.</translation>
     </message>
     <message>
         <source>Permissions boundary</source>
@@ -8886,10 +8922,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Monatsbudget</translation>
     </message>
     <message>
-        <source>Who gets mail when the whole account has spent 50, 80, 100 and 150% of `monthly_budget`. `bootstrap` sets that up.</source>
-        <translation>Wer eine E-Mail erhält, wenn das ganze Konto 50, 80, 100 und 150% von `monthly_budget` ausgegeben hat. `bootstrap` richtet das ein.</translation>
-    </message>
-    <message>
         <source>Mail about the budget to</source>
         <translation>E-Mail zum Budget an</translation>
     </message>
@@ -8904,10 +8936,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The VPC of `subnet_id`. By default it is looked up.</source>
         <translation>Die VPC von `subnet_id`. Standardmäßig wird sie ermittelt.</translation>
-    </message>
-    <message>
-        <source>The name of an existing instance profile, in place of the one from `bootstrap`.</source>
-        <translation>Der Name eines vorhandenen Instanzprofils anstelle des Profils von `bootstrap`.</translation>
     </message>
     <message>
         <source>Existing security groups to attach to every instance, besides the project&apos;s own.</source>
@@ -9040,6 +9068,26 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Instance &apos;%1&apos; declares &apos;groups&apos;; V2 removed per-instance groups (and the ALL magic value): the owning group lives on the instance image (DESIGN §3F2, rev 12). Set &apos;group:&apos; on the image instead.</source>
         <translation>Die Instanz „%1“ deklariert `groups`, aber die Gruppe gehört zum Image der Instanz. Setzen Sie stattdessen `group:` am Image.</translation>
+    </message>
+    <message>
+        <source>Existing buckets and services that every user of the instances can use.</source>
+        <translation>Vorhandene Buckets und Dienste, die alle Benutzer der Instanzen verwenden können.</translation>
+    </message>
+    <message>
+        <source>ARN of the policy that limits every role that the project creates.</source>
+        <translation>ARN der Richtlinie, die jede vom Projekt erstellte Rolle begrenzt.</translation>
+    </message>
+    <message>
+        <source>Who gets mail when the whole account has spent 50, 80, 100 and 150% of `monthly_budget`.</source>
+        <translation>Wer eine E-Mail erhält, wenn das gesamte Konto 50, 80, 100 und 150 % von `monthly_budget` ausgegeben hat.</translation>
+    </message>
+    <message>
+        <source>Where the state is stored: in the directory `state`, or in a bucket that the first apply creates and a team can share.</source>
+        <translation>Wo der State gespeichert wird: im Verzeichnis `state` oder in einem Bucket, der beim ersten Anwenden erstellt wird und den ein Team gemeinsam nutzen kann.</translation>
+    </message>
+    <message>
+        <source>The name of an existing instance profile, in place of the one that the project creates.</source>
+        <translation>Der Name eines vorhandenen Instanzprofils, das anstelle des vom Projekt erstellten verwendet wird.</translation>
     </message>
 </context>
 <context>
@@ -9206,6 +9254,26 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>image &apos;%2&apos; is pinned to build &apos;%1&apos;; run `%3` first</source>
         <translation>Image &apos;%2&apos; ist auf Build &apos;%1&apos; fixiert; führen Sie zuerst `%3` aus</translation>
+    </message>
+    <message>
+        <source>The instance %1 has this project&apos;s tag and is billed, but no apply has recorded it.</source>
+        <translation>Die Instanz %1 trägt das Tag dieses Projekts und wird berechnet, wurde aber bei keinem Anwenden erfasst.</translation>
+    </message>
+    <message>
+        <source>The volume %1 has this project&apos;s tag and is billed, but no apply has recorded it.</source>
+        <translation>Das Volume %1 trägt das Tag dieses Projekts und wird berechnet, wurde aber bei keinem Anwenden erfasst.</translation>
+    </message>
+    <message>
+        <source>An apply offers to take it over.</source>
+        <translation>Beim Anwenden wird die Übernahme angeboten.</translation>
+    </message>
+    <message>
+        <source>To manage or delete it, declare an instance of that name and apply. Or terminate it in the AWS console.</source>
+        <translation>Um sie zu verwalten oder zu löschen, deklarieren Sie eine Instanz dieses Namens und wenden Sie die Änderung an. Oder beenden Sie sie in der AWS-Konsole.</translation>
+    </message>
+    <message>
+        <source>To manage or delete it, declare a storage of that name and import it. Or delete it in the AWS console.</source>
+        <translation>Um es zu verwalten oder zu löschen, deklarieren Sie einen Speicher dieses Namens und importieren Sie es. Oder löschen Sie es in der AWS-Konsole.</translation>
     </message>
 </context>
 <context>
@@ -9517,6 +9585,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>AWS stopped it.</source>
         <translation>AWS hat sie gestoppt.</translation>
+    </message>
+    <message>
+        <source>An apply failed to change its type, which stops an instance first.</source>
+        <translation>Die Änderung ihres Typs ist fehlgeschlagen; dafür wird eine Instanz zuerst gestoppt.</translation>
     </message>
 </context>
 <context>
@@ -10426,6 +10498,41 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::review::AccountText</name>
+    <message>
+        <source>AWS account of %1</source>
+        <translation>AWS-Konto von %1</translation>
+    </message>
+    <message>
+        <source>AWS account</source>
+        <translation>AWS-Konto</translation>
+    </message>
+    <message>
+        <source>adds the bucket %1</source>
+        <translation>fügt den Bucket %1 hinzu</translation>
+    </message>
+    <message>
+        <source>adds the role %1</source>
+        <translation>fügt die Rolle %1 hinzu</translation>
+    </message>
+    <message>
+        <source>no instance needs this project&apos;s endpoints any more</source>
+        <translation>keine Instanz benötigt mehr die Endpunkte dieses Projekts</translation>
+    </message>
+    <message>
+        <source>instances without it need endpoints, unless their subnet has a route to Systems Manager</source>
+        <translation>Instanzen ohne diese Einstellung benötigen Endpunkte, sofern ihr Subnetz keine Route zu Systems Manager hat</translation>
+    </message>
+    <message>
+        <source>every user of the instances gets %1</source>
+        <translation>alle Benutzer der Instanzen erhalten %1</translation>
+    </message>
+    <message>
+        <source>the instances lose %1</source>
+        <translation>die Instanzen verlieren %1</translation>
+    </message>
+</context>
+<context>
     <name>csis::review::ChangeText</name>
     <message>
         <source>%1 will be created, empty.</source>
@@ -10631,6 +10738,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Instance &apos;%1&apos; is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance</source>
         <translation>Die Instanz &apos;%1&apos; ist bereits gestartet, daher können sich diese Einstellungen nicht ändern: %2. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz</translation>
     </message>
+    <message>
+        <source>%1 will get what it lacks.</source>
+        <translation>%1 erhält, was noch fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 exists and is billed, but its launch did not finish. An apply launches it again.</source>
+        <translation>%1 existiert und wird berechnet, aber der Start wurde nicht abgeschlossen. Beim Anwenden wird die Instanz erneut gestartet.</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::ItemComparison</name>
@@ -10831,6 +10946,18 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>To finish, start it and apply.</source>
         <translation>Starten Sie sie zum Abschließen, und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Vorbereiten</translation>
+    </message>
+    <message>
+        <source>closes port %1 where the project does not open it</source>
+        <translation>schließt Port %1, soweit das Projekt ihn nicht öffnet</translation>
+    </message>
+    <message>
+        <source>It exists and is billed, but its launch did not finish.</source>
+        <translation>Sie existiert und wird berechnet, aber ihr Start wurde nicht abgeschlossen.</translation>
     </message>
 </context>
 <context>
@@ -12457,6 +12584,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>storage &apos;%1&apos; exists already, so `snapshot_id` has no effect; `%2` restores it as another storage, and --in-place as this one</source>
         <translation>Der Speicher „%1“ existiert schon, daher hat `snapshot_id` keine Wirkung; `%2` stellt den Snapshot als anderen Speicher wieder her, und --in-place als diesen</translation>
+    </message>
+    <message>
+        <source>The project&apos;s modules are from an earlier version, so its tags do not stay on root volumes. Upgrading them replaces nothing.</source>
+        <translation>Die Module des Projekts stammen aus einer früheren Version, daher bleiben seine Tags nicht an Root-Volumes. Ihre Aktualisierung ersetzt nichts.</translation>
     </message>
 </context>
 <context>
@@ -14982,20 +15113,12 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Falls diese Prüfung für Ihr Konto nicht zutrifft, übergeben Sie --no-readiness-check.</translation>
     </message>
     <message>
-        <source>Continue anyway</source>
-        <translation>Trotzdem fortfahren</translation>
-    </message>
-    <message>
         <source>no instance lacks its address</source>
         <translation>keiner Instanz fehlt ihre Adresse</translation>
     </message>
     <message>
         <source>The endpoints are kept, because these instances have no `internet` yet and may use them: %1.</source>
         <translation>Die Endpunkte bleiben erhalten, weil diese Instanzen noch kein `internet` haben und sie nutzen könnten: %1.</translation>
-    </message>
-    <message>
-        <source>bootstrap: the project&apos;s buckets are named after its account. Add `account_id: &quot;%1&quot;` to csis.yaml, or run bootstrap without --plan, which adds it.</source>
-        <translation>bootstrap: Die Buckets des Projekts sind nach seinem Konto benannt. Ergänzen Sie `account_id: &quot;%1&quot;` in csis.yaml oder führen Sie bootstrap ohne --plan aus, das dies erledigt.</translation>
     </message>
     <message>
         <source>Added `account_id` to csis.yaml, which names its buckets. Commit that.</source>
@@ -15472,10 +15595,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Die Instanz „%1“ lief seit dem Snapshot von „%2“, daher blieben beim Verschieben Daten zurück. Führen Sie `%3` erneut aus.</translation>
     </message>
     <message>
-        <source>no commit of this checkout has that access, so pull, or confirm it by running `%1` without --yes</source>
-        <translation>kein Commit dieses Checkouts hat diesen Zugang; holen Sie die Änderungen, oder bestätigen Sie es, indem Sie `%1` ohne --yes ausführen</translation>
-    </message>
-    <message>
         <source>apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `%1`.</source>
         <translation>apply-check: Der Plan ist verschlüsselt und `gate_guards` ist aus, daher kann ein Skript nicht erkennen, ob er veraltet ist. Verwenden Sie `%1`.</translation>
     </message>
@@ -15526,10 +15645,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>A speculative plan needs a `generation_directory` inside the project. Change that setting, or run `%1`.</source>
         <translation>Ein spekulativer Plan braucht ein `generation_directory` innerhalb des Projekts. Ändern Sie diese Einstellung oder führen Sie `%1` aus.</translation>
-    </message>
-    <message>
-        <source>The account is ready.</source>
-        <translation>Das Konto ist bereit.</translation>
     </message>
     <message>
         <source>The account is ready. Next: %1</source>
@@ -15755,6 +15870,94 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>The meta-state has no resource to keep for %1. If a colleague applied it, update the meta-state first.</source>
         <translation>Der Meta-State hat für %1 keine Ressource, die bleiben könnte. Hat jemand anderes sie angewendet, aktualisieren Sie zuerst den Meta-State.</translation>
     </message>
+    <message>
+        <source>status: instance &apos;%1&apos; and its builder are not declared</source>
+        <translation>status: Die Instanz &apos;%1&apos; und ihr Builder sind nicht deklariert</translation>
+    </message>
+    <message>
+        <source>no commit of this checkout has that access, so a colleague may have given it. Get their changes first</source>
+        <translation>kein Commit dieses Checkouts enthält diesen Zugriff, daher kann ihn jemand aus dem Team gewährt haben. Holen Sie zuerst dessen Änderungen</translation>
+    </message>
+    <message>
+        <source>the backend has no record of the account&apos;s settings yet, so apply again from here: %1</source>
+        <translation>das Backend kennt die Einstellungen des Kontos noch nicht; wenden Sie daher von hier aus erneut an: %1</translation>
+    </message>
+    <message>
+        <source>These roles do not exist: %1.</source>
+        <translation>Diese Rollen existieren nicht: %1.</translation>
+    </message>
+    <message>
+        <source>AWS rejected the change of the budget.</source>
+        <translation>AWS hat die Änderung des Budgets abgelehnt.</translation>
+    </message>
+    <message>
+        <source>The gate blocked the change of the account</source>
+        <translation>Das Gate hat die Änderung des Kontos blockiert</translation>
+    </message>
+    <message>
+        <source>The account was not changed as planned</source>
+        <translation>Das Konto wurde nicht wie geplant geändert</translation>
+    </message>
+    <message>
+        <source>The account is not ready, so no instance or storage was changed.</source>
+        <translation>Das Konto ist nicht bereit, daher wurden keine Instanz und kein Speicher geändert.</translation>
+    </message>
+    <message>
+        <source>This widens `access`, and the backend could not be read to see whether a colleague has withdrawn that.</source>
+        <translation>Dies erweitert `access`, und das Backend konnte nicht gelesen werden, um zu prüfen, ob jemand aus dem Team diesen Zugriff entzogen hat.</translation>
+    </message>
+    <message>
+        <source>Fix the backend, or pass --allow-change %1=%2.</source>
+        <translation>Beheben Sie das Problem mit dem Backend oder geben Sie --allow-change %1=%2 an.</translation>
+    </message>
+    <message>
+        <source>The budget was not changed, so do not rely on its mail.</source>
+        <translation>Das Budget wurde nicht geändert; verlassen Sie sich daher nicht auf seine E-Mails.</translation>
+    </message>
+    <message>
+        <source>You may not make this change to the account.</source>
+        <translation>Sie dürfen diese Änderung am Konto nicht vornehmen.</translation>
+    </message>
+    <message>
+        <source>Ask your administrator to run `%1` with your version of this project, or to give you the permissions that `%2` prints.</source>
+        <translation>Bitten Sie Ihren Administrator, `%1` mit Ihrer Version dieses Projekts auszuführen oder Ihnen die Berechtigungen zu geben, die `%2` ausgibt.</translation>
+    </message>
+    <message>
+        <source>Ask your administrator to apply your version of this project, or to give you the permissions for it.</source>
+        <translation>Bitten Sie Ihren Administrator, Ihre Version dieses Projekts anzuwenden oder Ihnen die Berechtigungen dafür zu geben.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>The failed change has left instance &apos;%1&apos; stopped. To start it, run `%2`.</source>
+        <translation>Nach der fehlgeschlagenen Änderung ist die Instanz &apos;%1&apos; gestoppt. Um sie zu starten, führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>Type %1 to grant it again, or press Enter for other choices:</source>
+        <translation>Geben Sie %1 ein, um ihn wieder zu gewähren, oder drücken Sie die Eingabetaste für weitere Möglichkeiten:</translation>
+    </message>
+    <message>
+        <source>The account&apos;s ID was added to csis.yaml, because the buckets are named after it.</source>
+        <translation>Die ID des Kontos wurde in csis.yaml eingetragen, weil die Buckets nach ihr benannt werden.</translation>
+    </message>
+    <message>
+        <source>Its homes are on storage &apos;%1&apos;, which has an entry of its own. That stays, and is billed. To delete it too, run `%2`.</source>
+        <translation>Ihre Home-Verzeichnisse liegen auf dem Speicher &apos;%1&apos;, der einen eigenen Eintrag hat. Er bleibt bestehen und wird berechnet. Um auch ihn zu löschen, führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>This is what was deployed on %1, when the backend was last read.</source>
+        <translation>Dies ist der Stand vom %1, als das Backend zuletzt gelesen wurde.</translation>
+    </message>
+    <message>
+        <source>This is what was deployed on %1, by the last apply that this checkout knows.</source>
+        <translation>Dies ist der Stand vom %1, nach dem letzten Anwenden, das dieser Checkout kennt.</translation>
+    </message>
+    <message>
+        <source>This checkout knows of no apply, but another may have made one.</source>
+        <translation>Dieser Checkout kennt kein Anwenden, aber ein anderer kann eines ausgeführt haben.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::MetaStateUpdate</name>
@@ -15789,6 +15992,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>its state is missing, older than the last apply, or of another lineage. Check the backend settings, and run `%1` for details.</source>
         <translation>sein Zustand fehlt, ist älter als der letzte Apply oder hat eine andere Lineage. Prüfen Sie die Backend-Einstellungen; `%1` nennt Einzelheiten.</translation>
+    </message>
+    <message>
+        <source>meta-state is behind the account:</source>
+        <translation>Der Meta-State ist älter als das Konto:</translation>
+    </message>
+    <message>
+        <source>meta-state was behind the account.</source>
+        <translation>Der Meta-State war älter als das Konto.</translation>
     </message>
 </context>
 <context>
@@ -16942,6 +17153,18 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>the default VPC</source>
         <translation>die Standard-VPC</translation>
     </message>
+    <message>
+        <source>Withdrawn access to grant again</source>
+        <translation>Entzogener Zugriff, der wieder gewährt wird</translation>
+    </message>
+    <message>
+        <source>a location or a policy</source>
+        <translation>ein Speicherort oder eine Richtlinie</translation>
+    </message>
+    <message>
+        <source>First take over what colleagues have applied</source>
+        <translation>Zuerst übernehmen, was andere im Team angewendet haben</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::BilledView</name>
@@ -17888,6 +18111,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Instances, storages and users</source>
         <translation>Instanzen, Speicher und Benutzer</translation>
+    </message>
+    <message>
+        <source>%1 is not running now.</source>
+        <translation>%1 läuft gerade nicht.</translation>
+    </message>
+    <message>
+        <source>What your colleagues have applied could not be read.</source>
+        <translation>Was andere im Team angewendet haben, konnte nicht gelesen werden.</translation>
     </message>
 </context>
 <context>
