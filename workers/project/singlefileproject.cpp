@@ -6,6 +6,7 @@
 #include "core/config/projectsplitter.h"
 #include "core/config/singlefileloader.h"
 #include "core/lifecycle/emit.h"
+#include "core/meta/applied.h"
 #include "core/model/singlefile.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
@@ -112,7 +113,10 @@ bool lacksImpliedModules(const config::Configuration &configuration)
 Result<void> copyImpliedModules(const config::Configuration &configuration, bool isDryRun)
 {
     const QDir project(configuration.root);
-    if (project.exists(u"meta-state"_s))
+    // `bootstrap` records the account in one file, and does not use the project's modules.
+    const QStringList records =
+        QDir(project.filePath(u"meta-state"_s)).entryList(QDir::AllEntries | QDir::NoDotAndDotDot);
+    if (project.exists(u"meta-state"_s) && records != QStringList{meta::file::applied})
         return failureWith(
             u"modules.missing"_s,
             tr("tfmodules/ is missing, but this project has run before. Restore the directory, or use "
