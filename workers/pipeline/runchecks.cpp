@@ -123,7 +123,8 @@ StageResult checkBackends(RunContext &context)
         !read)
         return context.fail(read.error());
     context.sharedRecords = process::aside([&] {
-        update.compute(context.tree, context.id, context.request.sync);
+        update.compute(context.tree, context.id,
+                       context.request.sync ? MetaStateUpdate::Purpose::Sync : MetaStateUpdate::Purpose::Run);
         return update.records();
     });
     // `destroy` cannot tell what is deployed without the backends, unless it has finished with them.

@@ -53,7 +53,7 @@ Result<MetaStateUpdate> readInCopy(const LoadedTree &tree, const TreeOptions &op
             deadline.request_stop();
     });
     MetaStateUpdate update(backends, GitHistory({options.root, deadline.get_token()}));
-    update.compute(*copied, runId(now), true);
+    update.compute(*copied, runId(now), MetaStateUpdate::Purpose::Read);
     return update;
 }
 

@@ -48,18 +48,18 @@ MetaStateUpdate::MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends,
         m_views.append(read.get());
 }
 
-void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, bool isRequested)
+void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, Purpose purpose)
 {
     m_tree = tree;
     m_occasion = {run, recordTime()};
-    m_isRequested = isRequested;
+    m_purpose = purpose;
     for (qsizetype i = 0; i < m_backends.size(); ++i) {
         const lifecycle::Root &root = m_backends[i]->root();
         const Result<void> updated =
             m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
         lacksBucket |= !updated && updated.error().message.contains("NoSuchBucket"_L1);
         // Validation explains a missing program.
-        if (!updated && (isRequested || updated.error().id != "process.not-found"_L1))
+        if (!updated && (isRequested() || updated.error().id != "process.not-found"_L1))
             problems.append(
                 tr("Cannot compare meta-state with the backend of '%1': %2")
                     .arg(lifecycle::shownName(*tree.configuration, root.name), updated.error().message));
@@ -104,7 +104,7 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
     const QString name = lifecycle::shownName(*m_tree.configuration, root.name);
     const Position position = lifecycle::positionOf(m_tree.meta, root, view);
     if (position == Position::Unrelated) {
-        if (!m_isRequested)
+        if (!isRequested())
             return {};
         return failureWith(u"records.shared"_s,
                            tr("its state is missing, older than the last apply, or of another lineage. Check "
@@ -112,7 +112,7 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
                                .arg(process::mention(Remedies::plan())),
                            {{}, {Remedies::plan()}});
     }
-    if (position == Position::RolledBack && !m_isRequested) {
+    if (position == Position::RolledBack && !isRequested()) {
         blocks.append(tr("The backend of '%1' has an older copy of meta-state than this checkout: it was "
                          "restored from a backup or edited. If that was a mistake, restore the newer one.")
                           .arg(name));
@@ -120,21 +120,21 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
     }
     const bool isCurrent = position == Position::Current;
     const bool hadUnseen = !meta::appliedRoots(m_tree.meta).value(root.name).unseen.isEmpty();
-    if (isCurrent && !hadUnseen && !(m_isRequested && view.records))
+    if (isCurrent && !hadUnseen && !(m_purpose == Purpose::Sync && view.records))
         return {};
     const bool inHistory = view.records && m_history.contains(*view.records);
-    if (isCurrent && !m_isRequested && !inHistory)
+    if (isCurrent && !isRequested() && !inHistory)
         return {};
     const Result<lifecycle::CatchUp> caughtUp =
         lifecycle::catchUp(*m_tree.configuration, m_tree.meta, root, view, inHistory, m_occasion);
     if (!caughtUp)
         return std::unexpected(caughtUp.error());
-    if (caughtUp->needsPull && !m_isRequested) {
+    if (caughtUp->needsPull && !isRequested()) {
         blocks.append(listed(tr("meta-state is behind the backend of '%1':").arg(name), caughtUp->changes));
         return {};
     }
     hasUnseen = hasUnseen || caughtUp->hasUnseen;
-    if (!caughtUp->files.isEmpty() && (!isCurrent || m_isRequested))
+    if (!caughtUp->files.isEmpty() && (!isCurrent || isRequested()))
         reports.append(listed(tr("meta-state was behind the backend of '%1'.").arg(name),
                               caughtUp->changes + caughtUp->notes));
     if (position == Position::RolledBack)
@@ -180,7 +180,7 @@ void MetaStateUpdate::updateAccount(const model::AwsRuntime &runtime)
                           !m_history.contains({.run = newest.run, .commit = newest.commit});
     const QString change = lifecycle::describeAccountChange(newest);
     if (newest.isNewerThan(own)) {
-        if (isUnseen && !m_isRequested) {
+        if (isUnseen && !isRequested()) {
             blocks.append(listed(tr("meta-state is behind the account:"), {change}));
             return;
         }
@@ -241,7 +241,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     if (hasErrors(records.diagnostics))
         return refusal(records.diagnostics.first().message);
     tree->meta = records.state;
-    update.compute(*tree, runId(started), true);
+    update.compute(*tree, runId(started), MetaStateUpdate::Purpose::Sync);
     if (const Result<void> written =
             dryRun ? Result<void>() : update.write(std::bind_front(writeAll, std::cref(*store)));
         !written)

@@ -17,10 +17,15 @@ class MetaStateUpdate
     Q_DECLARE_TR_FUNCTIONS(csis::runs::MetaStateUpdate)
 
 public:
+    enum class Purpose {
+        Run,  ///< a root module that calls for a pull is listed in `blocks` instead
+        Read, ///< a checkout that is current keeps what it has recorded since, such as a verification
+        Sync, ///< the backend's copy replaces the checkout's
+    };
+
     /// Reads the backends.
     MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, GitHistory history);
-    /// Unless `isRequested`, a root module that calls for a pull is listed in `blocks` instead.
-    void compute(const LoadedTree &tree, const QString &run, bool isRequested);
+    void compute(const LoadedTree &tree, const QString &run, Purpose purpose);
     /// applied.yaml says that the other files are up to date, so it is written last.
     Result<void> write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const;
     /// What the backends hold, by root module.
@@ -37,6 +42,7 @@ public:
     bool lacksBucket = false; ///< S3 has answered that it does not exist
 
 private:
+    bool isRequested() const { return m_purpose != Purpose::Run; }
     static QString listed(const QString &heading, const QStringList &lines);
     Result<void> update(const lifecycle::Root &root, const lifecycle::BackendView &view);
     void updateAccount(const model::AwsRuntime &runtime);
@@ -46,7 +52,7 @@ private:
     QList<Result<lifecycle::BackendView>> m_views;
     LoadedTree m_tree;
     lifecycle::Occasion m_occasion;
-    bool m_isRequested = false;
+    Purpose m_purpose = Purpose::Run;
     lifecycle::RecordFiles m_files;
 };
 
