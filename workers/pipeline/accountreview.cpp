@@ -325,10 +325,15 @@ void AccountReview::giveUp(Account &account, const Error &cause, bool isOnlyBudg
         lacking.append(m_run.conceal(shortfall.advice.sentenceOr(shortfall.message)));
         isNeeded |= shortfall.stopsEveryPlan() || (account.launches && !shortfall.isWarning);
     }
-    const QString message = (lacking + QStringList{why.message}).join(u'\n');
+    QString message = (lacking + QStringList{why.message}).join(u'\n');
     Advice advice{(lacking + QStringList{why.advice.sentenceOr(why.message)}).join(u'\n'),
                   why.advice.remedies};
     if (!isNeeded) {
+        if (why.id != "account.denied"_L1) {
+            for (QString *text : {&message, &advice.sentence})
+                text->prepend(tr("The roles, endpoints and budget of the account stay as they are.") + u'\n');
+        }
+
         m_run.warn(Notice::AccountOutdated, message,
                    {.item = {aws::accountsKind, account.name}, .advice = advice});
         return;
