@@ -185,12 +185,14 @@ private Q_SLOTS:
     {
         QFETCH(const QByteArray, lines);
         QMap<QString, QByteArray> files = singleFileWith(lines);
-        if (lines.contains("# "))
+        if (lines.contains("# ")) {
+            const QByteArray state = lines.contains("# deployed") ? "active" : "destroyed";
             files.insert(u"meta-state/state-locations.yaml"_s,
                          "workspaces: {disks: {backend: local, type: local, location: 'local://old'}}");
-        if (lines.contains("# deployed"))
             files.insert(u"meta-state/storage-state.yaml"_s,
-                         "storages: {data: {state: active, facts: {builder: disks, type: ebs}}}");
+                         "storages: {data: {state: " + state + ", facts: {builder: disks, type: ebs}}}");
+        }
+
         const live::ExecutableLook old{{u"tofu"_s, {u"tofu"_s, u"tofu"_s, true, true, u"1.9.0"_s, {}}}};
         const rules::Verdict verdict = validated(files, {std::make_shared<live::ExecutableLook>(old), {}});
         const QString rule = QString::fromUtf8(QTest::currentDataTag()).section(u' ', 0, 0);

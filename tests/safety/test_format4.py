@@ -68,4 +68,6 @@ class Format4(ProjectTest):
             self.plan("--out", str(approval))
         written = json.loads(approval.read_text())
         del written["forecasts"]  # for what cannot be planned yet, which that version did not approve
+        del written["roots"]["cloud.bootstrap.account"]  # that version would not apply before `bootstrap`
+
         self.assertEqual(written, json.loads((DATA / "approval.json").read_text()))

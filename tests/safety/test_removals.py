@@ -330,9 +330,12 @@ instances:
         self.assertRegex(self.cli("bootstrap", "--plan").stderr, r"0 to add, \d+ to change, 0 to destroy")
         self.assertEqual(self.plan().count("create", "replace", "destroy"), 0)
         self.edit("cfg/_config.yml", "original_id: lab\n", "")
+        self.assertIn('"csis-lab2-us-east-2-backups"] will be created', self.plan("storage").text)
         self.assertIn(
-            f"csis-lab2-us-east-2-backups. Run `cs-image-system bootstrap --root-dir {self.root}`", self.plan("storage", code=1).text
+            f"csis-lab2-us-east-2-backups. Run `cs-image-system bootstrap --root-dir {self.root}`",
+            self.plan("storage", "--no-readiness-check", code=1).text,
         )
+
 
     def test_05_a_volume_moves_in_one_apply_and_an_instance_leaves_a_snapshot(self):
         mounts = self.remove("instances", "web")["storages"]
@@ -374,9 +377,12 @@ instances:
     def test_09_no_job_creates_it_again_unasked(self):
         job = self.clone()
         options = job.follow(job.blocked("shut-down"), "Deploy it again")
-        options += job.follow(job.blocked("account", *options), "Continue anyway")  # destroy removed the roles
+        
         job.follow(job.blocked("snapshot", *options), "Restore it")
-        self.assertEqual(job.plan("storage", *options).count("create"), 1)
+        run = job.plan("storage", *options)
+        self.assertEqual([one["counts"]["create"] for one in run.named("plan") if one["root"] == "disks"], [1])
+        self.assertIn('aws_iam_role.instance["lab-instances"] will be created', run.text)  # destroy removed it
+
 
     def test_10_the_state_goes_last_and_only_if_it_is_ours_alone(self):
         version = self.s3.put_object(Bucket="team-state", Key="team/other/disks.tfstate", Body=b"{}")["VersionId"]
