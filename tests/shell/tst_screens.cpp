@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Takes Studio through everyday tasks, blocks and failures, and reads every screen. OpenTofu and AWS are
 // simulated. The functions share one project, and run in order.
+#include "core/aws/accountsettings.h"
 #include "core/base/remedies.h"
 #include "tests/shell/screentext.h"
 #include "tests/shell/userinput.h"
@@ -204,6 +205,13 @@ class ScreensTest : public QObject
         m_applied = fileBytes(m_project->path());
     }
 
+    // The simulation cannot change the account, so that stays pending.
+    static bool isApplied(const rules::Verdict &verdict)
+    {
+        return std::ranges::all_of(verdict.pending.items,
+                                   [](const auto &item) { return item.kind == aws::accountsKind; });
+    }
+
     static QByteArray snapshotOf(const char *storage)
     {
         for (const QJsonObject &one : SimulatedAccount().all(u"aws_ebs_snapshot"_s)) {
@@ -271,14 +279,19 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(control<QLineEdit>(window(), u"profile"_s), patience);
     }
 
-    void anEmptyAccount()
+    void anEmptyAccountThatMayNotBePrepared()
     {
         SimulatedAccount().refuse(u"GetInstanceProfile"_s, u"NoSuchEntity"_s);
+        SimulatedAccount().refuse(u"DescribeSubnets"_s, u"UnauthorizedOperation"_s);
         review(Status::Blocked);
-        SimulatedAccount().refuse(u"GetInstanceProfile"_s, {});
-        SCREEN_HAS("Prepare the account first");
+        SCREEN_HAS("Ask your administrator to apply your version of this project");
         picture("account");
-        QVERIFY(findButton("Prepare the account"));
+        QVERIFY(findButton("Show the permissions to ask for"));
+        push("Continue anyway");
+        await(Status::AwaitingApproval);
+        SimulatedAccount().refuse(u"GetInstanceProfile"_s, {});
+        SimulatedAccount().refuse(u"DescribeSubnets"_s, {});
+        cancel();
     }
 
     void theRowsLastFromTheClickToTheResult()
@@ -397,8 +410,8 @@ private Q_SLOTS:
         finishDialog("Stop and prepare the move");
         push("Take back");
         SCREEN_HAS("web stays in us-east-2a.");
-        QCOMPARE(m_project->validate().pending.items.size(), 0);
-        QTRY_VERIFY(!dialog() && window().workspace()->verdict()->pending.items.isEmpty());
+        QVERIFY(isApplied(m_project->validate()));
+        QTRY_VERIFY(!dialog() && isApplied(*window().workspace()->verdict()));
     }
 
     void aRollbackWithAMove()
@@ -532,7 +545,7 @@ private Q_SLOTS:
         finishDialog("Start");
         review();
         approve();
-        QCOMPARE(m_project->validate().pending.items.size(), 0);
+        QVERIFY(isApplied(m_project->validate()));
     }
 
     void aFailedUnmountLeadsToItsLog()
@@ -800,7 +813,7 @@ instances:
         applyEdits({});
         chooseFromMenu(m_data, "Snapshot…");
         finishDialog("Take snapshot");
-        QVERIFY(!snapshotOf("data").isEmpty());
+        QTRY_VERIFY_WITH_TIMEOUT(!snapshotOf("data").isEmpty(), patience);
     }
 
     void eachBlockedEditNamesItsWayOut_data()

@@ -1,9 +1,12 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/languages.h"
+#include "core/base/remedies.h"
 #include "core/desk/reviewtext.h"
+#include "core/events/notices.h"
 #include "tests/shell/userinput.h"
 #include "tests/studio/runningsandbox.h"
+#include "tests/support/screenwords.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/run/historyview.h"
 
@@ -83,6 +86,15 @@ class TestProjectFlows : public QObject
         press(window(), Qt::Key_4, Qt::ControlModifier);
         QCOMPARE(m_aws->query(u"str(ec2.describe_volumes()).count('tofu-estate')"_s), u"2"_s);
         QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 2);
+    }
+
+    void expectNotice(events::Notice kind)
+    {
+        const QList<events::Note> notices = review().notices;
+        const auto note = std::ranges::find_if(
+            notices, [kind](const events::Note &one) { return events::isOfKind(one, kind); });
+        QVERIFY(note != notices.end());
+        QCOMPARE(terminalWordsIn(withoutCodeMarks(note->advice.sentenceOr(note->text))), QString());
     }
 
     void simulateTheCloud()
@@ -247,6 +259,8 @@ private Q_SLOTS:
         for (const Diagnostic &problem : m_studio->session().verdict()->diagnostics)
             QVERIFY2(problem.severity != Severity::Error, qPrintable(problem.id + u' ' + problem.message));
         approve();
+        expectNotice(events::Notice::LimitsUnchecked);
+        expectNotice(events::Notice::AccountIdAdded);
         CSIS_SHOWS(window(), u"Connect to web"_s);
         keepPictures(&window(), u"first-cloud-result"_s);
         click(window(), u"Connect to gpu"_s);
@@ -308,6 +322,7 @@ private Q_SLOTS:
         keepPictures(&window(), u"prepare-account-applying"_s);
         QTRY_COMPARE_WITH_TIMEOUT(review().status, Status::Applied, runTimeout);
         QCOMPARE(m_aws->query(exists), u"True"_s);
+        expectNotice(events::Notice::Preparation);
         QTRY_VERIFY(window().runsPage()->view()->history()->list()->topLevelItem(0)->text(0).startsWith(
             u"Account preparation"_s));
     }
