@@ -109,6 +109,8 @@ constexpr auto noticeRows = [] {
                                        "The higher `keep_days` of storage {item} applies only to new "
                                        "snapshots. To keep an existing one, restore it as a new storage.")},
         {.kind = ForeignTags, .id = "tags.foreign", .meaning = Nothing},
+        {.kind = RootTagsLost, .id = "tags.lost", .meaning = NotDone},
+
         {.kind = UnencryptedRoot,
          .id = "instance.unencrypted",
          .meaning = Nothing,

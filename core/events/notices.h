@@ -37,6 +37,8 @@ enum class Notice {
     BackupsFailing,
     BackupsExpireEarlier,
     ForeignTags,
+    RootTagsLost,
+
     UnencryptedRoot,
     PendingInside,
     InstanceUnread,

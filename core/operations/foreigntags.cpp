@@ -61,4 +61,29 @@ QStringList foreignTagNotes(const gate::DetailedPlan &plan, const meta::MetaStat
     return notes;
 }
 
+QList<events::Note> lostRootTagNotes(const gate::DetailedPlan &plan)
+{
+    QList<events::Note> notes;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const QJsonValue now = change.before["root_block_device"_L1][0];
+        if (!change.isCurrent() || change.destroys() || !now["tags_all"_L1].isObject())
+            continue;
+        const QJsonObject planned = change.after["root_block_device"_L1][0]["tags"_L1].toObject();
+        QStringList keys = planned.keys();
+        keys.removeIf([&](const QString &key) {
+            return now["tags"_L1][key] != planned[key] || !now["tags_all"_L1][key].isUndefined();
+        });
+        if (!keys.isEmpty())
+            notes.append(events::makeNote(
+                events::Notice::RootTagsLost,
+                QCoreApplication::translate(
+                    "csis::operations", "These tags were deleted from the root volume %1 of %2: %3. The AWS "
+                                        "provider cannot put them back, so add them in the AWS console.")
+                    .arg(now["volume_id"_L1].toString(),
+                         change.before["tags"_L1]["Name"_L1].toString(change.priorId()),
+                         keys.join(u", "_s))));
+    }
+    return notes;
+}
+
 } // namespace csis::operations

@@ -245,7 +245,13 @@ class Member(User):
         print("in AWS:", name, file=sys.stderr)
         changes[name]()
         self.is_disturbed = True
+        if name == "root tag" and (site := project.get("tags", {}).get("Site")):  # the provider cannot put it back
+            text = self.cli("apply --events -").text
+            self.test.assertRegex(text, f"deleted from the root volume {root} of web: Site")
+            self.test.assertNotIn("Everything is in effect", text)
+            lab.ec2.create_tags(Resources=[root], Tags=[{"Key": "Site", "Value": site}])
         self.test.assertIsNone(self.apply())
+
 
     def operate(self, command):
         print("command:", command, file=sys.stderr)
@@ -275,7 +281,10 @@ class Member(User):
 
 
 def team_project():
-    return readme_project() | {"state": "s3", "tags": {"Site": "north"}, "config": {"monthly_budget": 800, "budget_email": ["lab@example.org"]}}
+    project = readme_project()
+    for instance in project["instances"]:  # in a subnet that the project names, the default is no internet access
+        instance["internet"] = True
+    return project | {"state": "s3", "tags": {"Site": "north"}, "config": {"monthly_budget": 800, "budget_email": ["lab@example.org"]}}
 
 
 class SharedHistory(HistoryTest):

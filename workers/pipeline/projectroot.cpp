@@ -158,6 +158,9 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         m_context.sendNote(note);
     for (const QString &note : operations::foreignTagNotes(m_gatedPlan, m_context.tree.meta))
         m_context.note(Notice::ForeignTags, note);
+    for (const events::Note &note : operations::lostRootTagNotes(m_gatedPlan))
+        m_context.sendNote(note);
+
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
         blocks = duplicates();
