@@ -264,6 +264,9 @@ void applyPlan(const QByteArray &planFile)
             report("Destruction");
         }
         if (!refusal.isEmpty()) {
+            // The provider stops an instance before it changes its type.
+            if (actions.contains("update"_L1) && before[u"instance_type"] != after[u"instance_type"])
+                account.set(type, before[u"id"].toString(), u"instance_state"_s, u"stopped"_s);
             error += u"api error %1: simulated\n\n  with %2,\n"_s.arg(refusal, address);
             failed.append(module);
             continue;

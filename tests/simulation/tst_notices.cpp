@@ -211,9 +211,6 @@ class NoticesTest : public QObject
         if (action == "GetConsoleOutput"_L1)
             return {200,
                     "<Response><output>" + QByteArray("no route to SSM").toBase64() + "</output></Response>"};
-        if (action == "GetRole"_L1)
-            return {200, "<Response><GetRoleResult><Role><RoleName>theirs</RoleName></Role></GetRoleResult></"
-                         "Response>"};
         if (action != "DeleteSnapshot"_L1)
             return simulatedAwsReply(request);
         SimulatedAccount().put(u"aws_ebs_snapshot"_s, query.queryItemValue(u"SnapshotId"_s), {});
@@ -304,6 +301,7 @@ private Q_SLOTS:
         const QJsonObject tags{{u"Name"_s, u"twin"_s}, {u"csis_config"_s, u"lab"_s}};
         SimulatedAccount().put(u"aws_ebs_volume"_s, u"vol-0123"_s,
                                {{u"id"_s, u"vol-0123"_s}, {u"size"_s, 5}, {u"tags"_s, tags}});
+        expect(inStudio(project, u"plan --no-readiness-check"_s), Unrecorded, "vol-0123 (twin)");
         project.edit("storages:\n", "storages:\n  - {name: twin}\n");
         expect(inStudio(project, u"plan --no-readiness-check --discard vol-0123"_s), LeftoverTaken,
                "vol-0123, which a killed apply left");
@@ -352,12 +350,18 @@ private Q_SLOTS:
         QJsonObject tags = volumeOf("spare").value(u"tags").toObject();
         tags.insert(u"Owner"_s, u"ann"_s);
         account.set(u"aws_ebs_volume"_s, volumeId("spare"), u"tags"_s, tags);
+        const QJsonObject web = account.named(u"aws_instance"_s, u"web"_s);
+        QJsonObject root = web[u"root_block_device"][0].toObject();
+        root.insert(u"tags_all"_s, QJsonObject());
+        account.set(u"aws_instance"_s, instanceId("web"), u"root_block_device"_s, QJsonArray{root});
         project.edit("encrypted   = true", "encrypted = false", u"tfmodules/aws_instance/main.tf"_s);
         project.edit("backup: true", "backup: {keep_days: 60}");
         const desk::Review review = inStudio(project, u"plan --no-readiness-check"_s);
         expect(review, BackupsFailing, "The backup policy of storage data is in error");
         expect(review, BackupsExpireEarlier, "of storage data applies only to new snapshots");
         expect(review, ForeignTags, "Owner");
+        expect(review, RootTagsLost, "of web: csis_config.");
+
         expect(review, UnencryptedRoot, "These instances have an unencrypted root volume: web.");
     }
 
@@ -377,6 +381,39 @@ private Q_SLOTS:
         const desk::Review review = applyInStudio(project, u"storage"_s);
         expect(review, InstanceUnread, "The accounts of instance 'web' were not checked");
         expect(review, SettingsUnknown, "web");
+    }
+
+    void noticeOfAFailedChangeOfType()
+    {
+        const SimulatedProject project(smallProject());
+        CSIS_ENDS_WITH(applyInPipe(project), 0);
+        project.edit("name: web", "name: web, machine_type: t3.large");
+        SimulatedAccount().refuse(u"module.instance_web.aws_instance.this"_s,
+                                  u"InvalidParameterCombination"_s);
+        expect(applyInStudio(project), LeftStopped, "has left instance web stopped");
+    }
+
+    void noticesOfTheAccount()
+    {
+        const SimulatedProject project(smallProject());
+        expect(inStudio(project, u"plan"_s), AccountUnchecked, "the roles");
+        SimulatedAccount().refuse(u"GetCallerIdentity"_s, u"ExpiredToken"_s);
+        expect(inStudio(project, u"plan --no-readiness-check"_s), AccountUnconfirmed, "ExpiredToken");
+        SimulatedAccount().refuse(u"GetCallerIdentity"_s, {});
+
+        CSIS_ENDS_WITH(applyInPipe(project), 0);
+        commitAll(project);
+        project.edit("name: spare", "name: spare, size: 30");
+        SimulatedAccount().refuse(u"GetRole"_s, u"AccessDenied"_s);
+        expect(inStudio(project, u"plan --no-readiness-check"_s), RoleUnchecked,
+               "csis-lab-us-east-2-backups");
+        SimulatedAccount().refuse(u"GetRole"_s, u"NoSuchEntity"_s);
+        expect(inStudio(project, u"plan --no-readiness-check"_s), RoleMissing, "csis-lab-us-east-2-backups");
+        SimulatedAccount().refuse(u"DescribeSubnets"_s, u"UnauthorizedOperation"_s);
+        expect(inStudio(project, u"plan"_s), AccountOutdated, "Ask your administrator");
+        SimulatedAccount().refuse(u"GetRole"_s, {});
+        project.edit("id: lab", "id: lab\naccess: {read: [s3://shared-data]}");
+        expect(inStudio(project, u"plan"_s), AccountDoubtful, "csis-lab-us-east-2");
     }
 
     void noticesOfRevocations()
@@ -461,10 +498,8 @@ private Q_SLOTS:
 
     void everyNoticeWasProvoked()
     {
-        // These are tested with the account's preparation.
-        const QList<events::Notice> ofTheAccount{AccountUnconfirmed, AccountUnchecked, AccountDoubtful,
-                                                 AccountOutdated,    LimitsUnchecked,  RoleUnchecked,
-                                                 RoleMissing,        Preparation};
+        // project_flows provokes these in the emulator.
+        const QList<events::Notice> ofTheAccount{AccountIdAdded, LimitsUnchecked, Preparation};
         for (const events::Notice kind : events::allNotices())
             CHECK_TEXT(m_provoked.contains(kind) || ofTheAccount.contains(kind),
                        qPrintable(events::makeNote(kind, {}).id));
@@ -712,8 +747,8 @@ private Q_SLOTS:
         CSIS_ENDS_WITH(project.command("replace web"), 0);
         CSIS_ENDS_WITH(applyInPipe(project), 0);
         git(project.request.root, u"checkout meta-state"_s);
-        CSIS_ENDS_WITH(PASTE(outside(project, u"stop web --yes"_s), sync, ()), 0);
-        CSIS_ENDS_WITH(outside(project, u"stop web --yes"_s), 0);
+        CSIS_ENDS_WITH(PASTE(outside(project, u"status --all"_s), sync, ()), 0);
+        QVERIFY(!outside(project, u"status --all"_s).all().contains("another checkout"_L1));
 
         QDirIterator states(SimulatedAccount::path() + u".states"_s, {u"*disks.tfstate"_s}, QDir::Files,
                             QDirIterator::Subdirectories);
@@ -807,7 +842,6 @@ private Q_SLOTS:
         VERIFY_HAS(PASTE(kit, memberPolicy, (u"member"_s)).out, "ssm:StartSession");
 
         project.edit("id: lab", "id: lab\naccess: {read: [s3://shared-data]}");
-        widenAws();
         VERIFY_HAS(PASTE(outside(project, u"plan"_s), rolePolicies, ()).all(), "shared-data");
 
         const QString credentials = project.path(u"credentials"_s);
@@ -822,11 +856,19 @@ echo '{"Version": 1, "AccessKeyId": "a", "SecretAccessKey": "b"}')");
         CSIS_ENDS_WITH(outside(project, u"plan --no-readiness-check"_s), 0);
     }
 
+    void remedyForADeniedChangeOfTheAccount()
+    {
+        const SimulatedProject project(smallProject());
+        SimulatedAccount().refuse(u"GetInstanceProfile"_s, u"NoSuchEntity"_s);
+        SimulatedAccount().refuse(u"DescribeSubnets"_s, u"UnauthorizedOperation"_s);
+        VERIFY_HAS(PASTE(outside(project, u"apply --yes"_s), accountPolicy, ()).out, "iam:CreateRole");
+    }
+
     void everyRemedyWasPasted()
     {
-        // shell_screens clicks the first, which has no command. The others belong to the account's
-        // preparation.
-        const QStringList elsewhere{u"getChanges"_s, u"prepareAccount"_s, u"undoPreparation"_s};
+        // shell_screens clicks the first three, and project_flows the fourth. whole_project pastes the last.
+        const QStringList elsewhere{u"getChanges"_s, u"skipAccount"_s, u"undoPreparation"_s, u"connect"_s,
+                                    u"prepareAccount"_s};
         const QString header = QString::fromUtf8(fileBytes(sourceDir() + u"/core/base/remedies.h"_s));
         QStringList declared;
         for (const QRegularExpressionMatch &match :
