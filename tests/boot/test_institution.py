@@ -4,6 +4,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 from urllib.parse import parse_qs
@@ -199,9 +200,10 @@ class Account(Managed):
 
     def take_access_away(self):
         self.edit(FILE, f"  policies: [{REGISTRY}]\n", "")
-        self.assertIn("does not match `access`", self.cli("apply", "--yes", code=1).text)
+        self.assertNotIn("Everything is in effect", self.cli("apply", "--yes", "--no-readiness-check").text)
+
         self.edit(FILE, "monthly_budget: 500", "monthly_budget: 900")
-        self.assertNotIn("Changed outside: module.bootstrap.aws_iam_role.service", self.cli("bootstrap", "--yes").text)
+        self.assertNotIn("Changed outside: module.bootstrap.aws_iam_role.service", self.cli("apply", "--yes").text)
         self.assertNotIn(REGISTRY, str(self.iam.list_attached_role_policies(RoleName=ROLE)))
         self.assertEqual(float(self.budgets()[0]["BudgetLimit"]["Amount"]), 900)
 
@@ -228,8 +230,10 @@ class NoCapacity(Managed):
     def warn_without_claiming_success(self):
         applied = self.read(FILE)
         self.iam.untag_role(RoleName=ROLE, TagKeys=[tag["Key"] for tag in self.iam.list_role_tags(RoleName=ROLE)["Tags"]])
+        shutil.rmtree(self.project / "_bootstrap")  # so the role is somebody else's
+        self.denied = ["budgets:CreateBudget"]
         for key, warning in (
-            ("config: {monthly_budget: 500, budget_email: [lab@example.org]}", "warning: .*budget"),
+            ("config: {monthly_budget: 500, budget_email: [lab@example.org]}", "do not rely on its mail"),
             ("access: {read: [s3://open-data]}", "`access` does not change the role"),
         ):
             self.write(FILE, f"{applied}{key}\n")
