@@ -9275,6 +9275,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>To manage or delete it, declare a storage of that name and import it. Or delete it in the AWS console.</source>
         <translation>Um es zu verwalten oder zu löschen, deklarieren Sie einen Speicher dieses Namens und importieren Sie es. Oder löschen Sie es in der AWS-Konsole.</translation>
     </message>
+    <message>
+        <source>These tags were deleted from the root volume %1 of %2: %3. The AWS provider cannot put them back, so add them in the AWS console.</source>
+        <translation>Diese Tags wurden vom Root-Volume %1 von %2 gelöscht: %3. Der AWS-Provider kann sie nicht wiederherstellen; fügen Sie sie daher in der AWS-Konsole hinzu.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::DriftText</name>
@@ -15957,6 +15961,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>This checkout knows of no apply, but another may have made one.</source>
         <translation>Dieser Checkout kennt kein Anwenden, aber ein anderer kann eines ausgeführt haben.</translation>
+    </message>
+    <message>
+        <source>The roles, endpoints and budget of the account stay as they are.</source>
+        <translation>Die Rollen, die Endpunkte und das Budget des Kontos bleiben unverändert.</translation>
     </message>
 </context>
 <context>
