@@ -225,13 +225,18 @@ class Member(User):
         lab, web = self.lab, self.lab.instances()["web"]
         this, root = {"InstanceId": web["InstanceId"]}, web["BlockDeviceMappings"][0]["Ebs"]["VolumeId"]
         (group,) = [one["GroupId"] for one in web["SecurityGroups"] if one["GroupName"].startswith("csis-instances")]
-        policy = {"Version": "2012-10-17", "Statement": [{"Sid": "Read", "Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::other/*"}]}
+        policy = {
+            "Version": "2012-10-17",
+            "Statement": [{"Sid": "Read", "Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::other/*"}],
+        }
         budget = {"BudgetName": "csis-lab", "BudgetLimit": {"Amount": "5", "Unit": "USD"}, "TimeUnit": "MONTHLY", "BudgetType": "COST"}
         changes = {
             "type": lambda: lab.ec2.modify_instance_attribute(**this, InstanceType={"Value": "m5.large"}),
             "tag": lambda: lab.ec2.create_tags(Resources=[lab.volumes()["data"]["VolumeId"]], Tags=[{"Key": "Site", "Value": "other"}]),
             "root tag": lambda: lab.ec2.delete_tags(Resources=[root], Tags=[{"Key": "Site"}]),
-            "port": lambda: lab.ec2.authorize_security_group_ingress(GroupId=group, IpProtocol="tcp", FromPort=88, ToPort=88, CidrIp="0.0.0.0/0"),
+            "port": lambda: lab.ec2.authorize_security_group_ingress(
+                GroupId=group, IpProtocol="tcp", FromPort=88, ToPort=88, CidrIp="0.0.0.0/0"
+            ),
             "policy": lambda: self.iam.delete_role_policy(RoleName=ROLE, PolicyName="csis-parameters"),
             "access": lambda: self.iam.put_role_policy(RoleName=ROLE, PolicyName="csis-access", PolicyDocument=json.dumps(policy)),
             "role tag": lambda: self.iam.untag_role(RoleName=ROLE, TagKeys=["Site"]),
@@ -251,7 +256,6 @@ class Member(User):
             self.test.assertNotIn("Everything is in effect", text)
             lab.ec2.create_tags(Resources=[root], Tags=[{"Key": "Site", "Value": site}])
         self.test.assertIsNone(self.apply())
-
 
     def operate(self, command):
         print("command:", command, file=sys.stderr)
@@ -274,7 +278,10 @@ class Member(User):
             old = self.lab.project
         self.edit("", "access", "", None)
         origin, self.lab.project = self.lab.project, old
-        codes = [self.lab.cli(*line.split(), code=None).returncode for line in ("bootstrap --yes", "state sync", "bootstrap --yes", "apply --yes")]
+        codes = [
+            self.lab.cli(*line.split(), code=None).returncode
+            for line in ("bootstrap --yes", "state sync", "bootstrap --yes", "apply --yes")
+        ]
         self.lab.project = origin
         self.test.assertNotIn("csis-access", self.iam.list_role_policies(RoleName=ROLE)["PolicyNames"], "withdrawn access came back")
         self.test.assertEqual(codes, [3, 0, 3, 1])
@@ -327,6 +334,15 @@ class Faults(SharedHistory):
 
     def test_withdrawn_access(self):
         Member(self, team_project()).return_to_old_commit()
+
+    def test_ctrl_c_while_a_schedule_is_created(self):
+        user = Member(self, team_project())
+        project = user.read()
+        project["instances"][0]["schedule"] = {"start": "08:00", "stop": "18:00", "time_zone": "UTC"}
+        user.write(project)
+        self.assertTrue(user.lab.interrupt_apply(lambda request: request.action == "scheduler:CreateSchedule"))
+        self.assertIsNone(user.apply())
+        self.assertEqual(user.lab.changes(roots=3), [])
 
     def test_ctrl_c_while_the_account_changes(self):
         user = Member(self, team_project())

@@ -57,7 +57,22 @@ void addAttachedParts(aws::Leftover &leftover, const live::Element &instance, co
     }
 }
 
+// The import IDs of the declared schedules that exist and are not `known`, by address in the module.
+QMap<QString, QString> findSchedules(const cloud::AwsClient &client, const QString &instance,
+                                     const model::Schedule &schedule, const QStringList &known = {})
+{
+    QMap<QString, QString> parts;
+    for (const auto &[action, time] : {std::pair{u"start"_s, schedule.start}, {u"stop"_s, schedule.stop}}) {
+        const QString name = u"csis-%1-%2"_s.arg(instance, action);
+        const QString part = uR"(aws_scheduler_schedule.this["%1"])"_s.arg(action);
+        if (!time.isEmpty() && !known.contains(part) && client.get(u"scheduler"_s, u"schedules/"_s + name))
+            parts.insert(part, u"default/"_s + name);
+    }
+    return parts;
+}
+
 // These are named after the instance. If one cannot be read, its creation fails and says so.
+
 void addNamedParts(aws::Leftover &leftover, const cloud::AwsClient &client, const aws::InstanceView &view)
 {
     const auto parts = view.fetchesAccounts()
@@ -67,12 +82,8 @@ void addNamedParts(aws::Leftover &leftover, const cloud::AwsClient &client, cons
         if (parts[index])
             leftover.parts.insert(uR"(aws_ssm_parameter.accounts["%1"])"_s.arg(index), {});
     }
-    for (const QString &action : {u"start"_s, u"stop"_s}) {
-        const QString name = u"csis-%1-%2"_s.arg(leftover.id, action);
-        if (view.schedule && client.get(u"scheduler"_s, u"schedules/"_s + name))
-            leftover.parts.insert(uR"(aws_scheduler_schedule.this["%1"])"_s.arg(action),
-                                  u"default/"_s + name);
-    }
+    if (view.schedule)
+        leftover.parts.insert(findSchedules(client, leftover.id, *view.schedule));
 }
 
 Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instance &entry,
@@ -218,7 +229,34 @@ void takeOverProgram(RunContext &run)
                 [&](const auto &one) { return !client || !cloud::parameterExists(*client, one.value()); });
         });
         if (!found.isEmpty())
-            run.leftovers[{{}, root.name}].parts = found;
+            run.leftovers[{{}, root.name}].parts.insert(found);
+    }
+}
+
+// Even Ctrl+C can leave one, because the provider does not wait for the answer to its request.
+void takeOverSchedules(RunContext &run)
+{
+    const meta::MetaState &meta = run.tree.meta;
+    for (const model::Instance &instance : run.emitted->instances) {
+        const auto root = std::ranges::find(run.emission.roots, instance.type, &lifecycle::Root::name);
+        const QString id = meta::instanceId(meta, instance.name);
+        if (!instance.schedule || instance.ephemeral || id.isEmpty() || root == run.emission.roots.end() ||
+            meta.pins.pendingReplacements.contains(instance.name) ||
+            run.accounts.value(root->runtime).isEmpty() || !terraform::estateAt(root->location).isEmpty())
+            continue;
+        const auto *runtime =
+            run.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root->runtime);
+        const meta::ResourceRecord record = meta::Resources(meta).find(instance.kind, instance.name);
+        if (!runtime || record.retained)
+            continue;
+        const QMap<QString, QString> found = process::aside([&] {
+            const Result<cloud::AwsClient> client = run.clientOf(*runtime);
+            return client ? findSchedules(*client, id, *instance.schedule, record.parts.keys())
+                          : QMap<QString, QString>();
+        });
+        for (const auto &[part, name] : found.asKeyValueRange())
+            run.leftovers[{{}, root->name}].parts.insert(aws::moduleAddress(instance.ref()) + u'.' + part,
+                                                         name);
     }
 }
 

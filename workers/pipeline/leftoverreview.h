@@ -15,4 +15,7 @@ void takeOverBackupPolicies(RunContext &run);
 /// Imports the parameters of the published program that a killed apply has left.
 void takeOverProgram(RunContext &run);
 
+/// Imports the schedules that an interrupted apply has created for a deployed instance.
+void takeOverSchedules(RunContext &run);
+
 } // namespace csis::runs

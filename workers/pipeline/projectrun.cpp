@@ -169,6 +169,8 @@ QList<Stage> ProjectRun::stages()
         {"leftovers",  plans && !r.isShutdown,       of(takeOverLeftovers)},
         {"backups",    plans && !r.isShutdown,       of(takeOverBackupPolicies)},
         {"program",    plans && !r.isShutdown,       of(takeOverProgram)},
+        {"schedules",  plans && !r.isShutdown,       of(takeOverSchedules)},
+
         {"generation", true,                         files(&Generation::prepare)},
         {"files",      true,                         files(&Generation::write)},
         {"programs",   plans || !r.noTool,           files(&Generation::checkTools)},
