@@ -151,7 +151,11 @@ Result<void> AccountReview::prepareOne(Account &account)
     const auto internet = std::ranges::find(pending, u"internet"_s, &SettingChange::key);
 
     // Endpoints are billed, and deployed instances that work without them may have another route.
-    AccountSurvey::Options options{.createsEndpoints = internet != pending.end()};
+    const bool startsWithBakes =
+        m_run.emitted->settings.config.bakeImages && lifecycle::deployedItems(m_run.tree.meta).isEmpty() &&
+        aws::recordedAccount(*m_run.emitted, m_run.tree.meta, account.runtime).isEmpty();
+    AccountSurvey::Options options{.createsEndpoints = internet != pending.end() || startsWithBakes};
+
     account.repairs.removeIf([&](const live::Shortfall &one) {
         if (one.kind != ShortfallKind::RouteToSsm)
             return false;
