@@ -56,6 +56,13 @@ def fix_ec2() -> None:
         response.ec2_backend.get_instance(response._get_param("InstanceId")).instance_initiated_shutdown_behavior = behavior
         return action_result({})
 
+    @wraps("ec2.models.iam_instance_profile.IamInstanceProfileAssociationBackend")
+    def replace_iam_instance_profile_association(original: Any, backend: Any, *args: Any, **kwargs: Any) -> Any:
+        association = original(backend, *args, **kwargs)
+        # The provider waits until the instance itself reports the new profile.
+        association.instance.iam_instance_profile = {"Arn": association.iam_instance_profile.arn, "Id": association.association_id}
+        return association
+
     @wraps("ec2.responses.dhcp_options.DHCPOptions")
     def create_dhcp_options(original: Any, response: Any) -> Any:
         created = original(response)
