@@ -186,7 +186,7 @@ Error deniedAccountChange(const QString &cause, bool isOnlyBudget)
 {
     const QString heading = (isOnlyBudget ? tr("The budget was not changed, so do not rely on its mail.")
                                           : tr("You may not make this change to the account.")) +
-                            u' ' + cause + u' ';
+                            u' ' + cause + (cause.endsWith(u'.') ? u" "_s : u". "_s);
     return {u"account.denied"_s,
             heading + tr("Ask your administrator to run `%1` with your version of this project, or to give "
                          "you the permissions that `%2` prints.")
