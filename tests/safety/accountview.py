@@ -64,7 +64,9 @@ class AccountView:
         parts = {
             "groups": [one["Tags"] for one in groups],
             "points": [one["Tags"] for one in self.efs.describe_access_points()["AccessPoints"]],
-            "parameters": [self.ssm.list_tags_for_resource(ResourceType="Parameter", ResourceId=one["Name"])["TagList"] for one in parameters],
+            "parameters": [
+                self.ssm.list_tags_for_resource(ResourceType="Parameter", ResourceId=one["Name"])["TagList"] for one in parameters
+            ],
         }
         for kind, listed in parts.items():
             self.put("(common)", **{kind: sorted({json.dumps(tags_of(tags) | {"Name": None}, sort_keys=True) for tags in listed})})

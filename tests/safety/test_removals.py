@@ -336,7 +336,6 @@ instances:
             self.plan("storage", "--no-readiness-check", code=1).text,
         )
 
-
     def test_05_a_volume_moves_in_one_apply_and_an_instance_leaves_a_snapshot(self):
         mounts = self.remove("instances", "web")["storages"]
         self.follow(self.blocked("missing"), "Delete it")
@@ -377,12 +376,10 @@ instances:
     def test_09_no_job_creates_it_again_unasked(self):
         job = self.clone()
         options = job.follow(job.blocked("shut-down"), "Deploy it again")
-        
         job.follow(job.blocked("snapshot", *options), "Restore it")
         run = job.plan("storage", *options)
         self.assertEqual([one["counts"]["create"] for one in run.named("plan") if one["root"] == "disks"], [1])
         self.assertIn('aws_iam_role.instance["lab-instances"] will be created', run.text)  # destroy removed it
-
 
     def test_10_the_state_goes_last_and_only_if_it_is_ours_alone(self):
         version = self.s3.put_object(Bucket="team-state", Key="team/other/disks.tfstate", Body=b"{}")["VersionId"]

@@ -186,8 +186,9 @@ class WholeProject(Lab):
         since = len(self.requests)
         self.assertTrue(
             self.interrupt_apply(
-                lambda request: request.action == "ec2:DescribeInstances"
-                and any(one.action == "ec2:RunInstances" for one in self.requests[since:])
+                lambda request: (
+                    request.action == "ec2:DescribeInstances" and any(one.action == "ec2:RunInstances" for one in self.requests[since:])
+                )
             )
         )
         trial = self.instances()["trial"]["InstanceId"]
@@ -198,7 +199,9 @@ class WholeProject(Lab):
         tags = [{"Key": "Name", "Value": "lost"}, {"Key": "csis_config", "Value": "lab"}]
         image = self.instances()["web"]["ImageId"]
         lost = self.ec2.run_instances(ImageId=image, MinCount=1, MaxCount=1, TagSpecifications=[{"ResourceType": "instance", "Tags": tags}])
-        volume = self.ec2.create_volume(AvailabilityZone="us-east-2a", Size=1, TagSpecifications=[{"ResourceType": "volume", "Tags": tags[1:]}])
+        volume = self.ec2.create_volume(
+            AvailabilityZone="us-east-2a", Size=1, TagSpecifications=[{"ResourceType": "volume", "Tags": tags[1:]}]
+        )
         ids = [lost["Instances"][0]["InstanceId"], volume["VolumeId"]]
         self.assertEqual([one["id"] for one in self.status()["unrecorded"]], ids)
         for text in (self.cli("drift", "--strict", code=1).text, self.apply().text):
