@@ -32,13 +32,17 @@ void shareAccounts(RunContext &run)
     for (const auto &[runtime, account] : accounts.asKeyValueRange()) {
         const lifecycle::Root *carrier = nullptr;
         bool isShared = false;
+        // Endpoints are removed after the instances' apply, too late for that to take the record along.
+        const qsizetype changedAt =
+            run.progress.roots.lastIndexOf(aws::accountItem(*run.emitted, runtime).name);
+
         for (const auto &backend : std::as_const(run.backends)) {
             const lifecycle::Root &root = backend->root();
             if (root.runtime != runtime || !run.sharedRecords.contains(root.name))
                 continue;
             const auto stored =
                 meta::preparedAccounts(run.sharedRecords[root.name].files[meta::file::applied]);
-            isShared |= run.progress.roots.contains(root.name) ||
+            isShared |= run.progress.roots.lastIndexOf(root.name) > changedAt ||
                         (stored.contains(runtime) && !account.isNewerThan(stored[runtime]));
             carrier = carrier ? carrier : &root;
         }
