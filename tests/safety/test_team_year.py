@@ -70,7 +70,7 @@ class Year(Lab):
 
     def test_a_year(self):
         self.write("csis.yaml", yaml.safe_dump(readme_project(), sort_keys=False))
-        self.task("first deployment", questions=3)
+        self.task("first deployment")
         self.commit()
         self.git("clone -q . ../second")
         self.other = self.home / "second"
@@ -83,7 +83,7 @@ class Year(Lab):
         self.task("destroy from the second clone", apply="destroy")
         self.project, self.other = self.other, self.project
         self.assertIn("shut down with `destroy`", self.terminal("apply", 1)[0])
-        self.task("redeploy with the data", apply="apply --redeploy", questions=4)
+        self.task("redeploy with the data", apply="apply --redeploy", questions=2)
         self.assertTrue(all(one["SnapshotId"] for one in self.volumes().values()))
 
     def people(self):
@@ -108,7 +108,7 @@ class Year(Lab):
         with self.editing() as (project, entries):
             project["storages"].append({"name": "pub", "type": "s3"})
             entries["web"]["storages"].append("pub")
-        self.assertIn("lacks access to s3://", self.task("bootstrap a bucket from the second clone", questions=3))
+        self.assertIn("AWS account: Update", self.task("add a bucket from the second clone"))
         self.assertIn("-pub/", str(self.aws("iam").get_role_policy(RoleName="csis-lab-us-east-2", PolicyName="csis-buckets")))
 
         self.cli("stop", "gpu", "--yes")
