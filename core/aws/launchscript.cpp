@@ -195,7 +195,7 @@ LaunchScript LaunchScript::of(const InstanceRootView &root, const InstanceView &
 qsizetype LaunchScript::size() const
 {
     return plaintext.size() - plaintext.count("$${") - plaintext.count("%%{") +
-           (program ? program->encodedSize() : 0);
+           (program ? program->packed.size() : 0);
 }
 
 qsizetype LaunchScript::compressedSize() const
@@ -204,7 +204,7 @@ qsizetype LaunchScript::compressedSize() const
     // the digest in the loader does not always compress as well as theirs.
     constexpr qsizetype margin = 192;
     // Text in the same block keeps base64 from shrinking back to its own size.
-    return qCompress(plaintext).size() + margin + (program ? program->compressedSize * 103 / 100 : 0);
+    return qCompress(plaintext).size() + margin + (program ? program->compressedSize() * 103 / 100 : 0);
 }
 
 } // namespace csis::aws

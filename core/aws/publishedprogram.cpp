@@ -20,9 +20,9 @@ namespace {
 terraform::EmittedFile parametersFile(InstanceRoot &whole, const QMap<QString, QString> &profiles)
 {
     const InstanceRootView &root = whole.view;
-    constexpr qsizetype partSize = 4000;
+    constexpr qsizetype partSize = 4000; // with the count and the digest, below the 4096 of a parameter
     const ReconcilerProgram &program = ReconcilerProgram::complete();
-    const qsizetype count = (program.encodedSize() + partSize - 1) / partSize;
+    const qsizetype count = (program.packed.size() + partSize - 1) / partSize;
     QList<hcl::MapEntry> names;
     for (const auto &[name, profile] : profiles.asKeyValueRange()) {
         for (qsizetype part = 0; part < count; ++part) {
@@ -96,8 +96,12 @@ void addProgramFiles(InstanceRoot &root)
     }
     QList<terraform::EmittedFile> &files = root.result.files;
     for (const auto &[program, instance] : programs) {
-        files.append({root.view.place.folder + u'/' + program->file, program->source.toByteArray()});
-        terraform::coverFile(files.last(), root.result.sources + programSources(*instance));
+        // OpenTofu reads only the packed file. The other one is for people.
+        for (const auto &[name, bytes] : {std::pair(QString(program->file), program->source.toByteArray()),
+                                          std::pair(program->packedFile(), program->packedLines())}) {
+            files.append({root.view.place.folder + u'/' + name, bytes});
+            terraform::coverFile(files.last(), root.result.sources + programSources(*instance));
+        }
     }
     if (profiles.isEmpty())
         return;

@@ -8,9 +8,22 @@ using namespace Qt::StringLiterals;
 
 namespace csis::aws {
 
+QByteArray ReconcilerProgram::packedLines() const
+{
+    // The scan for secrets would report 40 such characters in a row.
+    constexpr qsizetype width = 32;
+    QByteArray lines;
+    for (qsizetype start = 0; start < packed.size(); start += width) {
+        const qsizetype end = start + width;
+        lines.append(packed.mid(start, width))
+            .append(end % (3 * width) == 0 || end >= packed.size() ? '\n' : ' ');
+    }
+    return lines;
+}
+
 QByteArray ReconcilerProgram::encoded() const
 {
-    return uR"hcl(base64gzip(file("${path.module}/%1")))hcl"_s.arg(file).toUtf8();
+    return uR"hcl(replace(file("${path.module}/%1"), "/\\s/", ""))hcl"_s.arg(packedFile()).toUtf8();
 }
 
 QString reconcilerInstaller(const QString &path)

@@ -13,8 +13,9 @@ namespace csis::aws {
 struct ReconcilerProgram
 {
     QLatin1StringView file;
-    qsizetype compressedSize = 0; ///< errs on the large side
     QByteArrayView source;
+    /// The source with gzip and base64. The build compresses it, because OpenTofu's versions differ in that.
+    QByteArrayView packed;
 
     static const std::array<ReconcilerProgram, 10> all;
     /// It is too large for a launch script, so an instance fetches it or gets it with a request.
@@ -26,8 +27,11 @@ struct ReconcilerProgram
         return all.at(2 + (accounts ? 4 : 0) + (ebs ? 2 : 0) + (efs ? 1 : 0));
     }
 
-    qsizetype encodedSize() const { return (compressedSize + 2) / 3 * 4; }
-    /// The HCL expression that compresses its generated file.
+    qsizetype compressedSize() const { return packed.size() / 4 * 3; }
+    QString packedFile() const { return file + QLatin1StringView(".gz.base64"); }
+    /// The contents of that file.
+    QByteArray packedLines() const;
+    /// The HCL expression whose value is `packed`.
     QByteArray encoded() const;
 };
 

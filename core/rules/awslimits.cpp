@@ -279,15 +279,23 @@ void checkProfileNames(const Subject &subject, Findings &findings)
         check(group, u"iam_role"_s, identity::iamRoleOf(group));
 }
 
-QString basicScriptWarning(const Subject &subject, const aws::InstanceView &view, aws::BasicScript kind,
-                           bool canCompress)
+// Names the largest part that the user can change, and live updates only where they would help.
+QString waysToShorten(const Subject &subject, const aws::InstanceView &view)
 {
     qsizetype keys = 0;
     for (const aws::Login &login : view.firstBoot.value_or(aws::FirstBoot()).accounts.logins)
-        keys += login.keys.join(u'\n').size();
-    QString fix = keys > view.userdata.size()
-                      ? RuleText::tr("use live updates or declare fewer or shorter SSH keys")
-                      : RuleText::tr("use live updates or shorten `userdata`");
+        keys += view.fetchesAccounts() ? 0 : login.keys.join(u'\n').size();
+    const QString way = keys > view.userdata.size() ? RuleText::tr("declare fewer or shorter SSH keys")
+                        : view.userdata.isEmpty()   ? RuleText::tr("mount fewer storages")
+                                                    : RuleText::tr("shorten `userdata`");
+    const bool lacksLiveUpdates = !subject.configuration.settings.config.liveUpdates && !view.ephemeral;
+    return lacksLiveUpdates ? RuleText::tr("%1, or set `config.live_updates: true`").arg(way) : way;
+}
+
+QString basicScriptWarning(const Subject &subject, const aws::InstanceView &view, aws::BasicScript kind,
+                           bool canCompress)
+{
+    QString fix = waysToShorten(subject, view);
     if (!canCompress)
         fix = RuleText::tr("run `%1`").arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
     QString limits;
@@ -304,7 +312,7 @@ QString basicScriptWarning(const Subject &subject, const aws::InstanceView &view
 void checkUserDataSize(const Subject &subject, Findings &findings)
 {
     // Generating every script would be slow, so only those that could be too large are generated.
-    const qsizetype fixedText = aws::ReconcilerProgram::with(true, true, true).encodedSize() + 2000;
+    const qsizetype fixedText = aws::ReconcilerProgram::with(true, true, true).packed.size() + 2000;
     constexpr qsizetype perItem = 100;
     const QByteArray variable = "\"user_data_base64\"";
     const bool canCompress = subject.moduleVariables.value(u"aws_instance"_s, variable).contains(variable);
@@ -342,9 +350,7 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
                 size <= aws::maxUserDataSize
                     ? RuleText::tr("run `%1`, so that it can be compressed")
                           .arg(subject.configuration.hints.mention(Remedies::upgradeModules()))
-                : view.fetchesAccounts() ? u"shorten `userdata`"_s
-                                         : RuleText::tr("shorten `userdata`, or set `config.live_updates: "
-                                                        "true`, so that the instance fetches its SSH keys");
+                    : waysToShorten(subject, view);
             Diagnostic &problem = findings.add(
                 instance->ref(), u"userdata"_s,
                 RuleText::tr(

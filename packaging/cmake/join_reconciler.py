@@ -6,11 +6,14 @@ usage: join_reconciler.py DIRECTORY OUTPUT.cpp
 """
 
 import ast
+import base64
 import gzip
 import hashlib
+import io
 import itertools
 import re
 import sys
+import tokenize
 from pathlib import Path
 
 
@@ -49,6 +52,12 @@ class Specializer(ast.NodeTransformer):
     def visit_Expr(self, node: ast.Expr) -> ast.AST | None:
         return None if isinstance(node.value, ast.Constant) else self.generic_visit(node)
 
+    def visit_FormattedValue(self, node: ast.FormattedValue) -> ast.AST:
+        """Some versions of ast.unparse() would quote such a string in a way that only Python 3.12 can read."""
+        if any(isinstance(part, ast.Constant) and isinstance(part.value, str | bytes) for part in ast.walk(node.value)):
+            sys.exit(f"move the string out of the f-string of the reconciler: {ast.unparse(node.value)}")
+        return self.generic_visit(node)
+
     def visit_FunctionDef(self, node: ast.FunctionDef) -> ast.AST:
         node.returns = None
         return self.generic_visit(node)
@@ -80,6 +89,17 @@ def defined_name(node: ast.stmt) -> str:
     return ast.unparse(node.targets[0]) if isinstance(node, ast.Assign) else getattr(node, "name", "__main__")
 
 
+def compact(source: str) -> str:
+    """Launch scripts have a size limit, so it indents with tabs, and has no empty line and no space beside an operator."""
+    lines = source.splitlines(keepends=True)
+    tokens = list(tokenize.generate_tokens(io.StringIO(source).readline))
+    for left, right in reversed(list(itertools.pairwise(tokens))):
+        (row, end), (next_row, start) = left.end, right.start
+        if row == next_row and left.string.strip() and tokenize.OP in (left.type, right.type) and lines[row - 1][end:start] == " ":
+            lines[row - 1] = lines[row - 1][:end] + lines[row - 1][start:]
+    return re.sub("(?m)^ +", lambda indent: "\t" * (len(indent[0]) // 4), "".join(line for line in lines if line.strip()))
+
+
 def join(entry: Path, constants: dict[str, bool | str]) -> str:
     definitions: dict[str, ast.stmt] = {}
     for node in statements(entry, Specializer(constants), set()):
@@ -92,8 +112,10 @@ def join(entry: Path, constants: dict[str, bool | str]) -> str:
     body = [node for name, node in definitions.items() if name in reached]
     body.sort(key=lambda node: not isinstance(node, ast.Import | ast.ImportFrom))
     source = "# The reconciler of CSIS Studio. Its commented source is core/aws/reconciler.\n" + ast.unparse(ast.Module(body, [])) + "\n"
-    ast.parse(source, feature_version=(3, 6))
-    return re.sub("(?m)^ +", lambda indent: "\t" * (len(indent[0]) // 4), source)
+    text = compact(source)
+    if ast.dump(ast.parse(text, feature_version=(3, 6))) != ast.dump(ast.parse(source)):
+        sys.exit("removing spaces has changed the reconciler")
+    return text
 
 
 def main(directory: Path, output: Path) -> None:
@@ -108,8 +130,9 @@ def main(directory: Path, output: Path) -> None:
     lines = ['#include "core/aws/reconciler.h"', '#pragma GCC diagnostic ignored "-Woverlength-strings"']
     lines.append(f"const std::array<csis::aws::ReconcilerProgram, {len(programs)}> csis::aws::ReconcilerProgram::all{{{{")
     for name, text in programs.items():
-        size = len(gzip.compress(text.encode(), 6)) * 102 // 100  # OpenTofu has another compressor
-        lines.append(f'{{QLatin1StringView("{name}.py"), {size}, QByteArrayView(R"python({text})python", {len(text.encode())})}},')
+        packed = base64.b64encode(gzip.compress(text.encode(), mtime=0)).decode()
+        views = [f'QByteArrayView(R"python({one})python", {len(one.encode())})' for one in (text, packed)]
+        lines.append(f'{{QLatin1StringView("{name}.py"), {", ".join(views)}}},')
     output.write_text("\n".join([*lines, "}};", ""]))
 
 

@@ -3,7 +3,6 @@
 """A temporary project, a loopback mock server and the AWS emulator, for tests that run the CLI."""
 
 import base64
-import gzip
 import http.server
 import json
 import os
@@ -122,8 +121,8 @@ class ProjectTest(Scenario):
 
     def packed_program(self, instance):
         """The value of the template's variable `program`."""
-        name = re.search(r'/(reconciler[-\w]*\.py)"', self.read(f"generated/*/*/*/*-instance-{instance}.tf"))
-        return base64.b64encode(gzip.compress(self.read("generated/*/*/*/" + name[1]).encode(), mtime=0)).decode() if name else ""
+        name = re.search(r'/(reconciler[-\w]*\.py\.gz\.base64)"', self.read(f"generated/*/*/*/*-instance-{instance}.tf"))
+        return "".join(self.read("generated/*/*/*/" + name[1]).split()) if name else ""
 
     def user_data(self, instance, volume="vol-0123456789abcdef0"):
         """The launch script, rendered by OpenTofu."""

@@ -46,8 +46,9 @@ class Launch(Throwaway):
 
     def test_the_generated_files_are_readable(self):
         self.declare()
-        self.assertIn("def reconcile_accounts(state, declaration):", self.read("generated/*/*/*/reconciler.py"))
+        self.assertIn("def reconcile_accounts(state,declaration):", self.read("generated/*/*/*/reconciler.py"))
         self.assertNotRegex(self.read("generated/*/*/*/*.*"), r"\S{200}")
+        self.cli("public-safe", "--tree", next(self.project.glob("generated/*/*/*/reconciler.py")).parent)
         self.assertRegex(self.read("generated/*/*/*/*-instance-analysis.tf"), r"user_data += sensitive\(")
 
     def test_each_part_works_without_the_others(self):
@@ -137,7 +138,11 @@ class Launch(Throwaway):
         self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
         self.mounts, self.users["bob"]["keys"] = {"data": "/data"}, [f"k{number}" for number in range(110)]
         self.write_project()
-        self.assertRegex(self.cli("validate").text, "once; to get the reconciler, use live updates or declare fewer or shorter SSH keys")
+        self.assertRegex(self.cli("validate").text, "to get the reconciler, declare fewer or shorter SSH keys, or set `config.live_updates")
+        self.edit("cfg/_config.yml", "live_updates: false", "live_updates: true")
+        self.settings = {"ephemeral": True}
+        self.write_project()
+        self.assertRegex(self.cli("validate").text, r"(?m)to get the reconciler, declare fewer or shorter SSH keys( \[|$)")
 
     def test_the_basic_script_drops_the_keys_of_a_bake(self):
         self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")

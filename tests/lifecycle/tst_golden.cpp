@@ -62,6 +62,8 @@ private Q_SLOTS:
         fixed.root = u"/tree"_s; // the place of the checkout must not show
         test::EmittedTree made = test::emitSource(fixed);
         for (lifecycle::EmittedFile &emitted : made.emission.files) {
+            if (emitted.path.endsWith(".py.gz.base64"_L1)) // it depends on the version of zlib
+                emitted.bytes = "packed\n";
             if (emitted.path.endsWith(".py"_L1)) // a copy of core/aws/reconciler, which tests/boot runs
                 emitted.bytes.truncate(emitted.bytes.indexOf('\n') + 1);
         }

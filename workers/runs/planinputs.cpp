@@ -22,7 +22,7 @@ QStringList planInputs(const QString &folder)
 {
     const QStringList patterns{u"*.tf"_s,        u"*.tf.json"_s, u"*.tofu"_s,
                                u"*.tofu.json"_s, u"*.tfvars"_s,  u"*.tfvars.json"_s,
-                               u"*.tftpl"_s,     u"*.hcl"_s,     u"reconciler*.py"_s};
+                               u"*.tftpl"_s,     u"*.hcl"_s,     u"reconciler*.py*"_s};
     const QDir root(folder);
     QStringList folders{root.absolutePath()};
     const QJsonArray modules =

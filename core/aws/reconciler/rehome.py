@@ -49,7 +49,8 @@ def users_of_homes() -> set[str]:
 def check_homes_unused() -> None:
     names = users_of_homes()
     if names:
-        raise Problem(f"the homes can move to their volume only while unused; end the programs of {', '.join(sorted(names))}, or reboot")
+        listed = ", ".join(sorted(names))
+        raise Problem(f"the homes can move to their volume only while unused; end the programs of {listed}, or reboot")
 
 
 def copy_homes(mount: Mount) -> None:
