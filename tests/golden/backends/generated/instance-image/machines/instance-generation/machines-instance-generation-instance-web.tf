@@ -24,7 +24,7 @@ module "instance_web" {
       }
     }
     "group_gid"            = 5001
-    "program"              = base64gzip(file("${path.module}/reconciler-ebs-efs-userdata.py"))
+    "program"              = replace(file("${path.module}/reconciler-ebs-efs-userdata.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
   ebs_volumes = {

@@ -20,7 +20,7 @@ module "instance_far" {
     }
     "efs"                  = {}
     "group_gid"            = 5002
-    "program"              = base64gzip(file("${path.module}/reconciler-ebs-userdata.py"))
+    "program"              = replace(file("${path.module}/reconciler-ebs-userdata.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
   ebs_volumes = {

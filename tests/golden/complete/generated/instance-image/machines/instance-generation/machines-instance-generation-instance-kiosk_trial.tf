@@ -17,7 +17,7 @@ module "instance_kiosk_trial" {
     "ebs"                  = {}
     "efs"                  = {}
     "group_gid"            = 5003
-    "program"              = base64gzip(file("${path.module}/reconciler-userdata.py"))
+    "program"              = replace(file("${path.module}/reconciler-userdata.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
 }

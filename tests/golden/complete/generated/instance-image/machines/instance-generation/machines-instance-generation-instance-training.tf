@@ -21,7 +21,7 @@ module "instance_training" {
       }
     }
     "group_gid"            = 5002
-    "program"              = base64gzip(file("${path.module}/reconciler-efs-userdata.py"))
+    "program"              = replace(file("${path.module}/reconciler-efs-userdata.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
 }

@@ -20,7 +20,7 @@ module "instance_notebook" {
       }
     }
     "group_gid"            = 5002
-    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
+    "program"              = replace(file("${path.module}/reconciler-loader.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
   accounts = [

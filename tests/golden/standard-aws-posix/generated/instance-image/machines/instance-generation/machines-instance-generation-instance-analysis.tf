@@ -24,7 +24,7 @@ module "instance_analysis" {
       }
     }
     "group_gid"            = 5003
-    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
+    "program"              = replace(file("${path.module}/reconciler-loader.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
   accounts = [

@@ -25,7 +25,7 @@ module "instance_db" {
       }
     }
     "group_gid"            = 5002
-    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
+    "program"              = replace(file("${path.module}/reconciler-loader.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
   ebs_volumes = {

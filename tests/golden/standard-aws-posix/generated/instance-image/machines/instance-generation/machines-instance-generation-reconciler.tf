@@ -1,6 +1,6 @@
 # New instances fetch reconciler.py from these parameters, and check its digest.
 locals {
-  reconciler      = base64gzip(file("${path.module}/reconciler.py"))
+  reconciler      = replace(file("${path.module}/reconciler.py.gz.base64"), "/\\s/", "")
   reconciler_part = ceil(length(local.reconciler) / 8)
 }
 resource "aws_ssm_parameter" "csis_reconciler" {

@@ -20,7 +20,7 @@ module "instance_db" {
     }
     "efs"                  = {}
     "group_gid"            = 5001
-    "program"              = base64gzip(file("${path.module}/reconciler-loader.py"))
+    "program"              = replace(file("${path.module}/reconciler-loader.py.gz.base64"), "/\\s/", "")
     "sft_enrollment_token" = ""
   }))
   ebs_volumes = {
