@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 #
-# The versions of OpenTofu, Terraform, the providers, Vault and Node.js that ./run and ./test use.
+# The versions of OpenTofu, Terraform, the providers, Vault, Node.js and the AWS CLI that ./run and ./test use.
 
 CSIS_TESTED_OPENTOFU=1.11.5
 CSIS_AWS_PROVIDER_VERSION=6.46.0
@@ -10,6 +10,8 @@ CSIS_PROVIDERS=("aws=$CSIS_AWS_PROVIDER_VERSION" archive=2.8.0 external=2.4.0 lo
 CSIS_CURRENT_TOOLS=(terraform=1.15.5 vault=2.0.1)
 CSIS_OLDEST_TOOLS=(terraform=1.11.2 terraform-provider-aws=5.100.0)
 CSIS_NODE=nodejs=24.16.0
+CSIS_AWS_CLI_PACKAGE=awscli=2.36.47
+CSIS_GUEST_PYTHON=python=3.9 # that of Amazon Linux 2023
 CSIS_KUBERNETES=(kubernetes-server=1.34.3 etcd terraform-provider-kubernetes=3.1.0)
 
 # csis_ensure_toolchain PURPOSE PROJECT
@@ -127,7 +129,7 @@ csis_write_provider_launchers() {
 csis_ensure_test_tools() {
     local name
     if ! csis_has_micromamba; then
-        csis_say "micromamba is not installed, so the tests that need Terraform, Vault or Node.js will be skipped"
+        csis_say "micromamba is not installed, so the tests that need Terraform, Vault, Node.js or a current AWS CLI will be skipped"
         return 0
     fi
     name=tools-$(csis_hash <<<"${CSIS_CURRENT_TOOLS[*]}")
@@ -142,12 +144,26 @@ csis_ensure_test_tools() {
     else
         csis_say "cannot install ${CSIS_OLDEST_TOOLS[*]}; their tests will be skipped"
     fi
+    name=tools-$(csis_hash <<<"$CSIS_AWS_CLI_PACKAGE")
+    if csis_install_once "$name" "$CSIS_AWS_CLI_PACKAGE" csis_fetch_aws_cli; then
+        export CSIS_AWS_CLI=$CSIS_CACHE/$name/aws
+    else
+        csis_say "cannot install $CSIS_AWS_CLI_PACKAGE; its tests will be skipped"
+    fi
     name=node-$({ echo "$CSIS_NODE"; cat "$CSIS_TOP/packaging/test-tools/package-lock.json"; } | csis_hash)
     if csis_install_once "$name" "$CSIS_NODE and the packages of packaging/test-tools" csis_fetch_node_tools; then
         export CSIS_NODE_TOOLS=$CSIS_CACHE/$name
     else
         csis_say "cannot install $CSIS_NODE and its packages; their tests will be skipped"
     fi
+}
+
+# csis_fetch_aws_cli FOLDER: Debian's version has no `aws login`. FOLDER/aws still works after FOLDER is renamed.
+csis_fetch_aws_cli() {
+    csis_conda_create "$1" "$CSIS_AWS_CLI_PACKAGE" || return
+    # shellcheck disable=SC2016 # expanded by the script
+    install -m 755 /dev/stdin "$1/aws" <<<'#!/bin/sh
+exec "${0%/*}/bin/python" -I "${0%/*}/bin/aws" "$@"'
 }
 
 # csis_fetch_node_tools FOLDER: Node.js in FOLDER/bin, and the locked packages in FOLDER/node_modules.
@@ -185,12 +201,16 @@ csis_ensure_heavy_tools() {
 csis_ensure_guest_root() {
     local name
     csis_is_root || return 0
-    name=guest-root-$(csis_hash <"$CSIS_TOP/tests/boot/make-root.sh")
+    name=guest-root-$({ echo "$CSIS_GUEST_PYTHON"; cat "$CSIS_TOP/tests/boot/make-root.sh"; } | csis_hash)
     csis_install_once "$name" "a small Debian for launch scripts" csis_make_guest_root || csis_die "cannot build it; see above"
     export CSIS_GUEST_ROOT=$CSIS_CACHE/$name/root
 }
 
-csis_make_guest_root() { csis_in "$CSIS_TOP/tests/boot/make-root.sh" "$1" "$(csis_debian_mirror)"; }
+csis_make_guest_root() {
+    csis_in "$CSIS_TOP/tests/boot/make-root.sh" "$1" "$(csis_debian_mirror)" || return
+    csis_has_micromamba || return 0 # the reconciler then runs with Debian's Python
+    csis_conda_create "$1/root/opt/python" "$CSIS_GUEST_PYTHON" && ln -sf /opt/python/bin/python3 "$1/root/usr/bin/python3"
+}
 
 csis_make_guest() { csis_in "$CSIS_TOP/tests/boot/make-guest.sh" "$1" "$(csis_debian_mirror)"; }
 

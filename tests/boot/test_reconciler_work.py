@@ -5,6 +5,7 @@
 import concurrent.futures
 import json
 import os
+import re
 import socket
 
 from throwaway import Throwaway, main_with_root
@@ -42,6 +43,12 @@ class SlowWork(Throwaway):
         self.assertIn("restart csis-idle.service", self.sh("cat /systemctl.log"))
         self.wait_for(lambda: "updates" in self.sh("cat /order"))
         self.assertEqual(self.sh("cat /order"), "tool latest\nuserdata 1\nupdates")
+
+    def test_a_new_program_does_not_reload_systemd(self):
+        self.launch()
+        self.sh("echo >>/usr/local/sbin/csis-reconcile; : >/systemctl.log")
+        self.request()
+        self.assertEqual(re.findall(r"(?m)^(?:enable|daemon-reload) ?(\S*)", self.sh("cat /systemctl.log")), ["--no-reload"] * 2)
 
     def assert_first_update_succeeds(self):
         self.wait_for(self.path("/var/lib/csis/updates.json").exists)
@@ -105,6 +112,26 @@ class Accounts(Throwaway):
         self.users = {"al": {"uid": 6001}} | self.users
         self.launch()
         self.assertEqual(self.sh("grep -h ^bob: /etc/subuid /etc/subgid"), ranges)
+
+    def test_the_shell_of_the_agent_has_its_home(self):
+        self.mounts, self.storages = {"shared": "/home"}, {"shared": {"type": "shares"}}
+        self.users["eve"] = {"uid": 6003, "keys": ["a"]}
+        self.launch()
+        shell = "runuser -u ssm-user -- env HOME=/home/ssm-user sh -ec 'cd; mkdir -p .aws; pwd -P'"
+        self.assertEqual(self.sh(shell), "/var/lib/csis-home/ssm-user")
+        self.sh("rm /home/ssm-user")
+        self.output("eve", "mkdir /home/ssm-user")
+        self.update()
+        self.assertEqual(self.sh(shell), "/var/lib/csis-home/ssm-user")
+
+    def test_no_member_can_rename_a_home_on_efs(self):
+        self.mounts, self.storages = {"shared": "/home"}, {"shared": {"type": "shares"}}
+        self.users["eve"] = {"uid": 6003, "keys": ["a"]}
+        self.launch()
+        self.assertIn("not permitted", self.ssh("eve", "mv /home/bob /home/old").stderr)
+        self.sh("""chmod -t /home; sed -i 's/, "sticky": true//' /var/lib/csis/state.json""")  # as version 0.5 left it
+        self.request()
+        self.assertIn("not permitted", self.ssh("eve", "mv /home/bob /home/old").stderr)
 
     def test_a_key_for_the_user_of_the_image_does_not_survive_a_replacement(self):
         self.mounts, image = {"homes": "/home"}, "useradd -m -p '*' ec2-user"
@@ -170,6 +197,17 @@ class Disks(Throwaway):
         self.mounts = {"data": "/data"}
         self.launch(image="mv /usr/sbin/blkid /blkid\n" + stand_ins(blkid='/blkid "$@" || echo PTTYPE=atari'))
         self.output("bob", "touch /data/research/file")
+
+    def test_efs_waits_for_its_helper_and_explains_a_timeout(self):
+        self.edit("cfg/builders.yml", "type: debian", "type: amazon")
+        self.edit("cfg/builders.yml", "preinstalled: [efs]", "preinstalled: []")
+        self.mounts, self.storages = {"shared": "/mnt/shared"}, {"shared": {"type": "shares"}}
+        self.launch(image=AMAZON)
+        self.sh("umount /mnt/shared; mv /usr/sbin/mount.efs /helper; touch /slow")
+        messages = [one["message"] for one in self.request()["problems"]]
+        self.assertEqual(messages, ["it is being installed", "mount.efs is being installed"])
+        self.sh(stand_ins(**{"mount.efs": "exit 124"}) + "rm /slow")  # the code of `timeout`
+        self.assertRegex(self.request()["problems"][0]["message"], "did not answer in 60 seconds; its security group must allow port 2049")
 
     def test_efs_is_found_without_the_vpcs_own_dns(self):
         self.mounts, self.storages = {"shared": "/mnt/shared"}, {"shared": {"type": "shares"}}

@@ -49,7 +49,7 @@ esac"""
 PROGRAMS = {
     "systemctl": SYSTEMCTL,
     "mount.efs": 'exec mount --bind "/efs/${1%:/}" "$2"',
-    "yum": 'echo "$3" >>/yum.log; cp /bin/true "/usr/sbin/$3"',
+    "yum": '[ "$2" = install ] || exit 0; echo "$3" >>/yum.log; cp /bin/true "/usr/sbin/$3"',
 } | dict.fromkeys(["hostnamectl", "amazon-ssm-agent", "mount.nfs4", "aws"], ":")
 SSHD = "HostKey /etc/ssh/ssh_host_ed25519_key\nPerSourcePenalties no\nKexAlgorithms curve25519-sha256\n"
 SSH = "ssh -F/dev/null -oBatchMode=yes -oStrictHostKeyChecking=no -oUserKnownHostsFile=/dev/null -oIdentityAgent=none "

@@ -60,8 +60,8 @@ def format_if_new(state: State, mount: Mount, disk: str) -> None:
     if not volume["stage"]:
         if is_unfinished and not (mount.flag == "new" and looks_unused(disk)):
             return
-        if is_unfinished and not shutil.which("mkfs.xfs"):
-            raise Waiting("mkfs.xfs is not installed")
+        if is_unfinished:
+            state.require("mkfs.xfs")
         volume["stage"] = "formatting" if is_unfinished else "used"
         state.save()
     if volume["stage"] == "formatting" and mount.flag == "new":

@@ -3,11 +3,13 @@
 """Finds EFS in a VPC whose own DNS servers do not know its names."""
 
 import os
+import shutil
 import socket
 from contextlib import suppress
 
 from .declaration import Declaration
 from .fetch import metadata
+from .nfs import mount_helper
 from .state import State
 from .system import read, write
 
@@ -31,7 +33,7 @@ def pin_efs_names(state: State, declaration: Declaration) -> None:
     """After a failed mount, /etc/hosts gets the address for the next attempt. The mount's problem says enough."""
     failed = {problem["name"] for problem in state.problems if problem["waiting"]}
     for mount in declaration.mounts:
-        if mount.kind != "efs" or mount.name not in failed:
+        if mount.kind != "efs" or mount.name not in failed or not shutil.which(mount_helper(mount)):
             continue
         with suppress(OSError):
             host = f"{mount.source}.efs." + metadata("placement/region") + "." + metadata("services/domain")

@@ -6,8 +6,9 @@ import functools
 import os
 import pwd
 import re
+import time
 
-from .accounts import as_user, managed_account
+from .accounts import as_user, find_account, managed_account
 from .declaration import Declaration, User
 from .parts import WITH_EFS
 from .state import State
@@ -103,6 +104,17 @@ def reconcile_home(state: State, declaration: Declaration, user: User, mounted: 
         state.notices[home + "/.ssh/authorized_keys.unverified"] = UNVERIFIED
         if WITH_EFS and "umask=002" in account.pw_gecos:
             as_user(account, lambda: protect_ssh_files(home + "/.ssh/"))
+
+
+def link_agent_home(declaration: Declaration) -> None:
+    """The agent sets HOME to this path, wherever the account has its home."""
+    account, path = find_account("ssm-user"), "/home/ssm-user"
+    if account and account.pw_dir != path:
+        # On EFS a user can take the name, and the account would run that user's files with sudo.
+        if os.path.lexists(path) and os.lstat(path).st_uid in [user.uid for user in declaration.users.values()]:
+            os.rename(path, f"{path}.{time.time()}")
+        if not os.path.lexists(path):
+            os.symlink(account.pw_dir, path)
 
 
 def prepare_mount_in_home(state: State, declaration: Declaration, path: str) -> None:

@@ -14,7 +14,7 @@ from .fetch import fetch
 from .launch import FIRST_BOOT, LAUNCH_INPUT, save_launch_input
 from .packages import AGENT, has_command, install_from, start_agent
 from .parts import COMPLETE_DIGEST
-from .system import PROGRAM, RETRY, STATE, Problem, digest, install_program, lock, prepare_process, read, run, wait_limit, write
+from .system import PROGRAM, RETRY, STATE, Problem, digest, install_program, lock, prepare_process, read, run, try_run, wait_limit, write
 from .units import REPEATS, install_unit
 
 
@@ -33,6 +33,8 @@ def install_agent(declaration: str) -> None:
     for source in re.findall(f"(?m)^package {AGENT} (.*)", declaration):
         with suppress(Exception), lock("packages"):
             if not has_command(AGENT):
+                try_run("dpkg", "--force-confold", "--configure", "-a")  # after an interruption
+                try_run("apt-get", "-qq", "update")
                 install_from(source)
             start_agent()
 

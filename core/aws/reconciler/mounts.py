@@ -12,7 +12,7 @@ from .declaration import Declaration, Mount
 from .disks import find_file_system, grow, make_uuid_unique, probe
 from .homes import prepare_mount_in_home, restore_keys_of_image
 from .mounttable import fstab_line, has_efs_line, is_mounted, mounted_at, set_fstab_line
-from .nfs import set_up_nfs
+from .nfs import mount_helper, run_on_efs, set_up_nfs
 from .parts import WITH_ACCOUNTS, WITH_EBS, WITH_EFS
 from .state import State
 from .system import Problem, Waiting, is_within, read, run, try_run
@@ -70,21 +70,24 @@ def attach(state: State, declaration: Declaration, mount: Mount) -> None:
         prepare_mount_in_home(state, declaration, path)
     seal(path)
     if WITH_EFS and mount.kind == "efs":
+        state.require(mount_helper(mount))
         clear_mount_point(state, mount)
         if mount.via[0] == "/":
             set_up_nfs(state, declaration, mount)
         elif not has_efs_line(mount):
             iam = ",iam" if mount.flag == "iam" else ""
             set_fstab_line(path, mount.source + ":/", f"efs _netdev,tls,accesspoint={mount.via},nosuid,nodev,nofail{iam} 0 0")
-        command = ["timeout", "60", "mount", path]
     elif WITH_EBS:
         device, facts = find_file_system(state, mount)
         clear_mount_point(state, mount)
         if facts["UUID"] not in fstab_line(path):
             make_uuid_unique(device, facts, path)
-        command = ["mount", "-o", ensure_volume_line(path, facts), device, path]
+        options = ensure_volume_line(path, facts)
     try:
-        run(*command, error=Waiting if mount.kind == "efs" else Problem)
+        if WITH_EFS and mount.kind == "efs":
+            run_on_efs("mount", path)
+        elif WITH_EBS:
+            run("mount", "-o", options, device, path)
     except Problem:
         if not is_mounted(mount):  # systemd may have been faster
             raise
@@ -164,6 +167,10 @@ def reconcile_mount(state: State, declaration: Declaration, mount: Mount) -> Non
     if volume.get("ready") != mount.path:
         set_up(state, declaration, mount)
         volume["ready"] = mount.path
+    # The group can write to /home, so only the sticky bit keeps its members from renaming each other's homes.
+    if WITH_EFS and mount.kind == "efs" and mount.path == "/home" and not volume.get("sticky"):
+        run("chmod", "+t", "/home")
+        volume["sticky"] = True
     if state.stopped.get(mount.path):
         run("systemctl", "start", "--no-block", *state.stopped.pop(mount.path))
     if WITH_EBS and mount.kind == "ebs":

@@ -7,8 +7,8 @@ import shutil
 import tempfile
 import urllib.request
 
-from .packagenames import check_available, has_package
-from .system import Waiting, run, try_run
+from .packagenames import check_available, has_package, refresh_lists
+from .system import Problem, Waiting, run, try_run
 
 AGENT = "amazon-ssm-agent"
 
@@ -39,8 +39,6 @@ def install_from(source: str) -> None:
             run("unzip", "-q", source, "-d", directory)
             run(directory + "/aws/install", "-u", "-b", "/usr/bin")
         elif shutil.which("apt-get"):
-            try_run("dpkg", "--force-confold", "--configure", "-a")  # after an interruption
-            try_run("apt-get", "-qq", "update")
             run("apt-get", "-qq", "--no-remove", "install", source, error=Waiting)
         else:
             run("yum", "-qy", "install", source, error=Waiting)
@@ -48,7 +46,11 @@ def install_from(source: str) -> None:
 
 def install(name: str, source: str) -> None:
     if not is_installed(name, source):
-        install_from(check_available(name) if source == "-" else source)
+        failure = refresh_lists()
+        try:
+            install_from(check_available(name) if source == "-" else source)
+        except Problem as error:
+            raise Waiting(failure) if failure else error from None
     if not is_installed(name, source):
         raise Waiting(f"{source} does not provide it")
     if name == AGENT:

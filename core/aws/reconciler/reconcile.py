@@ -4,13 +4,14 @@
 
 import os
 import signal
+from contextlib import suppress
 
 from .accounts import configure_sshd, reconcile_accounts
 from .declaration import Declaration
 from .docker import reconcile_docker, reconcile_docker_group
 from .efsnames import pin_efs_names
 from .fetch import fetch
-from .homes import reconcile_home
+from .homes import link_agent_home, reconcile_home
 from .mounts import reconcile_mounts
 from .mounttable import is_mounted
 from .packages import AGENT, is_installed, start_agent
@@ -40,6 +41,11 @@ def reconcile_homes(state: State, declaration: Declaration) -> None:
         with state.step("user", user.name):
             signal.alarm(60)  # a home that hangs must not keep the lock
             reconcile_home(state, declaration, user, mounted)
+    # Without that link, the rescue shell still works. A full or hanging /home is reported for the users.
+    with suppress(OSError):
+        if all(mount.path in mounted for mount in declaration.mounts_above("/home")):
+            signal.alarm(60)
+            link_agent_home(declaration)
     signal.alarm(0)
 
 

@@ -4,6 +4,7 @@
 
 import grp
 import json
+import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
@@ -53,6 +54,10 @@ class State:
         if time >= self.time:
             Declaration(text)
             self.text, self.time = text, time
+
+    def require(self, command: str) -> None:
+        if not shutil.which(command):
+            raise Waiting(command + (" is being installed" if any("working" in one for one in self.problems) else " is not installed"))
 
     @contextmanager
     def step(self, kind: str, name: str = "") -> Iterator[None]:

@@ -31,14 +31,16 @@ def prepare_process() -> None:
     os.environ["PATH"] = os.environ.get("PATH", "/usr/bin") + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 
 
-def run(*command: object, ok: tuple[int, ...] = (0,), error: type[Problem] = Problem) -> str:
+def run(*command: object, ok: tuple[int, ...] = (0,), error: type[Problem] = Problem, timed_out: str = "") -> str:
+    """`timed_out` is the message if the command is `timeout`, and has ended its program."""
     environment = dict(os.environ, LC_ALL="C", DEBIAN_FRONTEND="noninteractive")
     process = subprocess.Popen(
         list(map(str, command)), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=environment
     )
     output, errors = map(os.fsdecode, process.communicate())
     if process.returncode not in ok:
-        raise error(f"{command[0]} exited with code {process.returncode}: " + " ".join((errors or output).split())[-300:])
+        message = f"{command[0]} exited with code {process.returncode}: " + " ".join((errors or output).split())[-300:]
+        raise error(timed_out if timed_out and process.returncode == 124 else message)
     return output
 
 

@@ -11,8 +11,9 @@ from contextlib import suppress
 
 from .declaration import Declaration
 from .hold import utc
+from .packagenames import refresh_lists
 from .state import State
-from .system import STATE, Problem, read, run, try_run, write
+from .system import STATE, Problem, read, run, write
 
 # A driver works only with the kernel that it was built for, and its libraries only with the loaded driver.
 GPU_PACKAGES = ("kernel", "kmod-nvidia", "linux-", "nvidia", "libnvidia", "cuda")
@@ -22,12 +23,20 @@ UPDATER = "unattended-upgrade"
 
 
 def install_security_updates() -> None:
+    """What the other repositories offer is installed even if one does not answer, but that is no success."""
+    failure = refresh_lists()
+    try:
+        run_updater()
+    finally:
+        if failure:
+            raise Problem(failure)
+
+
+def run_updater() -> None:
     held = GPU_PACKAGES if shutil.which("nvidia-smi") else ()
     if shutil.which("apt-get"):
         if held:
             write(GPU_HOLD, "".join(f'Unattended-Upgrade::Package-Blacklist:: "{name}";\n' for name in held))
-        try_run("dpkg", "--force-confold", "--configure", "-a")
-        run("apt-get", "-qq", "-o", "APT::Update::Error-Mode=any", "update")
         run(UPDATER)
         return
     run("yum", "-qy", *[f"--exclude={name}*" for name in held], "upgrade", "--security")

@@ -11,6 +11,7 @@ from .hold import IDLE, held_until, utc
 from .packages import is_installed
 from .state import State
 from .system import PROGRAM, Problem, is_active, read, run, write
+from .units import enable
 from .updates import last_update, needs_reboot
 
 HOLD = "/usr/local/bin/csis-hold"
@@ -33,7 +34,7 @@ def install_upkeep(is_new: bool) -> None:
     for name, text in UNITS.items():
         write("/etc/systemd/system/" + name, text)
     if is_new or not all(map(is_unit_running, UNIT_OF_ENTRY.values())):
-        run("systemctl", "enable", *UNIT_OF_ENTRY.values())
+        enable(*UNIT_OF_ENTRY.values())
         run("systemctl", "restart", *UNIT_OF_ENTRY.values())
 
 
