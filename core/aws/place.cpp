@@ -7,6 +7,7 @@
 #include "core/identity/serverregistry.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QSet>
 
 using namespace Qt::StringLiterals;
@@ -124,6 +125,17 @@ hcl::Value tagsValue(const model::Tags &tags)
     return hcl::Value::map(std::move(entries), hcl::Layout::OneLine);
 }
 
+// A backup policy takes fewer characters in a key than any other resource. The volumes and their snapshots get
+// all tags from their module's arguments.
+static model::Tags providerTags(const model::Builder &builder, const model::AwsRuntime &runtime)
+{
+    static const QRegularExpression unusable(u"[^a-zA-Z0-9+=._:/-]"_s);
+    model::Tags tags = runtime.defaultTags;
+    if (dynamic_cast<const model::EbsBuilder *>(&builder))
+        tags.removeIf([](const auto &tag) { return tag.key().contains(unusable); });
+    return tags;
+}
+
 terraform::Workspace headOf(const config::Configuration &configuration, const Place &place,
                            const model::Builder &builder, const model::AwsRuntime &runtime,
                            const QList<model::RequiredPlugin> &plugins)
@@ -157,8 +169,8 @@ terraform::Workspace headOf(const config::Configuration &configuration, const Pl
         provider.settingSources.append(provider.sources);
     }
     const SourceList ofRuntime{chosen, {runtime.ref(), u"is_default"_s}};
-    if (!runtime.defaultTags.isEmpty())
-        provider.blocks["default_tags"] = {{.name = "tags", .value = tagsValue(runtime.defaultTags), .others = ofRuntime + SourceList{{runtime.ref(), u"default_tags"_s}}}};
+    if (const model::Tags tags = providerTags(builder, runtime); !tags.isEmpty())
+        provider.blocks["default_tags"] = {{.name = "tags", .value = tagsValue(tags), .others = ofRuntime + SourceList{{runtime.ref(), u"default_tags"_s}}}};
     if (!runtime.ignoreTags.isEmpty())
         provider.blocks["ignore_tags"] = ignoredTagSettings(runtime, ofRuntime + SourceList{{runtime.ref(), u"ignore_tags"_s}});
     head.configureProvider(std::move(provider));

@@ -21,7 +21,7 @@ void checkDefaultTags(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
-        // IAM takes the fewest characters.
+        // These are the characters that IAM takes. A backup policy goes without a key that it cannot take.
         static const QRegularExpression usable(uR"(\A[\p{L}\p{Z}\p{N}_.:/=+@-]*\z)"_s);
         static const QRegularExpression reserved(u"^(name$|aws:|csis[_:]|tofu-|$)"_s,
                                                  QRegularExpression::CaseInsensitiveOption);

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A loopback proxy in front of the emulator that checks keys and signatures as AWS does, and records the IAM actions."""
+"""A loopback proxy in front of the emulator that checks keys, signatures and arguments as AWS does, and records the IAM actions."""
 
 import contextlib
 import http.client
@@ -14,6 +14,7 @@ import time
 import typing
 from urllib.parse import parse_qs, unquote, urlsplit
 
+from awsmodel import violations
 from botocore.auth import S3SigV4Auth, SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
@@ -155,6 +156,8 @@ class StrictAccount(ProjectTest):
         self.start_emulator(self.free_plan, MOTO_EC2_LOAD_DEFAULT_AMIS="true")
         self.emulator = self.env["AWS_ENDPOINT_URL"]
         self.requests, self.rejected, self.intercept = [], [], lambda request: None
+        self.invalid = []
+        self.addCleanup(lambda: self.assertEqual(sorted(set(self.invalid)), [], "these requests break botocore's model"))
         self.env |= dict.fromkeys(["AWS_ENDPOINT_URL", "HTTP_PROXY"], self.start_proxy())
         self.program("issue-key", ISSUE_KEY)
         self.project = self.home
@@ -226,6 +229,13 @@ class StrictAccount(ProjectTest):
         if "csis-studio" in headers["User-Agent"] and not has_valid_signature(method, target, headers, body):
             self.rejected.append(request)
             return error("SignatureDoesNotMatch", 403)
+        try:
+            invalid = violations(request, method, headers)
+        except Exception as failure:  # a request that cannot be checked must not pass for a valid one
+            invalid = [f"{action} cannot be checked: {failure!r}"]
+        if invalid:
+            self.invalid += invalid
+            return error("ValidationException")
         if response := self.intercept(request):
             return response
         emulator = http.client.HTTPConnection(urlsplit(self.emulator).netloc)

@@ -19,7 +19,7 @@ POLICY = "arn:aws:iam::123456789012:policy/"
 REGISTRY = "arn:aws:iam::aws:policy/AmazonEC2ContainerRegistryReadOnly"
 ALLOW_POLICY = ["--allow-change", "module.bootstrap.aws_iam_role_policy_attachment.access=policy"]
 KEYS = f"""account_id: "123456789012"
-tags: {{CostCenter: "4711"}}
+tags: {{CostCenter: "4711", Cost Center: "12"}}
 ignore_tags: ["org:*"]
 permissions_boundary: {POLICY}lab
 access:
