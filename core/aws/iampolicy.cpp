@@ -301,9 +301,7 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     return scope;
 }
 
-namespace {
-
-QList<QJsonObject> writePolicies(const PolicyScope &scope, bool withBootstrap, bool withKeys)
+QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
 {
     PolicyWriter writer(scope);
     writer.addReading();
@@ -312,7 +310,7 @@ QList<QJsonObject> writePolicies(const PolicyScope &scope, bool withBootstrap, b
     if (scope.hasInstances)
         writer.addInstances();
     writer.addStorages();
-    if (withKeys && (scope.hasInstances || scope.hasVolumes))
+    if (scope.hasInstances || scope.hasVolumes)
         writer.addVolumeKeys();
     if (scope.bakes)
         writer.addBakes();
@@ -325,17 +323,6 @@ QList<QJsonObject> writePolicies(const PolicyScope &scope, bool withBootstrap, b
     PolicyWriter bootstrap(scope);
     bootstrap.addBootstrap();
     return everyday + bootstrap.policies();
-}
-
-} // namespace
-
-QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
-{
-    // Few accounts need the keys, and scripts rely on the number of policies.
-    const auto keysFit = [&](bool bootstrap) {
-        return writePolicies(scope, bootstrap, true).size() == writePolicies(scope, bootstrap, false).size();
-    };
-    return writePolicies(scope, withBootstrap, keysFit(false) && keysFit(true));
 }
 
 } // namespace csis::aws

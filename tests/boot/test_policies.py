@@ -5,7 +5,7 @@
 import json
 
 from policies import NODE_TOOLS, Check, denied_by
-from support import STORAGES, ProjectTest, main
+from support import README_PROJECT, STORAGES, ProjectTest, main
 
 
 class Size(ProjectTest):
@@ -23,6 +23,12 @@ class Size(ProjectTest):
         self.assertEqual(parts, [self.policies(), self.policies("--bootstrap", "--part", "2")])
         self.assertEqual(denied_by(parts, [Check("route53:AssociateVPCWithHostedZone", "*")]), [])
         self.assertIn("the last is --part 2", self.cli("iam-policy", "--bootstrap", "--part", "3", code=1).stderr)
+
+    def test_no_statement_is_dropped_to_save_room(self):
+        for edit in ("id: lab", "id: genomics-lab", "id: lab\nconfig: {monthly_budget: 5, budget_email: [a@example.org]}"):
+            self.write("one/csis.yaml", README_PROJECT.replace("id: lab", edit + "\naccount_id: '123456789012'"))
+            for options in ([], ["--bootstrap"]):
+                self.assertIn("kms:CreateGrant", self.cli("iam-policy", *options, "--root-dir", "one").stdout)
 
     def test_many_buckets_divide_a_statement(self):
         buckets = [f"bucket-{number}-{'x' * 50}" for number in range(60)]
