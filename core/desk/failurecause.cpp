@@ -27,7 +27,8 @@ QString rejectedKey(const QString &kind, const QString &message)
         return QRegularExpression(text, QRegularExpression::CaseInsensitiveOption);
     };
     static const QList<RejectedSetting> settings{
-        {u"instances"_s, pattern(u"instance[ _]?type|InsufficientInstanceCapacity|VcpuLimitExceeded"_s),
+        {u"instances"_s,
+         pattern(u"instance[ _]?type|InsufficientInstanceCapacity|VcpuLimitExceeded|FreeTierRestriction"_s),
          u"machine_type"_s},
         {u"instances"_s, pattern(u"InvalidAMIID"_s), u"image"_s},
         {u"instances"_s, pattern(u"InvalidBlockDeviceMapping"_s), u"root_volume_size"_s},

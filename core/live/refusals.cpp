@@ -18,10 +18,18 @@ struct RefusalText
     Q_DECLARE_TR_FUNCTIONS(csis::live::RefusalText)
 };
 
+bool hasSessionEnded(const QString &error)
+{
+    return error.contains("failed to refresh cached credentials"_L1) || error.contains("ExpiredToken"_L1);
+}
+
 } // namespace
 
 Advice remediesAfter(const QString &error, const QString &instance)
 {
+    if (hasSessionEnded(error))
+        return {RefusalText::tr("Your AWS session has ended. Sign in, and then try again."),
+                {Remedies::signIn()}};
     if (!error.contains("InsufficientInstanceCapacity"_L1))
         return {adviceAfter(error, instance, {})};
     return {
@@ -43,9 +51,20 @@ QString adviceAfter(const QString &error, const QString &instance, const Command
                "the files. Its storages are kept.")
                 .arg(hints.command({u"start"_s, instance, u"--wait"_s, u"30m"_s}),
                      hints.mention(Remedies::move(instance)));
+    if (error.contains("not eligible for Free Tier"_L1) || error.contains("FreeTierRestrictionError"_L1))
+        return RefusalText::tr(
+            "The account is on AWS's Free plan, which allows only a few small types. Choose such a "
+            "`machine_type`, for example t3.micro, or upgrade to the paid plan in AWS's Billing console.");
     if (error.contains("VcpuLimitExceeded"_L1))
         return RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
-                               "vCPU quota in Service Quotas. Then try again.");
+                               "vCPU quota in Service Quotas. Then try again.") +
+               u' ' + freePlanQuotaAdvice();
+    if (hasSessionEnded(error))
+        return RefusalText::tr("Your AWS session has ended. Run `%1`, and then try again.")
+            .arg(hints.mention(Remedies::signIn()));
+    if (error.contains("IncorrectModificationState"_L1))
+        return RefusalText::tr("AWS is still optimizing the volume after its last change, which can take "
+                               "hours. Try again later.");
     if (error.contains("VolumeModificationRateExceeded"_L1))
         return RefusalText::tr("AWS limits how often a volume can change. Try again in a few hours.");
     if (error.contains("VolumeLimitExceeded"_L1))
@@ -57,7 +76,23 @@ QString adviceAfter(const QString &error, const QString &instance, const Command
             "AWS drops a new volume if you may not use its KMS key. Ask the key's owner for kms:CreateGrant, "
             "kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt*. Then try "
             "again.");
-    return {};
+    return adviceAfterOrganizationDenial(error);
+}
+
+QString adviceAfterOrganizationDenial(const QString &error)
+{
+    if (!error.contains("service control policy"_L1))
+        return {};
+    return RefusalText::tr("A policy of the account's organization denies this. An account from AWS's new "
+                           "sign-up can use only one "
+                           "region: us-east-2, eu-north-1 or ap-southeast-2, as its console shows. Choose "
+                           "that region, or ask the "
+                           "organization's administrator.");
+}
+
+QString freePlanQuotaAdvice()
+{
+    return RefusalText::tr("An account on AWS's Free plan must first upgrade to the paid plan.");
 }
 
 QString denialIn(const QString &errors)

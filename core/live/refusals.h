@@ -16,6 +16,11 @@ QString adviceAfter(const QString &error, const QString &instance, const Command
 /// The same for Studio.
 Advice remediesAfter(const QString &error, const QString &instance);
 
+/// The ways on if a service control policy has denied the request, and otherwise empty.
+QString adviceAfterOrganizationDenial(const QString &error);
+/// Follows the advice to request a higher quota, which cannot help on that plan.
+QString freePlanQuotaAdvice();
+
 /// A sentence on the actions that AWS denied, according to these errors. Empty if it denied none.
 QString denialIn(const QString &errors);
 

@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import time
 
+from refusals import Refusal
 from strictaws import ISSUE_KEY, StrictAccount
 from support import EMULATOR, SOURCE, STORAGES, TOFU, main
 
@@ -19,7 +20,8 @@ class StrictEmulator(StrictAccount):
         """One emulator serves all of them, because it takes seconds to start."""
         for check in (
             self.ca_bundle,
-            self.aws_login,
+            self.model,
+            self.single_region,
             self.discovery,
             self.dns_settings,
             self.placeholder_bucket,
@@ -48,17 +50,36 @@ class StrictEmulator(StrictAccount):
         finally:
             self.env["AWS_ENDPOINT_URL"] = plain
 
-    def aws_login(self):
-        self.add_profile("login", "login_session = arn:aws:iam::123456789012:user/test")
-        self.program("aws", f'grep -q login_session "${{AWS_CONFIG_FILE:-$HOME/.aws/config}}" || exit 1\n{ISSUE_KEY}')
-        self.init_project("login", profile="login")
-        self.write(STORAGES, "storages:\n  - {name: database, groups: [operators]}\n")
-        self.write("instances/instances.yaml", "instances: []\n")
-        self.create_bucket("login-123456789012-us-east-2-state")
-        self.env["TMPDIR"] = str(self.home / "tmp")
-        (self.home / "tmp").mkdir()
-        self.assertIn("1 to add", self.cli("plan", "storage", "--verbose").text)
-        self.assertEqual(list(self.home.glob("tmp/csis-aws*")), [])
+    def model(self):
+        import botocore.config
+        import botocore.exceptions
+        import botocore.session
+
+        client = botocore.session.get_session().create_client
+        keys = {"aws_access_key_id": f"ASIAEXPIRES{int(time.time()) + 600}", "aws_secret_access_key": "mocksecret"}
+        options = {"endpoint_url": self.env["AWS_ENDPOINT_URL"], "config": botocore.config.Config(parameter_validation=False)} | keys
+        for service, operation, arguments, problem in (
+            ("ssm", "put_parameter", {"Name": "/a", "Type": "String", "Value": "x" * 4097}, "Value has 4097 characters"),
+            (
+                "dlm",
+                "tag_resource",
+                {"ResourceArn": "arn:aws:dlm:a:1:policy/a", "Tags": {"Cost Center": "1"}},
+                "Tags key 'Cost Center' does",
+            ),
+            ("iam", "get_role", {"RoleName": "x" * 65}, "RoleName has the size 65"),
+            ("ec2", "delete_volume", {}, "VolumeId is missing"),
+            ("s3", "put_bucket_versioning", {"Bucket": "one", "VersioningConfiguration": {"Status": "On"}}, "'On' is not one of"),
+        ):
+            with self.assertRaises(botocore.exceptions.ClientError):
+                getattr(client(service, "us-east-2", **options), operation)(**arguments)
+            self.assertIn(problem, " ".join(self.invalid))
+            self.invalid.clear()
+
+    def single_region(self):
+        denial = "You are not authorized to perform: ec2:DescribeVpcs with an explicit deny in a service control policy"
+        self.once("ec2:DescribeVpcs", Refusal("ec2:DescribeVpcs", 403, "UnauthorizedOperation", denial, "EC2's errors").reply())
+        text = self.cli("init", "confined", "--from", "minimal", "--profile", "expiring", code=1).text
+        self.assertRegex(text, "(?s)service control policy.*only one region: .*eu-north-1")
 
     def create_bucket(self, name):
         self.aws("s3").create_bucket(Bucket=name, CreateBucketConfiguration={"LocationConstraint": "us-east-2"})

@@ -4,6 +4,7 @@
 
 #include "core/live/awselement.h"
 #include "core/live/awstables.h"
+#include "core/live/refusals.h"
 #include "core/live/signature.h"
 #include "workers/cloud/say.h"
 #include "workers/logging/diagnosticlog.h"
@@ -245,8 +246,11 @@ Error AwsConnection::errorIn(const net::Response &response, const QString &opera
     // A gateway's error page has no code.
     const QString code =
         fault.code.isEmpty() && live::isTransientStatus(response.status) ? u"Unavailable"_s : fault.code;
+    const QString advice = live::adviceAfterOrganizationDenial(fault.message);
     return {live::isStaleSession(fault) ? u"aws.session"_s : u"aws.fault"_s,
-            operation + u": "_s + withoutKeys(text), code};
+            operation + u": "_s + withoutKeys(text) +
+                (advice.isEmpty() ? QString() : QString(u'\n' + advice)),
+            code};
 }
 
 } // namespace csis::cloud

@@ -4,6 +4,7 @@
 
 #include "core/aws/projecttag.h"
 #include "core/cost/instancetypes.h"
+#include "core/live/refusals.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/budget.h"
 #include "workers/cloud/lookups.h"
@@ -278,13 +279,16 @@ private:
                        "Stop other instances, or run `aws service-quotas request-service-quota-increase "
                        "--region "
                        "%5 --service-code ec2 --quota-code %6 --desired-value %7` and wait for the approval.")
-                        .arg(QString::number(wanted), quota["QuotaName"_L1].toString(),
-                             QString::number(limit), QString::number(m_used.value(code)), m_client.region(),
-                             code, QString::number(wanted + m_used.value(code))),
+                            .arg(QString::number(wanted), quota["QuotaName"_L1].toString(),
+                                 QString::number(limit), QString::number(m_used.value(code)),
+                                 m_client.region(), code, QString::number(wanted + m_used.value(code))) +
+                        u' ' + live::freePlanQuotaAdvice(),
                     false,
                     tr("The instances need more vCPUs than the quota “%1” allows. Stop other instances, or "
                        "request %2 in Service Quotas and wait for the approval.")
-                        .arg(quota["QuotaName"_L1].toString(), QString::number(wanted + m_used.value(code))));
+                            .arg(quota["QuotaName"_L1].toString(),
+                                 QString::number(wanted + m_used.value(code))) +
+                        u' ' + live::freePlanQuotaAdvice());
         }
         return {};
     }
