@@ -29,6 +29,7 @@ constexpr auto noticeRows = [] {
     using enum Note::Meaning;
     return std::to_array<NoticeRow>({
         {.kind = ModulesCopied, .id = "modules.copied", .meaning = Nothing},
+        {.kind = ProviderUntested, .id = "provider.untested", .meaning = Nothing},
         {.kind = OldSandboxRecords,
          .id = "sandbox.old-records",
          .meaning = Nothing,

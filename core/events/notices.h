@@ -9,6 +9,7 @@ namespace csis::events {
 /// Every kind of note. Its row in notices.cpp gives its ID and what it means for the result of the run.
 enum class Notice {
     ModulesCopied,
+    ProviderUntested,
     OldSandboxRecords,
     OverBudget,
     Validation,

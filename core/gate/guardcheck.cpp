@@ -42,7 +42,9 @@ public:
         account(facts);
         for (const QString &address : facts.drifted) {
             // The roles and the bucket of `bootstrap` also list what their sibling resources add after them.
-            const auto isChanged = [&](const Change &change) { return change.address == address && !change.actions.contains(u"no-op"); };
+            const auto isChanged = [&](const Change &change) {
+                return change.address == address && !change.actions.contains(u"no-op") && change.actions != QStringList{u"delete"_s};
+            };
             if (!address.startsWith(u"module.bootstrap.") || std::ranges::any_of(m_verdict.plan.changes, isChanged))
                 m_shown.append(u"Changed outside: %1"_s.arg(address));
         }

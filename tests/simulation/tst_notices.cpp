@@ -9,6 +9,7 @@
 #include "core/events/codec.h"
 #include "core/secrets/opener.h"
 #include "tests/simulation/lab.h"
+#include "tests/simulation/setups.h"
 
 #include <QDirIterator>
 #include <QTranslator>
@@ -164,26 +165,6 @@ class NoticesTest : public QObject
         QVERIFY2(after != before && writeBytes(path, after.toUtf8()), qPrintable(before));
     }
 
-    static void copyQuickstart(const SimulatedProject &project)
-    {
-        QVERIFY(QDir().mkpath(project.request.root));
-        CSIS_ENDS_WITH(runCommand(u"cp"_s,
-                                  {u"-r"_s, sourceDir() + u"/examples/quickstart/."_s,
-                                   sourceDir() + u"/tfmodules"_s, u"."_s},
-                                  project.request.root),
-                       0);
-        project.edit("../../tfmodules", "tfmodules", u"cfg/_config.yml"_s);
-    }
-
-    /// Puts a shell script first on PATH, until the project ends.
-    static void addProgram(const SimulatedProject &project, const QString &name, const QByteArray &script)
-    {
-        const QString path = project.request.root + u"-bin/"_s + name;
-        QVERIFY(writeBytes(path, "#!/bin/sh\n" + script) &&
-                QFile::setPermissions(path, QFile::ReadOwner | QFile::ExeOwner));
-        qputenv("PATH", QFileInfo(path).path().toUtf8() + ':' + qgetenv("PATH"));
-    }
-
     static QString snapshotOf(const char *storage)
     {
         for (const QJsonObject &one : SimulatedAccount().all(u"aws_ebs_snapshot"_s)) {
@@ -218,30 +199,6 @@ class NoticesTest : public QObject
     }
 
     void widenAws() const { qputenv("AWS_ENDPOINT_URL", m_widerAws.url().toUtf8()); }
-
-    static Reply oktaReply(const QByteArray &request)
-    {
-        const QByteArray path = request.split(' ').value(1);
-        return {200, path.endsWith("/service_token") ? R"({"bearer_token": "token"})"
-                     : path.endsWith("/servers")     ? R"({"list": []})"
-                                                     : R"({"list": [{"id": "one"}]})"};
-    }
-
-    static void useOkta(const SimulatedProject &project, const QString &address)
-    {
-        copyQuickstart(project);
-        const QString builders = u"cfg/builders.yml"_s;
-        project.edit("type: posix",
-                     "type: okta-tf\n    server_registry: {api_host: '" + address.toUtf8() + "', team: lab}",
-                     builders);
-        project.edit("identity_types: [posix]", "identity_types: [okta]", builders);
-        project.edit("preinstalled: [efs]", "preinstalled: [efs, okta]", builders);
-        QVERIFY(writeBytes(project.path(u"state/people.tfstate"_s),
-                           R"({"version": 4, "serial": 1, "lineage": "identity", "resources": [], "outputs":
-                               {"group_enrollment_tokens": {"value": {"research": "token"}}}})"));
-        qputenv("OKTAPAM_KEY", "key");
-        qputenv("OKTAPAM_SECRET", "secret");
-    }
 
     StandIn m_widerAws{widerAwsReply};
     QTemporaryDir m_folder;
@@ -458,6 +415,16 @@ private Q_SLOTS:
         project.request.root = QFileInfo(project.request.root).path() + u"/clone"_s;
         git(project.request.root, u"remote set-url origin /absent"_s);
         expect(inStudio(project, u"plan --no-readiness-check"_s), HistoryUnread, "This is a shallow clone");
+    }
+
+    void noticeOfAMirrorWithoutTheTestedProvider()
+    {
+        const SimulatedProject project(smallProject());
+        addProgram(project, u"tofu"_s,
+                   "[ \"$1\" != init ] || [ ! -e .terraform.lock.hcl ] || { echo the version is no longer "
+                   "available >&2; exit 1; }\n"
+                   "exec \"$CSIS_SIMULATED_TOFU\" \"$@\"");
+        expect(applyInStudio(project), ProviderUntested, "Your provider mirror lacks version");
     }
 
     void noticesOfOkta()

@@ -9,6 +9,7 @@
 #include "workers/cloud/toolsignin.h"
 #include "workers/pipeline/accountrecord.h"
 #include "workers/pipeline/reviewfile.h"
+#include "workers/pipeline/testedprovider.h"
 #include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -58,6 +59,14 @@ Result<void> AccountRoot::record()
     return recorded;
 }
 
+// This root module's state and lock file are not shared, so each clone begins without both.
+
+Result<void> AccountRoot::beforeStep(PlannedStep &step)
+{
+    preferTestedProvider(m_run, step);
+    return {};
+}
+
 Result<void> AccountRoot::afterStep(const PlannedStep &step, const process::Outcome &outcome)
 {
     if (outcome.ok() || m_session.stopSource.stop_requested())
@@ -85,7 +94,8 @@ void AccountRoot::readGateResult(const process::Outcome &outcome)
     RootRun::readGateResult(outcome);
     const auto isAsDeclared = [this](const QString &address) {
         return std::ranges::none_of(m_gatedPlan.resources, [&](const gate::ResourceChange &change) {
-            return change.address == address && !change.actions.contains("no-op"_L1);
+            return change.address == address && !change.actions.contains("no-op"_L1) &&
+                   change.actions != QStringList{u"delete"_s};
         });
     };
     if (m_gate.drift) {

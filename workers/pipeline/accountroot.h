@@ -28,6 +28,7 @@ public:
 private:
     Result<QString> workingCopy(const PlannedStep &step) override { return step.process.folder; }
     Result<void> checkStillCurrent() override;
+    Result<void> beforeStep(PlannedStep &step) override;
     Result<void> afterStep(const PlannedStep &step, const process::Outcome &outcome) override;
     void readGateResult(const process::Outcome &outcome) override;
     QList<gate::Block> reviewPlan() override;

@@ -10,6 +10,7 @@
 #include "workers/files/emissionwriter.h"
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/initstamp.h"
+#include "workers/pipeline/testedprovider.h"
 #include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -190,6 +191,7 @@ StageResult Generation::validateFiles()
             if (step.kind == lifecycle::StepKind::Init)
                 shareLockFile(std::exchange(initialized[planned.root->tool], step.process.folder),
                               step.process.folder);
+            preferTestedProvider(m_run, step, *planned.root);
             if (m_run.runner->run(step).ok())
                 continue;
             m_run.part(planned.root->lifecycle).status = u"failed"_s;

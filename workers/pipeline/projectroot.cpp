@@ -23,6 +23,7 @@
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
+#include "workers/pipeline/testedprovider.h"
 #include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -81,6 +82,7 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
             return isolated;
     }
     m_pass.adapt(step);
+    preferTestedProvider(m_context, step, m_root);
     if (step.kind == StepKind::ListEffects) {
         step.process.arguments += {u"--plan-json"_s, planJsonPath()};
         for (const QString &item : std::as_const(m_context.request.undeclare))
@@ -173,6 +175,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     for (gate::Block &block : blocks) {
         block.message = m_context.conceal(block.message);
         block.address = m_context.conceal(block.address);
+        block.sentence = m_context.conceal(block.sentence);
     }
     if ((hasChanges() || !terms.isEmpty()) && !isWithinApproval())
         blocks += unreviewedBlocks(m_context, m_root, terms, m_gate, runFile(u".plan.json"_s));

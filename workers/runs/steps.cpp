@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/steps.h"
+#include "workers/runs/planinputs.h"
 #include "workers/runs/runningstep.h"
 
 #include <QEventLoop>
@@ -37,18 +38,23 @@ QList<process::Outcome> StepRunner::runAll(const QList<PlannedStep> &steps)
     std::list<RunningStep> started;
     QEventLoop loop;
     int active = 0;
-    for (qsizetype i = 0; i < steps.size() && !m_stopped; ++i) {
+    const std::function<void(qsizetype)> start = [&](qsizetype i) {
         RunningStep &running = started.emplace_back(steps[i], m_events, m_console, m_opened, steps.size() > 1);
         connect(this, &StepRunner::stopRequested, &running, &RunningStep::stop);
         connect(&running, &RunningStep::finished, &loop, [&, i](const process::Outcome &outcome, const QString &reason) {
+            if (steps[i].repeats && steps[i].repeats(QString::fromUtf8(contentsOf(m_folder.log(steps[i].id)))) && !outcome.ok() && !m_stopped)
+                return start(i);
             outcomes[i] = outcome;
             end(steps[i], outcome.exitCode, outcome.milliseconds, reason, outcome.advice);
             --active;
             loop.quit();
         });
+        running.start(m_folder.log(steps[i].id), m_quiet, m_providers);
+    };
+    for (qsizetype i = 0; i < steps.size() && !m_stopped; ++i) {
         ++active;
         begin(steps[i]);
-        running.start(m_folder.log(steps[i].id), m_quiet, m_providers);
+        start(i);
         while (active == parallelSteps)
             loop.exec();
     }

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/testedprovider.h"
+
+#include "workers/files/atomic.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/say.h"
+
+#include <QFile>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+// It must be the version in packaging/lib/toolchain.sh.
+constexpr auto testedProviderVersion = "6.46.0"_L1;
+
+// `init` adds the checksums, and removes the entry of the registry that it does not use.
+QByteArray proposedLockFile()
+{
+    QString text;
+    for (const auto registry : {"registry.opentofu.org"_L1, "registry.terraform.io"_L1})
+        text += u"provider \"%1/hashicorp/aws\" {\n  version = \"%2\"\n}\n"_s.arg(registry,
+                                                                                  testedProviderVersion);
+    return text.toUtf8();
+}
+
+QString unwrappedLog(QString log)
+{
+    static const QRegularExpression decoration(u"\x1b\\[[0-9;]*m|│"_s);
+    return log.remove(decoration).simplified();
+}
+
+} // namespace
+
+void preferTestedProvider(RunContext &run, PlannedStep &init)
+{
+    const QString path = init.process.folder + u"/.terraform.lock.hcl"_s;
+    // A killed run can have left the proposal.
+    const auto isProposal = [path] { return contentsOf(path) == proposedLockFile(); };
+    if (init.kind != events::StepKind::Init || run.request.upgradeProviders ||
+        (QFile::exists(path) && !isProposal()) || !files::replaceFile(path, proposedLockFile()))
+        return;
+    init.repeats = [&run, path, isProposal](const QString &log) {
+        if (!isProposal() || !QFile::remove(path))
+            return false;
+        const QString text = unwrappedLog(log);
+        const bool isUnavailable = text.contains("is no longer available"_L1) ||
+                                   text.contains("does not have a package available"_L1);
+        if (isUnavailable && std::ranges::none_of(run.notes, [](const events::Note &note) {
+                return events::isOfKind(note, Notice::ProviderUntested);
+            }))
+            run.warn(Notice::ProviderUntested,
+                     tr("Your provider mirror lacks version %1 of the AWS provider, with which CSIS Studio "
+                        "is tested. The project uses "
+                        "the newest allowed version instead.")
+                         .arg(testedProviderVersion));
+        return isUnavailable || text.contains("does not match configured version constraint"_L1);
+    };
+}
+
+void preferTestedProvider(RunContext &run, PlannedStep &init, const lifecycle::Root &root)
+{
+    const meta::MetaState &meta = run.tree.meta;
+    const meta::AppliedRoots applied = meta::appliedRoots(meta);
+    // The first releases did not record which root modules they had applied.
+    const bool isDeployed =
+        !meta.storageState.isEmpty() ||
+        std::ranges::any_of(meta.launchParams, [](const auto &one) { return one.launched; });
+    if (applied.isEmpty() ? !isDeployed : !applied.contains(root.name))
+        preferTestedProvider(run, init);
+}
+
+} // namespace csis::runs
