@@ -19,6 +19,27 @@ QStringList profilesNeedingCli(const AwsSettings &settings, SsoSessions sessions
     return names;
 }
 
+QString signInProfileOf(const AwsSettings &settings, const QString &profile)
+{
+    QStringList chain{profile};
+    for (;;) {
+        const QString source = settings.value(chain.last(), u"source_profile"_s);
+        if (source.isEmpty() || chain.contains(source))
+            return chain.last();
+        chain.append(source);
+    }
+}
+
+std::optional<QString> loginRegionOf(const AwsSettings &settings, const QString &profile,
+                                     const QString &fallback)
+{
+    const QString source = signInProfileOf(settings, profile);
+    if (settings.value(source, u"login_session"_s).isEmpty())
+        return std::nullopt;
+    const QString region = settings.value(source, u"region"_s);
+    return region.isEmpty() ? fallback : region;
+}
+
 QByteArray withCredentialProcesses(const QByteArray &config, const QMap<QString, QString> &commandByProfile)
 {
     static const QByteArrayList signInKeys{"login_session",    "role_arn",          "source_profile",

@@ -1,12 +1,18 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs every command of docs/tutorials/first-login.md in a shell, against the emulator. The AWS CLI and ssh are simulated."""
+"""Runs every command of docs/tutorials/first-login.md in a shell, against the emulator.
 
+The AWS CLI is real. The sign-in service, the browser and ssh are simulated.
+"""
+
+import json
 import os
 import re
 import shlex
 import subprocess
 
+from policies import NODE_TOOLS, denied_by
+from signin_service import AWS_CLI, SignInService
 from strictaws import StrictAccount
 from support import EMULATOR, KEY, PROGRAM, SOURCE, TOFU, main
 
@@ -16,7 +22,8 @@ class FirstLogin(StrictAccount):
         super().setUp()
         self.write(".ssh/id_ed25519.pub", KEY)
         self.program("cs-image-system", f'exec {shlex.quote(PROGRAM)} "$@"')
-        self.program("aws", 'case "$*" in *export-credentials*) exec issue-key ;; *) exit 1 ;; esac')
+        (self.home / ".aws/config").unlink()
+        self.service = SignInService(self)
         self.program("session-manager-plugin", "exit 1")
         self.program("ssh", 'echo "ssh $*"')
 
@@ -42,9 +49,11 @@ class FirstLogin(StrictAccount):
         return {one["SnapshotId"] for one in found}
 
     def test_tutorial(self):
-        text = (SOURCE / "docs/tutorials/first-login.md").read_text().replace("PROFILE", "expiring").replace("NAME", "first")
+        text = (SOURCE / "docs/tutorials/first-login.md").read_text()
+        text = text.replace("PROFILE", "mylab").replace("REGION", "us-east-2").replace("NAME", "first")
         sign_in, create, rehearse, deploy, log_in, grow, block, destroy, clean_up = re.findall(r"```sh\n(.*?)```", text, re.DOTALL)
         self.follow(sign_in + create)
+        policy, first_requests = json.loads(self.cli("iam-policy", "--bootstrap").stdout), self.requests.copy()
         self.addCleanup(self.cli, "sandbox", "stop", code=None)
         self.requests.clear()
         self.follow(rehearse)
@@ -52,7 +61,8 @@ class FirstLogin(StrictAccount):
         self.assertEqual(self.requests, [])
         self.assert_account_is_empty()
 
-        self.follow(deploy)
+        self.assertNotIn("mirror lacks", self.follow(deploy))
+        tags = self.instance_tags()
         web, (data, size, encrypted) = self.instance("web"), self.volume("data")
         self.assertEqual((web["InstanceType"], len(web["BlockDeviceMappings"]), size, encrypted), ("t3.micro", 3, 20, True))
         self.assertIn("PublicIpAddress", web)
@@ -67,12 +77,15 @@ class FirstLogin(StrictAccount):
         self.assertIn("DESTROY NOT WHITELISTED", self.follow(block))
         self.assertEqual((self.volume("data"), self.read("csis.yaml")), ((data, 30, True), grown))
 
-        listed = set(re.findall(r"snap-\w+", self.follow(destroy, "lab\n")))
+        destroyed = self.follow(destroy, "lab\n")
+        self.assertNotIn("Changed outside", destroyed)
+        listed = set(re.findall(r"snap-\w+", destroyed))
         self.assertEqual((len(listed), listed), (3, self.snapshots()))
         self.follow(clean_up.replace("SNAPSHOT_IDS", " ".join(listed)))
         self.assertEqual(self.snapshots(), set())
         self.assert_account_is_empty()
-        self.assertEqual(self.rejected, [])
+        self.assertEqual((self.rejected, denied_by(policy, first_requests + self.requests, tags)), ([], []))
+        self.assertEqual((self.service.logins, set(self.service.renewals)), (["us-east-2"], {"us-east-2"}))
 
 
-main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))
+main(aws=AWS_CLI, node=NODE_TOOLS, emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

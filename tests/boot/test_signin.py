@@ -117,6 +117,8 @@ class SignIn(ProjectTest):
         self.profile("")
         (self.home / ".aws/config").unlink()
         self.assertIn("is signed in", self.cli("sign-in", "quickstart", *options).text)
+        self.profile(f"sso_start_url = {portal}\n")  # as an interruption leaves it
+        self.assertIn("is signed in", self.cli("sign-in", "quickstart", *options).text)
         self.check("SSO")
 
     def test_no_credentials(self):

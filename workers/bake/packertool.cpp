@@ -59,7 +59,7 @@ Result<void> pointPackerAtTarget(PackerTool &tool, const model::AwsRuntime &runt
     if (!tool.site.isSandbox) {
         // The amazon plugin reads `sso_session` from 1.2.7 on, and Packer 1.9 contains 1.2.1.
         const Result<QProcessEnvironment> signedIn = cloud::withCliProfiles(
-            cloud::environmentFor(runtime, environment), live::SsoSessions::Unsupported);
+            cloud::environmentFor(runtime, environment), runtime.region, live::SsoSessions::Unsupported);
         if (!signedIn)
             return std::unexpected(signedIn.error());
         environment = *signedIn;

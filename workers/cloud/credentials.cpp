@@ -4,12 +4,14 @@
 
 #include "core/base/remedies.h"
 #include "core/base/text.h"
+#include "core/live/delegatedprofiles.h"
 #include "core/secrets/markers.h"
 #include "workers/cloud/awscli.h"
 #include "workers/cloud/say.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/logging/diagnosticlog.h"
 #include "workers/process/command.h"
+#include "workers/process/hints.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -315,10 +317,15 @@ Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironm
     const bool webIdentity = declared.isEmpty() && !environment.value(u"AWS_WEB_IDENTITY_TOKEN_FILE"_s).isEmpty();
     Result<live::AwsKeys> keys = webIdentity ? failure(u"aws.sign-in"_s, tr("signing in with a web identity requires the AWS CLI 2.9 or later")) : path.keys(profile);
     const bool ambient = usesAmbientRole(user->settings, profile);
-    if (!keys && (ambient || keys.error().id == "aws.sign-in"_L1) && hasAwsCli(environment))
-        keys = exportCredentials(declared, runtime.region, environment, stop);
-    else if (!keys && ambient && !webIdentity)
+    if (!keys && (ambient || keys.error().id == "aws.sign-in"_L1) && hasAwsCli(environment)) {
+        const std::optional<QString> login = live::loginRegionOf(user->settings, profile, runtime.region);
+        keys = exportCredentials(declared, login.value_or(runtime.region), environment, stop);
+        if (!keys && login && !stop.stop_requested())
+            keys = failureWith(keys.error().id, tr("the session of profile '%1' cannot be renewed; run `%2`. Cause: %3").arg(profile, process::mention(Remedies::signIn(profile)), keys.error().message),
+                               {tr("Your AWS session for the profile %1 has ended.").arg(profile), {Remedies::signIn(profile)}});
+    } else if (!keys && ambient && !webIdentity) {
         keys.error().message += tr("; container and instance roles require the AWS CLI 2.9 or later");
+    }
     if (!keys) {
         qCDebug(logging::cloud, "credentials: none (%s)", logging::identifier(keys.error().id).constData());
         return std::unexpected(keys.error());

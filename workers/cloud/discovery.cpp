@@ -6,6 +6,7 @@
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/say.h"
+#include "workers/process/hints.h"
 
 #include <algorithm>
 
@@ -14,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace csis::cloud {
 namespace {
 
-Result<QString> selectVpc(const AwsClient &client, const QString &requested)
+Result<live::Vpc> selectVpc(const AwsClient &client, const QString &requested)
 {
     const auto vpcs = client.vpcs();
     if (!vpcs)
@@ -22,7 +23,7 @@ Result<QString> selectVpc(const AwsClient &client, const QString &requested)
     QStringList ids;
     for (const live::Vpc &vpc : *vpcs) {
         if (requested.isEmpty() ? vpc.isDefault || vpcs->size() == 1 : vpc.id == requested)
-            return vpc.id;
+            return vpc;
         ids.append(vpc.id);
     }
     if (ids.isEmpty())
@@ -73,7 +74,9 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
     if (!user->settings.hasProfile(profile))
         return failureWith(
             u"aws.profile"_s,
-            tr("Profile '%1' does not exist. Create it with `aws configure sso --profile %1`.").arg(profile),
+            tr("Profile '%1' does not exist. Create it with `%2`.")
+                .arg(profile, process::hints().command({u"sign-in"_s, profile, u"--region"_s,
+                                                        region.isEmpty() ? u"REGION"_s : region})),
             {tr("The profile %1 does not exist. Sign in to AWS to create it.").arg(profile),
              {Remedies::signIn(profile)}});
     QStringList regions{region, user->settings.value(profile, u"region"_s),
@@ -89,8 +92,9 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
     const auto caller = client.and_then([](const AwsClient &aws) { return aws.callerIdentity(); });
     if (!caller)
         return std::unexpected(caller.error());
+    const Result<live::Vpc> selected = selectVpc(*client, vpc);
     const auto subnets =
-        selectVpc(*client, vpc).and_then([&](const QString &id) { return selectSubnets(*client, id); });
+        selected.and_then([&](const live::Vpc &one) { return selectSubnets(*client, one.id); });
     if (!subnets)
         return std::unexpected(subnets.error());
     const auto tables = describe(*client, u"DescribeRouteTables"_s, "routeTableSet"_L1,
@@ -102,7 +106,7 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
                                .account = caller->account,
                                .region = runtime.region,
                                .subnets = *subnets,
-                               .isDefaultVpc = vpc.isEmpty(),
+                               .isDefaultVpc = vpc.isEmpty() && selected->isDefault,
                                .hasInternetGateway = egress == Egress::InternetGateway,
                                .hasNatGateway = egress == Egress::Nat};
 }

@@ -57,7 +57,8 @@ QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnv
     return environment;
 }
 
-Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment, live::SsoSessions sessions)
+Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment, const QString &region,
+                                            live::SsoSessions sessions)
 {
     nameAwsFiles(environment);
     const QString original = QFileInfo(awsHome(environment).config).absoluteFilePath();
@@ -70,11 +71,15 @@ Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment, liv
         return environment;
     QMap<QString, QString> commands;
     for (const QString &profile : profiles) {
+        QString variables = u"AWS_CONFIG_FILE="_s + shellQuote(original);
+        if (const auto login = live::loginRegionOf(user->settings, profile, region);
+            login && !login->isEmpty())
+            variables += u" AWS_REGION="_s + shellQuote(*login);
         // The SDKs differ in how they quote and strip a setting, so the command line is in a script.
-        const Result<QString> script = writePrivateFile(
-            u"AWS_CONFIG_FILE=%1 exec %2 configure export-credentials --format process %3\n"_s
-                .arg(shellQuote(original), shellQuote(*cli), shellQuote(u"--profile="_s + profile))
-                .toUtf8());
+        const Result<QString> script =
+            writePrivateFile(u"%1 exec %2 configure export-credentials --format process %3\n"_s
+                                 .arg(variables, shellQuote(*cli), shellQuote(u"--profile="_s + profile))
+                                 .toUtf8());
         if (!script)
             return std::unexpected(script.error());
         commands.insert(profile, u"/bin/sh "_s + shellQuote(*script));

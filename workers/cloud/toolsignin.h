@@ -17,8 +17,8 @@ QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnv
 
 /// Lets OpenTofu and its providers use profiles that only the AWS CLI can sign in with. They get a private
 /// copy of the config file in which those profiles call the CLI, again whenever the keys expire. The copy
-/// is deleted when this process ends.
-Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment,
+/// is deleted when this process ends. `region` is the project's, for a profile that has none.
+Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment, const QString &region = {},
                                             live::SsoSessions sessions = live::SsoSessions::Supported);
 
 } // namespace csis::cloud

@@ -73,7 +73,7 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
         return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `%4`")
                            .arg(request.instance, found->machine.id, found->machine.state,
                                 process::mention(Remedies::start(request.instance))));
-    const process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
+    process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
     if (request.printOnly)
         return {0, {command.line()}, {}};
     for (const QString &program : {u"aws"_s, u"session-manager-plugin"_s}) {
@@ -82,7 +82,12 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
                 tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
                     .arg(program));
     }
-    const Result<int> code = process::runInForeground(command);
+    // By itself, the AWS CLI would renew a login in the region of the session.
+    const Result<int> code = cloud::withCliProfiles(command.environment, found->access.runtime->region)
+                                 .and_then([&](const QProcessEnvironment &signedIn) {
+                                     command.environment = signedIn;
+                                     return process::runInForeground(command);
+                                 });
     return code ? CommandAnswer{*code, {}, {}} : refusal(u"connect: "_s + code.error().message);
 }
 

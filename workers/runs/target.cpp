@@ -116,7 +116,8 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
     if (target == Target::Cloud) {
         if (const auto tools = prepareTools(*folder + u"/tools"_s, *tree.configuration, false, made.environment); !tools)
             return std::unexpected(tools.error());
-        const Result<QProcessEnvironment> signedIn = cloud::withCliProfiles(made.environment);
+        const auto runtimes = config::awsRuntimes(*tree.configuration);
+        const Result<QProcessEnvironment> signedIn = cloud::withCliProfiles(made.environment, runtimes.isEmpty() ? QString() : runtimes.first()->region);
         if (!signedIn)
             return std::unexpected(signedIn.error());
         made.environment = *signedIn;
