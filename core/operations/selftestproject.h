@@ -9,13 +9,23 @@
 
 namespace csis::operations {
 
-/// The project that `self-test` deploys: the standard-aws-posix template with an Amazon Linux instance, one
-/// storage of each type, and an Ubuntu instance if the subnet reaches the internet. `values.project` is its
-/// unique name, which is part of the name of every resource.
+/// A shell command that succeeds on an instance if something works.
+struct SelfTestCheck
+{
+    QString id;
+    QString title;
+    QString command;
+};
+
+/// The project that `self-test` deploys: the tutorial's, with one storage of each type, and with an Ubuntu
+/// instance if the subnet reaches the internet. `values.project` is its unique name, which is part of the
+/// name of every resource.
 struct SelfTestProject
 {
-    static constexpr QLatin1StringView templateName{"standard-aws-posix"};
+
+    static constexpr QLatin1StringView templateName{"minimal"};
     static constexpr QLatin1StringView namePrefix{"self-test-"};
+    static constexpr QLatin1StringView user{"tester"};
 
     live::StarterValues values;
     QString instanceType;
@@ -30,14 +40,15 @@ struct SelfTestProject
     QStringList roles() const;
     QString dataBucket() const;
     QString stateBucket() const;
+
     /// What it creates, one line each.
     QStringList resources() const;
     /// The permissions of any self-test in this region.
     aws::PolicyScope policyScope() const;
-    /// The files that declare its entries, by path.
-    QMap<QString, QByteArray> declarations() const;
-    /// A file of the template, changed for the test.
-    Result<QByteArray> file(const QString &path, const QByteArray &original) const;
+    /// Its csis.yaml, given that of the template.
+    Result<QByteArray> file(const QByteArray &original) const;
+    /// What the user should be able to do on one of its instances now.
+    QList<SelfTestCheck> checks(const QString &instance) const;
 };
 
 } // namespace csis::operations

@@ -39,6 +39,13 @@ QString withoutPrivateTexts(QString text, const QMap<QString, QString> &privateT
 
 } // namespace
 
+bool SelfTestProgress::hasPassed(const QString &lastStep) const
+{
+    const QStringList tested = started.first(started.indexOf(lastStep) + 1);
+    return !tested.isEmpty() &&
+           std::ranges::all_of(tested, [this](const QString &id) { return completed.contains(id); });
+}
+
 QByteArray SelfTestProgress::encode() const
 {
     QJsonArray list;
@@ -98,9 +105,11 @@ QString SelfTestProgress::report(const QString &summary, const QMap<QString, QSt
                                                     one.detail.simplified().replace(u'|', u"\\|"_s)));
     }
     lines << QString()
-          << u"Never part of this test: that a backup policy takes a snapshot or expires one, a restore, a "
-             "scheduled start, waiting for an idle stop, a replacement, a member's policy, GPU, ARM and "
-             "Debian instances, and baking an image."_s;
+          << u"Never part of this test: signing in, tags, a budget, that a backup policy takes a snapshot or "
+             u"expires one, a restore, a "
+             "move, a scheduled start, waiting for an idle stop, a replacement, a member's policy, GPU, ARM "
+             "and "
+             "Debian instances, a project in separate files, and baking an image."_s;
     for (const SelfTestResult &one : results) {
         if (!one.output.isEmpty())
             lines << QString() << u"## "_s + one.title << QString()

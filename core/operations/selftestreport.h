@@ -31,6 +31,9 @@ struct SelfTestProgress
     QStringList completed;
     QList<SelfTestResult> results;
 
+    /// Whether the test has reached its last step, and none up to that one has failed.
+    bool hasPassed(const QString &lastStep) const;
+
     QByteArray encode() const;
     /// Error: "self-test.progress".
     static Result<SelfTestProgress> decode(const QByteArray &bytes);

@@ -106,7 +106,7 @@ class Qemu(Guest):
 
 
 class SelfTest(StrictAccount):
-    """`self-test` against the emulator, with its SSM commands sent to a guest in which the volume is not mounted."""
+    """`self-test` against the emulator, with the SSM commands of its first check sent to a guest in which the volume is not mounted."""
 
     def test_a_missing_mount_fails(self):
         guest = Guest()
@@ -115,18 +115,19 @@ class SelfTest(StrictAccount):
         guest.new_root_volume()
         guest.boot()
         guest.wait_for(lambda: guest.ssh("bob", "cat /var/lib/csis/launch-applied").stdout, 300)
-        guest.output("csisadmin", "sudo mount -m -t tmpfs none /mnt/share")  # not the declared file system
+        guest.output("csisadmin", "sudo mount -m -t tmpfs none /share")  # not the declared file system
 
         def run_in_guest(request):
-            if request.action in ("ssm:SendCommand", "ssm:GetCommandInvocation"):
+            is_command = request.action in ("ssm:SendCommand", "ssm:GetCommandInvocation")
+            if is_command and json.loads(self.read("csis-self-test/self-test.json"))["started"][-1] == "verify Amazon Linux":
                 status, answer = guest.respond("", {"X-Amz-Target": request.action.replace("ssm:", "AmazonSSM.")}, request.body.decode())
                 return status, {}, json.dumps(answer)
 
         self.intercept = run_in_guest
-        self.assertIn("FAILED. Everything", self.cli("self-test", "--profile", "expiring", "--yes", code=1).stdout)
+        self.assertRegex(self.cli("self-test", "--profile", "expiring", "--yes", code=1).stdout, "FAILED. .*Everything")
         report = self.read("csis-self-test/report.md")
         self.assertIn("| Check: startup scripts | passed |", report)
-        self.assertIn("| Check: data disks mounted | FAILED | 0 | 0 mount(s), 2 declared; not mounted: /mnt/volume, /mnt/share |", report)
+        self.assertRegex(report, r"Check: data disks mounted \| FAILED \| 0 \| 0 mount\(s\), 3 declared; not mounted: .*/data, /share")
         self.assert_account_is_empty()
 
 

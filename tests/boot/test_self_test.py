@@ -5,16 +5,26 @@
 import json
 import os
 import re
-import threading
+import shutil
 
 from policies import NODE_TOOLS, denied_by
+from refusals import Refusal
 from strictaws import StrictAccount, error
-from support import EMULATOR, TOFU, main
+from support import EMULATOR, SOURCE, TOFU, main
 
 START = ("self-test", "--profile", "expiring")
 
 
-class Passing(StrictAccount):
+class SelfTest(StrictAccount):
+    def simulate_login(self, failing="nothing"):
+        """A command succeeds if it is run as the user, and with the key, that the project declares."""
+        self.program("session-manager-plugin", "exit 1")
+        key = """key=$(/usr/bin/ssh -G "$@" | sed -n 's/^identityfile //p')"""
+        is_declared = """grep -qF "$(ssh-keygen -yf "$key")" ../../csis.yaml && /usr/bin/ssh -G "$@" | grep -qx 'user tester'"""
+        self.program("ssh", f"""case "$*" in *"{failing}"*) exit 1 ;; esac; {key}; {is_declared}""")
+
+
+class Passing(SelfTest):
     def test_a_cleanup_that_fails_is_resumed(self):
         policy = json.loads(self.cli(*START, "--iam-policy").stdout)
         declined = self.cli(*START, answers="n\n", code=1).text
@@ -29,54 +39,92 @@ class Passing(StrictAccount):
                 self.aws("ec2").stop_instances(InstanceIds=[self.instance(name)["InstanceId"]])
             return error("UnauthorizedOperation", 403) if request.action == "ec2:DeleteVolume" else None
 
-        # The simulated login succeeds if the entry has the account and the key that the project declares.
-        self.program("session-manager-plugin", "exit 1")
-        key = """key=$(/usr/bin/ssh -G "$@" | sed -n 's/^identityfile //p')"""
-        self.program(
-            "ssh", f"""{key}; grep -qF "$(ssh-keygen -yf "$key")" ../groups/users.yaml && /usr/bin/ssh -G "$@" | sed -n 's/^user //p'"""
-        )
+        self.simulate_login()
         self.intercept = stop_on_schedule_and_keep_volumes
         self.assertIn("The cleanup is NOT complete", self.cli(*START, answers="y\n", code=1).stdout)
-        self.assertEqual(len(self.aws("ec2").describe_volumes()["Volumes"]), 2)
+        self.assertEqual(len(self.aws("ec2").describe_volumes()["Volumes"]), 3)
         self.intercept = lambda request: None
         resumed = self.cli("self-test", "--yes")
         self.assertIn("passed, but it was simulated", resumed.stdout)
         self.assertNotIn("Verify the instance", resumed.stderr)
         self.assert_account_is_empty()
+        self.assertNotIn("self-test", str(self.aws("ec2").describe_snapshots()))
         self.assertEqual(denied_by(policy, self.requests, self.instance_tags()), [])
         self.assertEqual(self.rejected, [])
 
         report = self.read("csis-self-test/report.md")
         print(report)
-        self.assertIn("| Check: data disks mounted | passed (simulated) | 0 | 2 mount(s), 2 declared |", report)
-        for step in ("Ubuntu with packages, homes and EFS", "SSH", "grow the volume", "backup policy", "a snapshot", "its schedule"):
+        self.assertIn("| Check: data disks mounted | passed (simulated) | 0 | 3 mount(s), 3 declared |", report)
+        self.assertIn("defaults: 2", self.read("csis-self-test/csis.yaml"))
+        for step in (
+            "Ubuntu: Write to EFS",
+            "Amazon Linux: Log in with SSH",
+            "grow the volume",
+            "backup policy",
+            "a snapshot",
+            "its schedule",
+        ):
             self.assertIn(f"{step} | passed (simulated) |", report)
         self.assertRegex(report, r"(?s)Steps that could not be tested: 1.*Fetch the prices \| untested.*Never part of this test")
-        self.assertRegex(report, "(?s)Remove the storages . FAILED.*Remove the storages . passed.*UnauthorizedOperation")
+        self.assertRegex(report, "(?s)Delete everything . FAILED.*Delete everything . passed.*UnauthorizedOperation")
         for private in ("mocksecret", "mocktoken", "ASIAEXPIRES", "123456789012", "expiring", str(self.home)):
             self.assertNotIn(private, report)
         self.assertIn("no unfinished self-test", self.cli(*START, "--yes", code=1).text)
 
 
-class Failing(StrictAccount):
-    def test_a_launch_that_fails_leaves_nothing(self):
-        ec2, unrecorded, once = self.aws("ec2"), [], threading.Lock()
+class Failing(SelfTest):
+    def test_every_fault_is_reported_and_nothing_is_left(self):
+        ec2, unrecorded = self.aws("ec2"), []
 
-        def leave_a_volume(request):  # as a killed OpenTofu would
-            if request.action == "ec2:RunInstances" and once.acquire(blocking=False):
-                tags = [{"Key": "Name", "Value": re.search("self-test-[0-9a-f]+", request.body.decode())[0] + "-volume"}]
+        def refuse_ubuntu(request):
+            if request.action != "ec2:RunInstances" or b"-ubuntu" not in request.body:
+                return None
+            if not unrecorded:  # as a killed OpenTofu would leave it
+                tags = [{"Key": "Name", "Value": re.search("self-test-[0-9a-f]+", request.body.decode())[0] + "-other"}]
                 volume = ec2.create_volume(
                     AvailabilityZone="us-east-2a", Size=1, TagSpecifications=[{"ResourceType": "volume", "Tags": tags}]
                 )
                 unrecorded.append(volume["VolumeId"])
+            return Refusal(request.action, 400, "InvalidParameterCombination", "It is not eligible for Free Tier.", "the emulator").reply()
 
-        self.intercept = leave_a_volume
-        result = self.cli(*START, "--machine-type", "m6i.large", "--yes", code=1)
+        self.intercept = refuse_ubuntu
+        self.simulate_login(failing="/share/probe")
+        result = self.cli(*START, "--yes", code=1)
         self.assertIn(f"so delete them yourself: {unrecorded[0]}\n", result.stderr)
         ec2.delete_volume(VolumeId=unrecorded[0])
-        self.assertIn("The self-test FAILED. Everything that it created was removed.", self.cli(*START, "--yes", code=1).stdout)
-        self.assertIn("not eligible for Free Tier", self.read("csis-self-test/report.md"))
+        self.assertRegex(self.cli(*START, "--yes", code=1).stdout, "The self-test FAILED. .*Everything that it created was removed.")
+        report = self.read("csis-self-test/report.md")
+        print(report)
+        for line in (
+            "the instances | FAILED",
+            "Linux: Write to EFS | FAILED",
+            "bucket | passed",
+            "snapshot | passed",
+            "Ubuntu: Verify the instance | untested",
+        ):
+            self.assertIn(line, report)
+        self.assertRegex(" ".join(report.split()), "not eligible for Free Tier.*upgrade to the paid plan")
         self.assert_account_is_empty()
+
+
+class Older(SelfTest):
+    def test_an_account_that_denies_everything(self):
+        self.intercept = lambda request: error("AccessDenied", 403) if ":Create" in request.action else None
+        self.assertRegex(self.cli(*START, "--yes", code=1).stdout, "The self-test FAILED. .*Everything that it created was removed.")
+
+    def test_an_unfinished_test_of_version_0_5_is_removed(self):
+        """That version wrote the progress file. The project is of the template that it used."""
+        progress = json.loads((SOURCE / "tests/data/format5/self-test.json").read_text())
+        for commands in (["bootstrap"], ["bootstrap", "apply"]):
+            shutil.rmtree(self.home / progress["name"], ignore_errors=True)
+            self.init_project(progress["name"], "--from", "standard-aws-posix")
+            self.write("storages/storages.yaml", self.read("storages/storages.yaml").replace("protect: true", "protect: false"))
+            for command in commands:
+                self.cli(command, "--yes")
+            steps = progress["started"][: progress["started"].index(commands[-1]) + 1]
+            self.write("self-test.json", json.dumps(progress | {"started": steps, "completed": steps}))
+            self.assertIn("Everything that it created was removed.", self.cli("self-test", "--dir", ".", "--yes", code=1).stdout)
+            self.assert_account_is_empty()
 
 
 main(emulator=EMULATOR, tofu=TOFU, node=NODE_TOOLS, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/project/selftest.h"
 
+#include "core/base/text.h"
 #include "core/gate/reviewedplans.h"
+#include "core/model/singlefile.h"
 #include "core/operations/verification.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapsurvey.h"
@@ -35,6 +37,8 @@ namespace {
 
 constexpr auto selfTestProgressFile = "/self-test.json"_L1;
 constexpr auto selfTestKeyFile = "/.csis/id_ed25519"_L1;
+constexpr auto selfTestProgramFolder = "/.csis/bin"_L1;
+constexpr auto lastTestingStep = "plan"_L1;
 constexpr auto lastSelfTestStep = "leftovers"_L1;
 
 model::AwsRuntime signInOf(const live::StarterValues &values)
@@ -100,6 +104,8 @@ Result<void> SelfTest::prepare()
 Result<QString> SelfTest::networkWarning() const
 {
     const live::StarterValues &values = m_progress.values;
+    if (values.hasInternetGateway) // the test then creates no endpoint
+        return QString();
     return client().and_then([&](const cloud::AwsClient &aws) {
         return cloud::networkOfSubnet(aws, values.subnets.first().id)
             .and_then([&](const cloud::SubnetNetwork &network) {
@@ -119,28 +125,30 @@ Result<void> SelfTest::createProject()
     if (m_isEmulated)
         m_progress.facts.append(
             u"A custom endpoint answered instead of AWS, so the results are simulated."_s);
-    // The first apply needs a schedule, so that `bootstrap` creates its role. It must not act yet.
+    // The schedule must not act before its own step.
     m_project.stopTime = QDateTime::currentDateTimeUtc().time().addSecs(-60 * 60);
+    const auto keepTemplate = [this](const QString &path, const QByteArray &bytes) -> Result<QByteArray> {
+        if (path == model::singleFile)
+            m_template = bytes;
+        return bytes;
+    };
     return files::dataFolder()
-        .and_then([this](const QString &data) {
+        .and_then([&](const QString &data) {
             return files::copyTemplate(data, operations::SelfTestProject::templateName, m_options.folder,
-                                       false,
-                                       std::bind_front(&operations::SelfTestProject::file, &m_project));
+                                       false, keepTemplate);
         })
         .and_then([this](const QStringList &) {
             QDir(m_options.folder).mkpath(u".csis"_s);
             m_project.values.publicKey = createTestKey(m_options.folder + selfTestKeyFile);
-            return writeDeclarations();
+            return writeProject();
         });
 }
 
-Result<void> SelfTest::writeDeclarations() const
+Result<void> SelfTest::writeProject() const
 {
-    for (const auto &[path, bytes] : m_project.declarations().asKeyValueRange()) {
-        if (Result<void> written = files::replaceFile(m_options.folder + u'/' + path, bytes); !written)
-            return written;
-    }
-    return {};
+    return m_project.file(m_template).and_then([this](const QByteArray &bytes) {
+        return files::replaceFile(m_options.folder + u'/' + model::singleFile, bytes);
+    });
 }
 
 CommandAnswer SelfTest::run()
@@ -164,39 +172,80 @@ void SelfTest::stop()
         m_process.stop();
 }
 
-bool SelfTest::test()
+// A step runs unless it depends on one that has failed, so that one paid run reveals every fault.
+void SelfTest::test()
 {
     const auto runs = [this](const QStringList &arguments) {
         return [=, this] { return command(arguments); };
     };
-    return step(u"bootstrap"_s, u"Prepare the account"_s, runs({u"bootstrap"_s, u"--yes"_s})) &&
-           step(u"validate"_s, u"Validate against the account"_s,
-                runs({u"validate"_s, u"--account"_s, u"--refresh"_s})) &&
-           step(u"apply"_s, u"Create the storages and the instances"_s,
-                runs({u"apply"_s, u"--yes"_s, u"--no-wait"_s})) &&
-           step(u"verify"_s, u"Verify the instance"_s, [this] { return verify(m_project.values.project); }) &&
-           step(u"ubuntu"_s, u"Verify Ubuntu with packages, homes and EFS"_s,
-                [this] { return verifyUbuntu(); }) &&
-           step(u"login"_s, u"Log in with SSH"_s, [this] { return untestedIfEmulated(logIn()); }) &&
-           step(u"update"_s, u"Add a user and grow the volume"_s,
-                [this] {
-                    m_project.isUpdated = true;
-                    return applyChanges().and_then([this] { return verify(m_project.values.project); });
-                }) &&
-           step(u"upkeep"_s, u"Verify that idle stop and updates are active"_s,
-                [this] { return verifyUbuntu(); }) &&
-           step(u"backup"_s, u"Check the backup policy"_s, runs({u"status"_s, u"--all"_s})) &&
-           step(u"snapshot"_s, u"Take a snapshot"_s,
-                runs({u"snapshot"_s, u"create"_s, m_project.volume()})) &&
-           step(u"prices"_s, u"Fetch the prices"_s,
-                [this] { return untestedIfEmulated(command({u"cost"_s, u"--refresh"_s})); }) &&
-           step(u"schedule"_s, u"Stop the instance by its schedule"_s,
-                [this] { return awaitScheduledStop(); }) &&
-           step(u"plan"_s, u"Plan again, without changes"_s, [this] { return planAgain(); });
+    const auto testInstances = [this] {
+        testInstance(m_project.values.project, u"Amazon Linux"_s);
+        testInstance(m_project.ubuntuInstance(), u"Ubuntu"_s);
+    };
+    step(u"prices"_s, u"Fetch the prices"_s,
+         [this] { return untestedIfEmulated(command({u"cost"_s, u"--refresh"_s})); });
+    step(u"apply"_s, u"Prepare the account, and create the storages and the instances"_s,
+         runs({u"apply"_s, u"--yes"_s, u"--no-wait"_s}));
+    const bool hasVolume =
+        readRecords(m_options.folder, nullptr, Target::Cloud).state.storageState.contains(m_project.volume());
+    const bool hasInstance = !instanceId(m_project.values.project).isEmpty();
+    stepIf(hasVolume, u"validate"_s, u"Validate against the account"_s,
+           runs({u"validate"_s, u"--account"_s, u"--refresh"_s}));
+    testInstances();
+    stepIf(hasVolume, u"backup"_s, u"Check the backup policy"_s, runs({u"status"_s, u"--all"_s}));
+    stepIf(hasVolume, u"snapshot"_s, u"Take a snapshot"_s,
+           runs({u"snapshot"_s, u"create"_s, m_project.volume()}));
+    m_project.isUpdated = true;
+    stepIf(hasInstance, u"update"_s, u"Add a user and grow the volume"_s, [this] { return applyChanges(); });
+    testInstances();
+    stepIf(hasInstance, u"schedule"_s, u"Stop the instance by its schedule"_s,
+           [this] { return awaitScheduledStop(); });
+    stepIf(hasSucceeded(u"update"_s), lastTestingStep, u"Plan again, without changes"_s,
+           [this] { return planAgain(); });
 }
 
-// The state bucket goes last: without it, nothing that is left could be removed by another attempt.
+void SelfTest::testInstance(const QString &instance, const QString &system)
+{
+    const QString login = u"login "_s + system;
+    const QString name = m_project.isUpdated ? system + u", updated"_s : system;
+    const bool isDeclared = instance == m_project.values.project || m_project.hasUbuntu();
+    const bool exists = !instanceId(instance).isEmpty();
+    if (!isDeclared) {
+        step(login, system,
+             [] { return failure(untestedError, tr("the subnet has no route to the internet")); });
+        return;
+    }
+    stepIf(exists, u"verify "_s + name, name + u": Verify the instance"_s, [&] { return verify(instance); });
+    if (!m_project.isUpdated)
+        stepIf(exists, login, system + u": Log in with SSH"_s, [&] {
+            return untestedIfEmulated(
+                runOn(instance, uR"sh(test "$(id -un)" = )sh"_s + operations::SelfTestProject::user));
+        });
+    for (const operations::SelfTestCheck &check : m_project.checks(instance))
+        stepIf(hasSucceeded(login), check.id + u' ' + name, name + u": "_s + check.title,
+               [&] { return runOn(instance, check.command); });
+}
+
 bool SelfTest::cleanUp()
+{
+    // Up to version 0.5, a test began with `bootstrap`, and ended by emptying the state bucket.
+    const bool isDeployed = m_progress.started.contains("apply"_L1);
+    const bool isOnlyPrepared = m_progress.started.contains("bootstrap"_L1) &&
+                                (!isDeployed || m_progress.started.contains("state"_L1));
+    const bool isRemoved =
+        isOnlyPrepared
+            ? undoOlderPreparation()
+            : !isDeployed ||
+                  (step(u"destroy"_s, u"Delete everything"_s,
+                        [this] { return command({u"destroy"_s, u"--yes"_s, u"--delete-state"_s}); }) &&
+                   step(u"final snapshots"_s, u"Delete the snapshots"_s,
+                        [this] { return deleteSnapshots(); }));
+    return isRemoved &&
+           step(lastSelfTestStep, u"Check that nothing is left"_s, [this] { return checkNothingIsLeft(); });
+}
+
+// `destroy` would stop at the missing state.
+bool SelfTest::undoOlderPreparation()
 {
     const auto emptyStateBucket = [this] {
         return process::aside([this] {
@@ -206,23 +255,22 @@ bool SelfTest::cleanUp()
             });
         });
     };
-    const auto deleteSnapshots = [this] {
-        return process::aside([this] {
-            return client().and_then([this](const cloud::AwsClient &aws) {
-                return deleteTestSnapshots(aws, m_progress.values.project);
-            });
-        });
-    };
-    const bool isDeployed = m_progress.started.contains("apply"_L1);
-    return (!isDeployed || (step(u"instances"_s, u"Remove the instances"_s,
-                                 [this] { return removeAll(u"instances"_s, u"instance-image"_s); }) &&
-                            step(u"storages"_s, u"Remove the storages"_s,
-                                 [this] { return removeAll(u"storages"_s, u"storage"_s); }) &&
-                            step(u"snapshots"_s, u"Delete the snapshots"_s, deleteSnapshots))) &&
-           step(u"state"_s, u"Empty the state bucket"_s, emptyStateBucket) &&
+    return step(u"state"_s, u"Empty the state bucket"_s, emptyStateBucket) &&
            step(u"unbootstrap"_s, u"Remove what bootstrap created"_s,
-                [this] { return command({u"bootstrap"_s, u"--remove"_s, u"--yes"_s}); }) &&
-           step(lastSelfTestStep, u"Check that nothing is left"_s, [this] { return checkNothingIsLeft(); });
+                [this] { return command({u"bootstrap"_s, u"--remove"_s, u"--yes"_s}); });
+}
+
+bool SelfTest::stepIf(bool isPossible, const QString &id, const QString &title, const Work &work)
+{
+    return step(
+        id, title, isPossible ? work : []() -> Result<void> {
+            return failure(untestedError, tr("it depends on a step that did not succeed"));
+        });
+}
+
+QString SelfTest::instanceId(const QString &instance) const
+{
+    return meta::instanceId(readRecords(m_options.folder, nullptr, Target::Cloud).state, instance);
 }
 
 bool SelfTest::step(const QString &id, const QString &title, const Work &work)
@@ -248,6 +296,8 @@ bool SelfTest::step(const QString &id, const QString &title, const Work &work)
     result.detail = done ? QString() : done.error().message;
     if (result.isUntested)
         m_print(tr("Untested: %1").arg(result.detail) + u'\n');
+    if (done)
+        m_succeeded.append(id);
     const bool continues = done || result.isUntested;
     if (continues) {
         m_progress.completed.append(id);
@@ -268,9 +318,12 @@ Result<void> SelfTest::command(const QStringList &arguments)
         outcome = ended;
         loop.quit();
     });
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    if (arguments.first() == "connect"_L1)
+        process::prependPath(environment, m_options.folder + selfTestProgramFolder);
     m_process.start({process::ownProgram(),
                      QStringList{u"--root-dir"_s, m_options.folder, u"--target"_s, u"cloud"_s} + arguments,
-                     m_options.folder});
+                     m_options.folder, environment});
     if (!outcome)
         loop.exec();
     if (outcome->ok())
@@ -292,27 +345,16 @@ Result<void> SelfTest::untestedIfEmulated(const Result<void> &result) const
 
 Result<void> SelfTest::applyChanges()
 {
-    return writeDeclarations().and_then([this] { return command({u"apply"_s, u"--yes"_s}); });
+    return writeProject().and_then([this] { return command({u"apply"_s, u"--yes"_s}); });
 }
 
-Result<void> SelfTest::verifyUbuntu()
+Result<void> SelfTest::runOn(const QString &instance, const QString &script)
 {
-    if (!m_project.hasUbuntu())
-        return failure(untestedError, tr("the subnet has no route to the internet"));
-    return verify(m_project.ubuntuInstance());
-}
-
-Result<void> SelfTest::logIn()
-{
-    const QString config = m_options.folder + u"/.csis/ssh.conf"_s;
-    return requireLoginTools()
-        .and_then([&] {
-            return command({u"ssh-config"_s, u"--user"_s, u"tester"_s, u"--identity"_s,
-                            m_options.folder + selfTestKeyFile, u"--out"_s, config});
-        })
-        .and_then([&] {
-            return process::aside([&] { return logInAs(u"tester"_s, m_progress.values.project, config); });
-        });
+    return prepareUnattendedSsh(m_options.folder + selfTestProgramFolder).and_then([&] {
+        return command({u"connect"_s, instance, u"--user"_s, operations::SelfTestProject::user,
+                        u"--identity"_s, m_options.folder + selfTestKeyFile, u"--command"_s,
+                        u"timeout 120 sh -c "_s + shellQuote(script)});
+    });
 }
 
 Result<void> SelfTest::awaitScheduledStop()
@@ -375,17 +417,16 @@ Result<void> SelfTest::planAgain()
         });
 }
 
-Result<void> SelfTest::removeAll(const QString &kind, const QString &lifecycle)
+Result<void> SelfTest::deleteSnapshots()
 {
-    return files::replaceFile(u"%1/%2/%2.yaml"_s.arg(m_options.folder, kind), kind.toUtf8() + ": []\n")
-        .and_then([&] {
-            const meta::MetaState records = readRecords(m_options.folder, nullptr, Target::Cloud).state;
-            QStringList arguments{u"apply"_s, lifecycle, u"--yes"_s};
-            for (const QString &name :
-                 kind == "storages"_L1 ? records.storageState.keys()
-                                       : QStringList{m_progress.values.project, m_project.ubuntuInstance()})
-                arguments << u"--undeclare"_s << kind + u':' + name;
-            return command(arguments);
+    return process::aside([this] {
+               return client().and_then([this](const cloud::AwsClient &aws) {
+                   return testSnapshots(aws, m_progress.values.project);
+               });
+           })
+        .and_then([this](const QStringList &ids) {
+            return ids.isEmpty() ? Result<void>()
+                                 : command(QStringList{u"snapshot"_s, u"delete"_s, u"--yes"_s} + ids);
         });
 }
 
@@ -433,7 +474,7 @@ Result<void> SelfTest::save() const
 
 CommandAnswer SelfTest::finish(bool isClean)
 {
-    const bool passed = m_progress.completed.contains("plan"_L1);
+    const bool passed = m_progress.hasPassed(lastTestingStep);
     const bool simulated = std::ranges::any_of(m_progress.results, &operations::SelfTestResult::simulated);
     const auto untested = std::ranges::count_if(m_progress.results, &operations::SelfTestResult::isUntested);
     const QString summary =

@@ -47,23 +47,30 @@ private:
     using Work = std::function<Result<void>()>;
 
     Result<void> createProject();
-    Result<void> writeDeclarations() const;
-    bool test();
+    Result<void> writeProject() const;
+    void test();
+    /// Verifies an instance, logs in to it, and runs the project's checks there.
+    void testInstance(const QString &instance, const QString &system);
     bool cleanUp();
+    bool undoOlderPreparation();
     CommandAnswer finish(bool isClean);
 
-    /// Skips a step that an earlier run completed.
+    /// Skips a step that an earlier run completed. Returns false if it has failed or was not started.
     bool step(const QString &id, const QString &title, const Work &work);
+    /// The same, but the step is untested unless what it depends on has succeeded.
+    bool stepIf(bool isPossible, const QString &id, const QString &title, const Work &work);
+    /// Whether a step has run and succeeded.
+    bool hasSucceeded(const QString &id) const { return m_succeeded.contains(id); }
+    QString instanceId(const QString &instance) const;
     Result<void> command(const QStringList &arguments);
     /// An emulator is not expected to support everything.
     Result<void> untestedIfEmulated(const Result<void> &result) const;
     Result<void> applyChanges();
     Result<void> verify(const QString &instance);
-    Result<void> verifyUbuntu();
-    Result<void> logIn();
+    Result<void> runOn(const QString &instance, const QString &script);
     Result<void> awaitScheduledStop();
     Result<void> planAgain();
-    Result<void> removeAll(const QString &kind, const QString &lifecycle);
+    Result<void> deleteSnapshots();
     Result<void> checkNothingIsLeft() const;
     Result<cloud::AwsClient> client() const;
     Result<void> save() const;
@@ -74,6 +81,8 @@ private:
     operations::SelfTestProgress m_progress;
     QLockFile m_lock;
     process::Process m_process;
+    QByteArray m_template; ///< its csis.yaml
+    QStringList m_succeeded;
     QString m_output; ///< of the current step
     bool m_isEmulated = false;
     bool m_isStopped = false;

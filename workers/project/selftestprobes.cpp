@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/project/selftestprobes.h"
 
+#include "core/base/text.h"
 #include "workers/cloud/resourceactions.h"
+#include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/process/command.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
+#include <QDir>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -31,32 +34,20 @@ QString createTestKey(const QString &file)
     return created ? QString::fromLatin1(contentsOf(file + u".pub"_s)).trimmed() : QString();
 }
 
-Result<void> requireLoginTools()
+Result<void> prepareUnattendedSsh(const QString &folder)
 {
-    for (const QString &program : {u"ssh-keygen"_s, u"ssh"_s, u"aws"_s, u"session-manager-plugin"_s}) {
-        if (!process::resolveProgram(program, QProcessEnvironment::systemEnvironment()))
+    Result<QString> path;
+    for (const QString &program : {u"ssh-keygen"_s, u"aws"_s, u"session-manager-plugin"_s, u"ssh"_s}) {
+        path = process::resolveProgram(program, QProcessEnvironment::systemEnvironment());
+        if (!path)
             return failure(untestedError, tr("%1 is not installed").arg(program));
     }
-    return {};
-}
-
-Result<void> logInAs(const QString &user, const QString &host, const QString &config)
-{
-    const QStringList arguments{u"-F"_s,
-                                config,
-                                u"-oBatchMode=yes"_s,
-                                u"-oStrictHostKeyChecking=accept-new"_s,
-                                u"-oUserKnownHostsFile=known_hosts"_s,
-                                host,
-                                u"id -un"_s};
-    return process::output({u"ssh"_s, arguments, QFileInfo(config).path()}, probeTimeoutMs,
-                           u"self-test.login"_s)
-        .and_then([&](const QByteArray &printed) -> Result<void> {
-            if (const QString account = QString::fromUtf8(printed).trimmed(); account != user)
-                return failure(u"self-test.login"_s,
-                               tr("logged in as '%1' instead of %2").arg(account, user));
-            return {};
-        });
+    QDir().mkpath(folder);
+    const QString script =
+        u"#!/bin/sh\ncd %1 && exec %2 -n -oBatchMode=yes -oConnectTimeout=120 -oIdentitiesOnly=yes "
+        "-oStrictHostKeyChecking=accept-new -oUserKnownHostsFile=known_hosts \"$@\"\n"_s.arg(
+            shellQuote(folder), shellQuote(*path));
+    return files::replaceFile(folder + u"/ssh"_s, script.toUtf8(), {.mode = 0700});
 }
 
 Result<bool> isInstanceStopped(const cloud::AwsClient &client, const QString &name)
@@ -66,16 +57,15 @@ Result<bool> isInstanceStopped(const cloud::AwsClient &client, const QString &na
     });
 }
 
-Result<void> deleteTestSnapshots(const cloud::AwsClient &client, const QString &project)
+Result<QStringList> testSnapshots(const cloud::AwsClient &client, const QString &project)
 {
-    return client.snapshotsNamed({}).and_then([&](const QList<live::Resource> &snapshots) -> Result<void> {
+    return client.snapshotsNamed({}).transform([&](const QList<live::Resource> &snapshots) {
+        QStringList ids;
         for (const live::Resource &one : snapshots) {
-            if (!one.tags.values().join(u' ').contains(project))
-                continue;
-            if (Result<void> deleted = cloud::deleteSnapshot(client, one.id); !deleted)
-                return deleted;
+            if (one.tags.values().join(u' ').contains(project))
+                ids.append(one.id);
         }
-        return {};
+        return ids;
     });
 }
 

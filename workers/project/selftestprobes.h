@@ -12,12 +12,11 @@ inline constexpr QLatin1StringView untestedError{"self-test.untested"};
 
 /// Creates a key pair without a passphrase and returns its public key. Empty if ssh-keygen is missing.
 QString createTestKey(const QString &file);
-/// Fails with untestedError unless the programs for a login are installed.
-Result<void> requireLoginTools();
-/// Logs in with the entries of `ssh-config`, and checks the account. Host keys are kept beside `config`.
-Result<void> logInAs(const QString &user, const QString &host, const QString &config);
+/// Writes an `ssh` into the folder that asks no question, and keeps the host keys there. Fails with
+/// untestedError unless the programs for a login are installed.
+Result<void> prepareUnattendedSsh(const QString &folder);
 Result<bool> isInstanceStopped(const cloud::AwsClient &client, const QString &name);
-/// Deletes the snapshots that have the test's unique name in a tag.
-Result<void> deleteTestSnapshots(const cloud::AwsClient &client, const QString &project);
+/// The IDs of the snapshots that have the test's unique name in a tag.
+Result<QStringList> testSnapshots(const cloud::AwsClient &client, const QString &project);
 
 } // namespace csis::runs
