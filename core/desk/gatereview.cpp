@@ -187,12 +187,13 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
             continue;
         shown.advice.append(adviceFor(block));
         const model::ItemRef item =
-            block.rule == "check"_L1 ? model::ItemRef{{}, block.address} : itemAt(block.address, gate.root);
+            block.rule == "check"_L1
+                ? model::ItemRef{{}, isProject ? block.address.section(u'.', -1) : block.address}
+                : itemAt(block.address, gate.root);
         const auto change = std::ranges::find(gate.changes, block.address, &events::Change::address);
         if (isProject)
-            shown.sentences.append(GateText::cause(block,
-                                                   change == gate.changes.end() ? events::Change() : *change,
-                                                   itemAt(block.address, gate.root)));
+            shown.sentences.append(
+                GateText::cause(block, change == gate.changes.end() ? events::Change() : *change, item));
         else if (m_kind == events::RunKind::Bootstrap)
             shown.sentences.append(block.sentence.isEmpty() ? block.message : block.sentence);
         for (const gate::Remedy &one : block.remedies) {

@@ -237,7 +237,12 @@ QString GateText::cause(const gate::Block &block, const events::Change &change, 
          tr("Instance %1 has not confirmed that %2 is unmounted. Detaching a mounted volume can corrupt its "
             "data.")
              .arg(block.arguments.value(u"instance"_s), block.arguments.value(u"storage"_s))},
-        {u"check"_s, tr("%1: a check in its module does not hold.").arg(title)},
+        {u"check"_s,
+         tr("The check “%1” in a module has failed. Fix its cause, or allow the change.").arg(item.name)},
+        {u"format"_s, tr("This version of OpenTofu is too new for the gate to read its plans. Update Studio, "
+                         "or use an older OpenTofu.")},
+        {u"errored"_s, tr("The plan has errors. The log names them. Fix them, and plan again.")},
+        {u"unreadable"_s, tr("A file of the plan is missing or damaged. Plan again.")},
         {u"not-evaluated"_s, tr("The plan has something that the gate cannot evaluate. The plan details name "
                                 "it. This block cannot be overridden.")},
         {u"stale-plan"_s, tr("The plan failed, or the generated files changed afterward. Plan again.")}};

@@ -175,15 +175,20 @@ QList<gate::Block> PlanChecks::startBlocks() const
     QList<gate::Block> blocks;
     for (const gate::ResourceChange &change : plan.resources) {
         const QJsonValue &before = change.before;
+        const QString name = declared.value(moduleCallOf(change.address)).name;
         if (change.action == gate::PlanAction::Update &&
             before["instance_state"_L1].toString().startsWith("stop"_L1) &&
             before["instance_type"_L1] != change.after["instance_type"_L1])
             blocks.append({u"stopped"_s,
                            tr("Instance '%1' has just stopped, and this plan would start it to change its "
                               "type from %2. Apply again, and it stays stopped.")
-                               .arg(declared.value(moduleCallOf(change.address)).name,
-                                    before["instance_type"_L1].toString()),
-                           change.address});
+                               .arg(name, before["instance_type"_L1].toString()),
+                           change.address,
+                           {},
+                           {},
+                           tr("Instance %1 has just stopped, and this plan would start it to change its "
+                              "type. Plan again, and it stays stopped.")
+                               .arg(name)});
     }
     return blocks;
 }
@@ -256,7 +261,12 @@ QList<gate::Block> PlanChecks::formatBlocks() const
                  tr("The volume of storage '%1' existed already, but this plan lets an instance format it. "
                     "Meta-state now has the volume, so apply again.")
                      .arg(name),
-                 change.address});
+                 change.address,
+                 {},
+                 {},
+                 tr("The volume of %1 existed already, but this plan would let an instance format it. The "
+                    "volume is recorded now, so plan again.")
+                     .arg(name)});
     }
     return blocks;
 }

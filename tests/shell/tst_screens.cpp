@@ -7,6 +7,8 @@
 #include "tests/shell/screentext.h"
 #include "tests/shell/userinput.h"
 #include "tests/simulation/lab.h"
+#include "tests/simulation/setups.h"
+
 #include "widgets/look/look.h"
 #include "widgets/operations/commandcatalog.h"
 
@@ -65,7 +67,9 @@ class ScreensTest : public QObject
     void reread()
     {
         Q_EMIT window().workspace()->rescanAsked();
-        QTRY_COMPARE(m_studio->session().bytes(u"csis.yaml"_s), fileBytes(m_project->path()));
+        if (QFile::exists(m_project->path()))
+            QTRY_COMPARE(m_studio->session().bytes(u"csis.yaml"_s), fileBytes(m_project->path()));
+
         QVERIFY(m_studio->settle());
     }
 
@@ -205,7 +209,28 @@ class ScreensTest : public QObject
         m_applied = fileBytes(m_project->path());
     }
 
+    /// Returns a function that puts the files of a folder back as they are now.
+    std::function<void()> restorerOf(const QString &folder) const
+    {
+        QMap<QString, QByteArray> files;
+        for (const QFileInfo &file : QDir(m_project->path(folder)).entryInfoList(QDir::Files))
+            files.insert(file.filePath(), fileBytes(file.filePath()));
+        return [files] {
+            for (const auto &[path, bytes] : files.asKeyValueRange())
+                writeBytes(path, bytes);
+        };
+    }
+
+    /// Runs a script in place of one command of OpenTofu. In it, `run` is that command.
+    void interfere(const QByteArray &command, const QByteArray &script) const
+    {
+        addProgram(*m_project, u"tofu"_s,
+                   "run() { \"$CSIS_SIMULATED_TOFU\" \"$@\"; }\ncase $1 in\n" + command + ") " + script +
+                       " ;;\n*) run \"$@\" ;;\nesac\n");
+    }
+
     // The simulation cannot change the account, so that stays pending.
+
     static bool isApplied(const rules::Verdict &verdict)
     {
         return std::ranges::all_of(verdict.pending.items,
@@ -870,14 +895,9 @@ instances:
         QFETCH(const QByteArray, sentence);
         QFETCH(const QByteArray, button);
         // A run records a declared rename before it is blocked.
-        QMap<QString, QByteArray> records;
-        for (const QFileInfo &file : QDir(m_project->path(u"meta-state"_s)).entryInfoList(QDir::Files))
-            records.insert(file.filePath(), fileBytes(file.filePath()));
-        const auto restore = qScopeGuard([&] {
-            for (const auto &[path, bytes] : records.asKeyValueRange())
-                writeBytes(path, bytes);
-        });
+        const auto restore = qScopeGuard(restorerOf(u"meta-state"_s));
         editApplied(edits);
+
         review(Status::Blocked);
         picture(QByteArray(QTest::currentDataTag()).replace(' ', '-').constData());
         QVERIFY2(blockRules().contains(reason), qPrintable(screen()));
@@ -885,7 +905,74 @@ instances:
         QVERIFY2(button.isEmpty() || findButton(button.constData()), qPrintable(screen()));
     }
 
+    void eachBlockOfTheGateHasItsSentence_data()
+    {
+        QTest::addColumn<QByteArrayList>("edits");
+        QTest::addColumn<QByteArray>("command");
+        QTest::addColumn<QByteArray>("script");
+        QTest::addColumn<QByteArray>("sentence");
+        QTest::addColumn<QByteArray>("button");
+        const auto add = [](const char *rule, const QByteArrayList &edits, const QByteArray &command,
+                            const QByteArray &script, const QByteArray &sentence, const QByteArray &button) {
+            QTest::newRow(rule) << edits << command << script << sentence << button;
+        };
+        const QByteArrayList growth{"one, size: 5", "one, size: 6"};
+        const auto rewritten = [](const QByteArray &from, const QByteArray &to) {
+            return R"(run "$@" | sed 's/)" + from + '/' + to + "/'";
+        };
+        const QByteArray head = R"("format_version": "1.2")";
+        add("format", growth, "show", rewritten(head, R"("format_version": "9.0")"), "is too new", "");
+        add("errored", growth, "show", rewritten(head, R"(&, "errored": true)"), "The plan has errors.", "");
+        add("not-evaluated", growth, "show", rewritten(R"("managed")", R"("new")"), "cannot evaluate", "");
+        add("check", growth, "show",
+            rewritten(head, R"(&, "checks": [{"address": {"to_display": "check.space"}, "status": "fail"}])"),
+            "The check “space” in a module has failed.", "Allow this change: space (check)");
+        add("other-resource", {"  - {name: two, size: 5}\n", ""}, "show",
+            rewritten(volumeOf("two").value(u"id").toString().toUtf8(), "vol-0123"),
+            "The plan deletes vol-0123, which is not what", "Delete vol-0123");
+        add("stopped", {"name: web,", "name: web, machine_type: t3.large,"}, "show",
+            rewritten(R"("running")", R"("stopped")"), "web has just stopped", "");
+        add("stale-plan", growth, "plan", R"(run "$@" && touch -d 2000-01-01 *plan)", "changed afterward",
+            "");
+    }
+
+    void eachBlockOfTheGateHasItsSentence()
+    {
+        QFETCH(const QByteArrayList, edits);
+        QFETCH(const QByteArray, command);
+        QFETCH(const QByteArray, script);
+        QFETCH(const QByteArray, sentence);
+        QFETCH(const QByteArray, button);
+        const auto restore = qScopeGuard(restorerOf(u"meta-state"_s));
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        interfere(command, script);
+        editApplied(edits);
+        review(Status::Blocked);
+        picture(QTest::currentDataTag());
+        QVERIFY2(blockRules().contains(QLatin1StringView(QTest::currentDataTag())), qPrintable(screen()));
+        VERIFY_HAS(screen(), sentence);
+        QVERIFY2(button.isEmpty() || findButton(button.constData()), qPrintable(screen()));
+    }
+
+    void aVolumeThatTheRecordsLackIsNotFormatted()
+    {
+        // The plan shows the volume as an existing one, as it does when stateless mode finds it by its tags.
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        interfere(
+            "show",
+            R"(case $PWD in */disks/*) edit='s/"create"/"update"/; s/"before": null/"before": {}/' ;; esac; run "$@" | sed "$edit")");
+        editApplied({"storages:\n", "storages:\n  - {name: late, size: 5}\n", "[data]", "[data, late]"});
+        review();
+        approve(Status::Blocked);
+        m_applied.replace("storages:\n", "storages:\n  - {name: late, size: 5}\n");
+        picture("volume-exists");
+        VERIFY_HAS(screen(), "The volume of late existed already");
+        review();
+        cancel();
+    }
+
     void aRemedyFillsItsDialog()
+
     {
         window().workspace()->remedyActions({Remedies::restoreSnapshot(u"snap-1"_s)}).first()->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(dialog(), patience);
@@ -1053,15 +1140,50 @@ instances:
         picture("account-check");
     }
 
+    void aRoleThatNobodyCreatedBlocksABackup()
+    {
+        SimulatedAccount().refuse(u"GetRole"_s, u"NoSuchEntity"_s);
+        const auto allow = qScopeGuard([] { SimulatedAccount().refuse(u"GetRole"_s, {}); });
+        editApplied({"one, size: 5", "one, size: 5, backup: true"});
+        review(Status::Blocked);
+        SCREEN_HAS("which does not exist yet");
+        QVERIFY(findButton("Prepare the account"));
+    }
+
+    // Only a project in separate files can use Okta.
+    void aHostNameThatOktaHasBlocksALaunch()
+    {
+        const StandIn okta([](const QByteArray &request) {
+            return request.split(' ').value(1).endsWith("/servers")
+                       ? Reply{200, R"({"list": [{"id": "stale", "hostname": "analysis-001"}]})"}
+                       : oktaReply(request);
+        });
+        m_studio.reset();
+        m_project.emplace();
+        useOkta(*m_project, okta.url());
+        openProject();
+        review();
+        approve(Status::Blocked); // the instances are planned once the storages exist
+        picture("claimed-hostname");
+        SCREEN_HAS("Okta already has a server named analysis-001");
+    }
+
     void everyReasonOfABlockWasVisited()
+
     {
         const QString reference = QString::fromUtf8(fileBytes(sourceDir() + u"/docs/reference/events.md"_s));
         const QString listed =
             QRegularExpression(u"Reasons: (.*); for stateless"_s).match(reference).captured(1);
-        QStringList reasons = QString(listed).remove(u'`').split(u", "_s);
-        QVERIFY(reasons.contains("locked"_L1));
-        // Validation reports these two, so Studio does not start the run.
-        for (const QString &visited : m_visitedBlocks + QStringList{u"project"_s, u"region"_s})
+        const QString rules =
+            QRegularExpression(u"Why the plan is blocked: (.*) \\|"_s).match(reference).captured(1);
+        QStringList reasons = (listed + u", "_s + rules).remove(u'`').split(QRegularExpression(u", | or "_s));
+        QVERIFY(reasons.contains("locked"_L1) && reasons.contains("stale-plan"_L1));
+        // Validation reports the first two, so Studio does not start the run. The next two need stateless
+        // mode or an option of the CLI. For the last two, a file must vanish between two steps of the run.
+        const QStringList unvisited =
+            u"project region unowned not-reviewed unreadable unmount-receipt"_s.split(u' ');
+        for (const QString &visited : m_visitedBlocks + unvisited)
+
             reasons.removeAll(visited);
         QCOMPARE(reasons.join(u' '), QString());
     }

@@ -172,7 +172,19 @@ std::optional<gate::Block> OktaRegistrations::checkName(const model::Instance &i
                       .arg(instance.name, hostname, QString::number(ids.size()), ids.join(u", "_s));
     if (message.isEmpty())
         return std::nullopt;
-    return gate::Block{u"claimed-hostname"_s, m_inputs.session.conceal(message), address};
+    const QString sentence =
+        servers
+            ? tr("Okta already has a server named %1. Remove that registration in Okta, or rename instance "
+                 "%2.")
+                  .arg(hostname, instance.name)
+            : tr("Okta could not be asked whether the name %1 is free, so instance %2 is not launched. %3")
+                  .arg(hostname, instance.name, servers.error().message);
+    return gate::Block{u"claimed-hostname"_s,
+                       m_inputs.session.conceal(message),
+                       address,
+                       {},
+                       {},
+                       m_inputs.session.conceal(sentence)};
 }
 
 void OktaRegistrations::retire(bool isApplied)
