@@ -1938,6 +1938,22 @@
         <source>There is nothing to apply, but not everything is in effect. See the warnings.</source>
         <translation>Es gibt nichts anzuwenden, aber nicht alles ist wirksam. Beachten Sie die Warnungen.</translation>
     </message>
+    <message>
+        <source>This way to sign in needs the AWS CLI 2.32 or later.</source>
+        <translation>Diese Art der Anmeldung braucht die AWS CLI 2.32 oder neuer.</translation>
+    </message>
+    <message>
+        <source>If AWS denied the sign-in, ask your administrator for the managed policy SignInLocalDevelopmentAccess. If the account can use only one region, sign in with that region.</source>
+        <translation>Wenn AWS die Anmeldung verweigert hat, bitten Sie Ihren Administrator um die verwaltete Richtlinie SignInLocalDevelopmentAccess. Wenn das Konto nur eine Region nutzen kann, melden Sie sich mit dieser Region an.</translation>
+    </message>
+    <message>
+        <source>The profile %1 has no region. Sign in again, and give its region.</source>
+        <translation>Das Profil %1 hat keine Region. Melden Sie sich erneut an und geben Sie seine Region an.</translation>
+    </message>
+    <message>
+        <source>The profile %1 keeps its region, %2. A project can have another one.</source>
+        <translation>Das Profil %1 behält seine Region %2. Ein Projekt kann eine andere haben.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2088,10 +2104,6 @@
     <message>
         <source>%1 has no subnets. Create one, or select another VPC with --vpc.</source>
         <translation>%1 hat keine Subnetze. Erstellen Sie eines oder wählen Sie mit --vpc eine andere VPC.</translation>
-    </message>
-    <message>
-        <source>Profile &apos;%1&apos; does not exist. Create it with `aws configure sso --profile %1`.</source>
-        <translation>Profil „%1“ existiert nicht. Erstellen Sie es mit `aws configure sso --profile %1`.</translation>
     </message>
     <message>
         <source>Profile &apos;%1&apos; has no region. Specify one with --region.</source>
@@ -2452,6 +2464,14 @@
     <message>
         <source>The profile %1 does not exist. Sign in to AWS to create it.</source>
         <translation>Das Profil %1 existiert nicht. Melden Sie sich bei AWS an, um es zu erstellen.</translation>
+    </message>
+    <message>
+        <source>the session of profile &apos;%1&apos; cannot be renewed; run `%2`. Cause: %3</source>
+        <translation>die Sitzung des Profils &#x27;%1&#x27; lässt sich nicht erneuern; führen Sie `%2` aus. Ursache: %3</translation>
+    </message>
+    <message>
+        <source>Profile &apos;%1&apos; does not exist. Create it with `%2`.</source>
+        <translation>Das Profil &#x27;%1&#x27; existiert nicht. Legen Sie es mit `%2` an.</translation>
     </message>
 </context>
 <context>
@@ -3864,16 +3884,28 @@
         <translation>Die Instanz %1 hat nicht bestätigt, dass %2 ausgehängt ist. Das Trennen eines eingehängten Volumes kann seine Daten beschädigen.</translation>
     </message>
     <message>
-        <source>%1: a check in its module does not hold.</source>
-        <translation>%1: Eine Prüfung im Modul ist nicht erfüllt.</translation>
-    </message>
-    <message>
         <source>The plan has something that the gate cannot evaluate. The plan details name it. This block cannot be overridden.</source>
         <translation>Der Plan enthält etwas, das das Gate nicht auswerten kann. Die Plandetails nennen es. Diese Blockade lässt sich nicht aufheben.</translation>
     </message>
     <message>
         <source>The plan failed, or the generated files changed afterward. Plan again.</source>
         <translation>Der Plan ist fehlgeschlagen, oder die erzeugten Dateien wurden danach geändert. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The check “%1” in a module has failed. Fix its cause, or allow the change.</source>
+        <translation>Die Prüfung „%1“ in einem Modul ist fehlgeschlagen. Beheben Sie die Ursache oder erlauben Sie die Änderung.</translation>
+    </message>
+    <message>
+        <source>This version of OpenTofu is too new for the gate to read its plans. Update Studio, or use an older OpenTofu.</source>
+        <translation>Diese Version von OpenTofu ist so neu, dass das Gate ihre Pläne nicht lesen kann. Aktualisieren Sie Studio oder verwenden Sie ein älteres OpenTofu.</translation>
+    </message>
+    <message>
+        <source>The plan has errors. The log names them. Fix them, and plan again.</source>
+        <translation>Der Plan enthält Fehler. Das Protokoll nennt sie. Beheben Sie sie und planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>A file of the plan is missing or damaged. Plan again.</source>
+        <translation>Eine Datei des Plans fehlt oder ist beschädigt. Planen Sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -6289,6 +6321,30 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>AWS denied %1.</source>
         <translation>AWS hat %1 verweigert.</translation>
+    </message>
+    <message>
+        <source>Your AWS session has ended. Sign in, and then try again.</source>
+        <translation>Ihre AWS-Sitzung ist abgelaufen. Melden Sie sich an und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>The account is on AWS&apos;s Free plan, which allows only a few small types. Choose such a `machine_type`, for example t3.micro, or upgrade to the paid plan in AWS&apos;s Billing console.</source>
+        <translation>Das Konto nutzt den Free-Plan von AWS, der nur wenige kleine Typen erlaubt. Wählen Sie einen solchen `machine_type`, etwa t3.micro, oder wechseln Sie in der Billing-Konsole von AWS zum kostenpflichtigen Plan.</translation>
+    </message>
+    <message>
+        <source>Your AWS session has ended. Run `%1`, and then try again.</source>
+        <translation>Ihre AWS-Sitzung ist abgelaufen. Führen Sie `%1` aus und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>AWS is still optimizing the volume after its last change, which can take hours. Try again later.</source>
+        <translation>AWS optimiert das Volume noch nach der letzten Änderung, was Stunden dauern kann. Versuchen Sie es später erneut.</translation>
+    </message>
+    <message>
+        <source>A policy of the account&apos;s organization denies this. An account from AWS&apos;s new sign-up can use only one region: us-east-2, eu-north-1 or ap-southeast-2, as its console shows. Choose that region, or ask the organization&apos;s administrator.</source>
+        <translation>Eine Richtlinie der Organisation dieses Kontos verweigert das. Ein Konto aus der neuen Registrierung von AWS kann nur eine Region nutzen: us-east-2, eu-north-1 oder ap-southeast-2, wie seine Konsole zeigt. Wählen Sie diese Region oder fragen Sie den Administrator der Organisation.</translation>
+    </message>
+    <message>
+        <source>An account on AWS&apos;s Free plan must first upgrade to the paid plan.</source>
+        <translation>Ein Konto mit dem Free-Plan von AWS muss zuerst zum kostenpflichtigen Plan wechseln.</translation>
     </message>
 </context>
 <context>
@@ -9228,20 +9284,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>es gehört zum Projekt %1; wenn dieses Projekt früher so hieß, tragen Sie den Namen in `former_ids` ein</translation>
     </message>
     <message>
-        <source>a %1 instance with Amazon Linux and a schedule, without a public address</source>
-        <translation>eine %1-Instanz mit Amazon Linux und einem Zeitplan, ohne öffentliche Adresse</translation>
-    </message>
-    <message>
-        <source>a 2 GiB EBS volume with a backup policy and a snapshot, and an EFS file system with one mount target</source>
-        <translation>ein EBS-Volume von 2 GiB mit einer Backup-Richtlinie und einem Snapshot sowie ein EFS-Dateisystem mit einem Mount-Ziel</translation>
-    </message>
-    <message>
         <source>the roles %1, an instance profile, and security groups</source>
         <translation>die Rollen %1, ein Instanzprofil und Sicherheitsgruppen</translation>
-    </message>
-    <message>
-        <source>a %1 instance with Ubuntu, outbound internet access and a 1 GiB volume for the homes</source>
-        <translation>eine %1-Instanz mit Ubuntu, ausgehendem Internetzugang und einem Volume von 1 GiB für die Home-Verzeichnisse</translation>
     </message>
     <message>
         <source>The status command printed no result.</source>
@@ -9278,6 +9322,30 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>These tags were deleted from the root volume %1 of %2: %3. The AWS provider cannot put them back, so add them in the AWS console.</source>
         <translation>Diese Tags wurden vom Root-Volume %1 von %2 gelöscht: %3. Der AWS-Provider kann sie nicht wiederherstellen; fügen Sie sie daher in der AWS-Konsole hinzu.</translation>
+    </message>
+    <message>
+        <source>with a public address and no open port</source>
+        <translation>mit öffentlicher Adresse und ohne offenen Port</translation>
+    </message>
+    <message>
+        <source>without a public address</source>
+        <translation>ohne öffentliche Adresse</translation>
+    </message>
+    <message>
+        <source>a %1 instance with Amazon Linux and a schedule, %2</source>
+        <translation>eine %1-Instanz mit Amazon Linux und einem Zeitplan, %2</translation>
+    </message>
+    <message>
+        <source>a 2 GiB EBS volume and a home volume for each instance, with backup policies and snapshots</source>
+        <translation>ein EBS-Volume mit 2 GiB und ein Home-Volume je Instanz, mit Backup-Richtlinien und Snapshots</translation>
+    </message>
+    <message>
+        <source>an EFS file system with its mount targets</source>
+        <translation>ein EFS-Dateisystem mit seinen Mount-Zielen</translation>
+    </message>
+    <message>
+        <source>a %1 instance with Ubuntu, %2</source>
+        <translation>eine %1-Instanz mit Ubuntu, %2</translation>
     </message>
 </context>
 <context>
@@ -9570,6 +9638,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Storage &apos;%1&apos; is still mounted on %2, which can change only once %3 is applied. Keep the entry of &apos;%1&apos; active for one apply, without mounting it, and then remove or archive it.</source>
         <translation>Der Speicher „%1“ ist noch auf %2 eingehängt, was sich erst ändern kann, wenn %3 angewendet ist. Lassen Sie den Eintrag von „%1“ für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
+    </message>
+    <message>
+        <source>Instance %1 has just stopped, and this plan would start it to change its type. Plan again, and it stays stopped.</source>
+        <translation>Die Instanz %1 wurde gerade gestoppt, und dieser Plan würde sie starten, um ihren Typ zu ändern. Planen Sie erneut, dann bleibt sie gestoppt.</translation>
+    </message>
+    <message>
+        <source>The volume of %1 existed already, but this plan would let an instance format it. The volume is recorded now, so plan again.</source>
+        <translation>Das Volume von %1 existierte bereits, aber dieser Plan würde einer Instanz erlauben, es zu formatieren. Das Volume ist jetzt erfasst, planen Sie also erneut.</translation>
     </message>
 </context>
 <context>
@@ -11498,14 +11574,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Parameter Store erlaubt in einem Namen kein + = , @, daher können Instanzen mit diesem Profil ihre Konten beim Start nicht abrufen. Verwenden Sie ein Profil ohne diese Zeichen.</translation>
     </message>
     <message>
-        <source>use live updates or declare fewer or shorter SSH keys</source>
-        <translation>verwenden Sie Live-Aktualisierungen oder weniger oder kürzere SSH-Schlüssel</translation>
-    </message>
-    <message>
-        <source>use live updates or shorten `userdata`</source>
-        <translation>verwenden Sie Live-Aktualisierungen oder kürzen Sie `userdata`</translation>
-    </message>
-    <message>
         <source>run `%1`</source>
         <translation>führen Sie `%1` aus</translation>
     </message>
@@ -11524,10 +11592,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>run `%1`, so that it can be compressed</source>
         <translation>führen Sie `%1` aus, damit es komprimiert werden kann</translation>
-    </message>
-    <message>
-        <source>shorten `userdata`, or set `config.live_updates: true`, so that the instance fetches its SSH keys</source>
-        <translation>kürzen Sie `userdata` oder setzen Sie `config.live_updates: true`, damit die Instanz ihre SSH-Schlüssel abruft</translation>
     </message>
     <message>
         <source>instance &apos;%1&apos;: the launch script has %2 bytes (%3 compressed) and EC2 allows 16384; %4</source>
@@ -12592,6 +12656,22 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The project&apos;s modules are from an earlier version, so its tags do not stay on root volumes. Upgrading them replaces nothing.</source>
         <translation>Die Module des Projekts stammen aus einer früheren Version, daher bleiben seine Tags nicht an Root-Volumes. Ihre Aktualisierung ersetzt nichts.</translation>
+    </message>
+    <message>
+        <source>declare fewer or shorter SSH keys</source>
+        <translation>deklarieren Sie weniger oder kürzere SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>mount fewer storages</source>
+        <translation>binden Sie weniger Speicher ein</translation>
+    </message>
+    <message>
+        <source>shorten `userdata`</source>
+        <translation>kürzen Sie `userdata`</translation>
+    </message>
+    <message>
+        <source>%1, or set `config.live_updates: true`</source>
+        <translation>%1, oder setzen Sie `config.live_updates: true`</translation>
     </message>
 </context>
 <context>
@@ -15153,10 +15233,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>%1 ist nicht installiert</translation>
     </message>
     <message>
-        <source>logged in as &apos;%1&apos; instead of %2</source>
-        <translation>als „%1“ statt als %2 angemeldet</translation>
-    </message>
-    <message>
         <source>It is unknown whether more is billed: %1</source>
         <translation>Ob weitere Kosten anfallen, ist unbekannt: %1</translation>
     </message>
@@ -15965,6 +16041,22 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>The roles, endpoints and budget of the account stay as they are.</source>
         <translation>Die Rollen, die Endpunkte und das Budget des Kontos bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Okta already has a server named %1. Remove that registration in Okta, or rename instance %2.</source>
+        <translation>Okta hat bereits einen Server namens %1. Entfernen Sie diese Registrierung in Okta oder benennen Sie die Instanz %2 um.</translation>
+    </message>
+    <message>
+        <source>Okta could not be asked whether the name %1 is free, so instance %2 is not launched. %3</source>
+        <translation>Okta konnte nicht gefragt werden, ob der Name %1 frei ist, daher wird die Instanz %2 nicht gestartet. %3</translation>
+    </message>
+    <message>
+        <source>Your provider mirror lacks version %1 of the AWS provider, with which CSIS Studio is tested. The project uses the newest allowed version instead.</source>
+        <translation>Ihrem Provider-Mirror fehlt Version %1 des AWS-Providers, mit der CSIS Studio getestet wird. Das Projekt verwendet stattdessen die neueste erlaubte Version.</translation>
+    </message>
+    <message>
+        <source>it depends on a step that did not succeed</source>
+        <translation>er hängt von einem Schritt ab, der nicht gelungen ist</translation>
     </message>
 </context>
 <context>
