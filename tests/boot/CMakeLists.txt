@@ -21,7 +21,7 @@ csis_test(boot_provider_lock PYTHON test_provider_lock.py NEEDS cs-image-system 
 csis_test(boot_first_account PYTHON test_first_account.py NEEDS cs-image-system LABELS long extended TIMEOUT 1800 COST 300)
 csis_test(boot_strict_emulator PYTHON test_strict_emulator.py NEEDS cs-image-system LABELS long TIMEOUT 1800)
 csis_test(boot_self_test_passing PYTHON test_self_test.py Passing NEEDS cs-image-system LABELS long TIMEOUT 1800 COST 300)
-csis_test(boot_self_test_failing PYTHON test_self_test.py Failing NEEDS cs-image-system LABELS long TIMEOUT 1800)
+csis_test(boot_self_test_failing PYTHON test_self_test.py Failing NEEDS cs-image-system LABELS long extended TIMEOUT 1800)
 csis_test(boot_self_test_older PYTHON test_self_test.py Older NEEDS cs-image-system LABELS long extended TIMEOUT 1800)
 csis_test(single_file_offline PYTHON test_single_file.py Offline NEEDS cs-image-system TIMEOUT 1200 LABELS slow)
 csis_test(single_file_deployed PYTHON test_single_file.py Deployed NEEDS cs-image-system LABELS long TIMEOUT 1200)

@@ -112,7 +112,7 @@ private Q_SLOTS:
                    u"Edit gone"_s,
                    u"Replace instance web…"_s,
                    u"Allow this change: a (force-destroy) | --allow-change | module.storage_a.aws_s3_bucket.this=force-destroy"_s,
-                   u"Allow this change: check.up (check) | --allow-change | check.up=check"_s,
+                   u"Allow this change: up (check) | --allow-change | check.up=check"_s,
                    u"Allow this change: lost (recreate) | --allow-change | module.storage_lost.aws_ebs_volume.this=recreate"_s,
                    u"Confirm that data is unmounted from web…"_s,
                    unmount};
