@@ -65,7 +65,7 @@ class SimulatedServices(ProjectTest):
         if headers["X-Amz-Target"] == "AmazonSSM.SendCommand":
             script = "\n".join(json.loads(body)["Parameters"]["commands"])
             self.invocation = self.agent.submit(self.run_as_agent, script)
-            return 200, {"Command": {"CommandId": "c"}}
+            return 200, {"Command": {"CommandId": "c" * 36}}
         if headers["X-Amz-Target"] and not self.invocation.done():
             return 200, {"Status": "InProgress"}
         if headers["X-Amz-Target"]:

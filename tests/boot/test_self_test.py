@@ -73,6 +73,11 @@ class Passing(SelfTest):
 
 
 class Failing(SelfTest):
+    def test_an_account_that_denies_the_state_bucket(self):
+        self.intercept = lambda request: error("AccessDenied", 403) if request.action == "s3:CreateBucket" else None
+        self.assertRegex(self.cli(*START, "--yes", code=1).stdout, "The self-test FAILED. .*Everything that it created was removed.")
+        self.assert_account_is_empty()
+
     def test_every_fault_is_reported_and_nothing_is_left(self):
         ec2, unrecorded = self.aws("ec2"), []
 
@@ -108,10 +113,6 @@ class Failing(SelfTest):
 
 
 class Older(SelfTest):
-    def test_an_account_that_denies_everything(self):
-        self.intercept = lambda request: error("AccessDenied", 403) if ":Create" in request.action else None
-        self.assertRegex(self.cli(*START, "--yes", code=1).stdout, "The self-test FAILED. .*Everything that it created was removed.")
-
     def test_an_unfinished_test_of_version_0_5_is_removed(self):
         """That version wrote the progress file. The project is of the template that it used."""
         progress = json.loads((SOURCE / "tests/data/format5/self-test.json").read_text())

@@ -7,6 +7,7 @@
 #include "core/model/singlefile.h"
 #include "core/operations/verification.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/bootstrapresources.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/discovery.h"
 #include "workers/cloud/leftovers.h"
@@ -235,13 +236,24 @@ bool SelfTest::cleanUp()
     const bool isRemoved =
         isOnlyPrepared
             ? undoOlderPreparation()
-            : !isDeployed ||
-                  (step(u"destroy"_s, u"Delete everything"_s,
-                        [this] { return command({u"destroy"_s, u"--yes"_s, u"--delete-state"_s}); }) &&
-                   step(u"final snapshots"_s, u"Delete the snapshots"_s,
-                        [this] { return deleteSnapshots(); }));
+            : !isDeployed || (step(u"destroy"_s, u"Delete everything"_s, [this] { return destroy(); }) &&
+                              step(u"final snapshots"_s, u"Delete the snapshots"_s,
+                                   [this] { return deleteSnapshots(); }));
     return isRemoved &&
            step(lastSelfTestStep, u"Check that nothing is left"_s, [this] { return checkNothingIsLeft(); });
+}
+
+// `destroy` needs the state bucket. Without that, the apply can have created only roles and endpoints.
+Result<void> SelfTest::destroy()
+{
+    const Result<QString> key = process::aside([this] {
+        return client().and_then([this](const cloud::AwsClient &aws) {
+            return cloud::otherKeyIn(aws, m_project.stateBucket(), {});
+        });
+    });
+    return !key && key.error().code == "NoSuchBucket"_L1
+               ? command({u"bootstrap"_s, u"--remove"_s, u"--yes"_s})
+               : command({u"destroy"_s, u"--yes"_s, u"--delete-state"_s});
 }
 
 // `destroy` would stop at the missing state.

@@ -52,6 +52,7 @@ private:
     /// Verifies an instance, logs in to it, and runs the project's checks there.
     void testInstance(const QString &instance, const QString &system);
     bool cleanUp();
+    Result<void> destroy();
     bool undoOlderPreparation();
     CommandAnswer finish(bool isClean);
 
