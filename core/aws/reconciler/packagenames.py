@@ -27,7 +27,7 @@ def refresh_lists() -> str:
         else:
             run("yum", "-q", "clean", "expire-cache")
             run("yum", "-qy", "--setopt=*.skip_if_unavailable=0", "makecache")
-    except Problem as error:
+    except (Problem, OSError) as error:
         return f"cannot download the lists of packages: {error}"
     return ""
 
