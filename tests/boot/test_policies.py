@@ -12,17 +12,17 @@ class Size(ProjectTest):
     def policies(self, *options):
         return json.loads(self.cli("iam-policy", *options).stdout)
 
-    def test_bootstrap_gets_a_second_policy_only_if_it_needs_one(self):
+    def test_bootstrap_gets_its_own_policy_only_if_it_needs_one(self):
         self.cli("init-config", "posix", "--from", "standard-aws-posix")
         self.write("one/csis.yaml", "defaults: 1\nid: one\nregion: us-east-2\ninstances: [{name: web}]\n")
         self.assertEqual(self.policies("--bootstrap", "--root-dir", "one")["Version"], "2012-10-17")
         self.project /= "posix"
         result = self.cli("iam-policy", "--bootstrap")
-        self.assertIn("--part 1 to --part 2", result.stderr)
+        self.assertIn("--part 1 to --part 3", result.stderr)
         parts = json.loads(result.stdout)
-        self.assertEqual(parts, [self.policies(), self.policies("--bootstrap", "--part", "2")])
+        self.assertEqual(parts, [*self.policies(), self.policies("--bootstrap", "--part", "3")])
         self.assertEqual(denied_by(parts, [Check("route53:AssociateVPCWithHostedZone", "*")]), [])
-        self.assertIn("the last is --part 2", self.cli("iam-policy", "--bootstrap", "--part", "3", code=1).stderr)
+        self.assertIn("the last is --part 3", self.cli("iam-policy", "--bootstrap", "--part", "4", code=1).stderr)
 
     def test_no_statement_is_dropped_to_save_room(self):
         for edit in ("id: lab", "id: genomics-lab", "id: lab\nconfig: {monthly_budget: 5, budget_email: [a@example.org]}"):

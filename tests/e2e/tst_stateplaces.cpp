@@ -55,7 +55,7 @@ QMap<QString, QString> emission(const QString &tree)
         const QString path = walk.next();
         const QString name = QDir(tree).relativeFilePath(path).replace(u".gitignore"_s, u"gitignore"_s);
         if (!name.endsWith(".tfbackend.hcl"_L1) && !name.endsWith("run-summary.json"_L1))
-            files.insert(name, name.endsWith(".py"_L1) ? QString() : apartFromStates(fileBytes(path))); // the golden copies are cut short
+            files.insert(name, name.contains("/reconciler"_L1) ? QString() : apartFromStates(fileBytes(path))); // the golden copies are cut short
     }
     return files;
 }
