@@ -9,7 +9,7 @@ class Boot(Throwaway):
     def test_an_interrupted_first_boot_is_resumed(self):
         self.mounts, self.settings = {"data": "/data"}, {"userdata": "echo $GID >>/data/ran"}
         self.launch(code=137, image="printf '#!/bin/sh\\nkill -9 $PPID' | install /dev/stdin /usr/local/sbin/mkfs.xfs")
-        self.assertIn("enable csis-logins csis-reconcile", self.sh("rm /usr/local/sbin/mkfs.xfs; cat /systemctl.log"))
+        self.assertIn("enable --no-reload csis-logins csis-reconcile", self.sh("rm /usr/local/sbin/mkfs.xfs; cat /systemctl.log"))
         self.assertIn("userdata: waits", self.verify(1))
         self.reboot()
         self.reboot()

@@ -108,7 +108,7 @@ class Seeded(Throwaway):
 
     def directory(self, storage, uid):
         if storage == "homes":
-            (home,) = [home for home in self.path("/home").iterdir() if home.stat().st_uid == uid]
+            (home,) = [home for home in self.path("/home").iterdir() if home.lstat().st_uid == uid]
             return f"/home/{home.name}"
         return POINTS[storage] + ("" if storage == "share" else "/research")
 

@@ -207,7 +207,8 @@ class OneFile(Lab):
         copy.edit("csis.yaml", "storages:", "config: {explicit_removal: true}\nstorages:")
         copy.cli("remove", "logs")
         other = self.ec2.create_volume(AvailabilityZone="us-east-2a", Size=1)["VolumeId"]
-        copy.edit("state/disks.tfstate", f'"id":"{self.id_of("logs")}"', f'"id":"{other}"')
+        state = copy.root / "state/disks.tfstate"  # OpenTofu 1.12 indents it, and 1.11 does not
+        state.write_text(re.sub(f'"id": ?"{self.id_of("logs")}"', f'"id":"{other}"', state.read_text()))
         self.assertEqual(copy.plan(*copy.follow(copy.blocked("other-resource"), f"Delete {other}")).effects(), [("snapshot", other)])
 
     def test_05_the_default_on_remove_keeps_the_snapshot(self):

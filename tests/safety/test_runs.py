@@ -16,7 +16,7 @@ here=$(dirname "$0")
 [[ $1 != *version ]] && echo "$1 ${AWS_ACCESS_KEY_ID:-}" >>"$here/calls"
 case $1 in
 *version) echo '{"terraform_version": "1.11.5"}' ;;
-init) mkdir -p .terraform; [ -e .terraform.lock.hcl ] || { echo downloaded >.terraform.lock.hcl; echo download >>"$here/calls"; } ;;
+init) mkdir -p .terraform; { [ -e .terraform.lock.hcl ] && ! grep -q provider .terraform.lock.hcl; } || { echo downloaded >.terraform.lock.hcl; echo download >>"$here/calls"; } ;;
 plan) seq 500; [ ! -e "$here/broken" ] || { echo "Error: no such subnet" >&2; exit 1; }; echo plan >tfplan ;;
 show) [ -e applied ] && action=no-op || action=create
     echo '{"format_version": "1.2", "resource_changes": [{"address": "a.b", "change": {"actions": ["'$action'"]}}]}' ;;
