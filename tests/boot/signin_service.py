@@ -45,7 +45,7 @@ class SignInService:
         is_login = request["grantType"] == "authorization_code"
         if self.denial:
             return 403, {"error": self.denial, "message": "denied"}
-        # AWS knows a token only in the region of its login (aws-cli, issue 10613).
+        # AWS knows a token only in the region of its login, as users of the AWS CLI report.
         if region != request["code" if is_login else "refreshToken"]:
             self.misdirected.append(region)
             return 403, {"error": "INVALID_REQUEST", "message": "The grant is invalid."}

@@ -42,6 +42,15 @@ class Profiles(ProjectTest):
         self.assertIn("SignInLocalDevelopmentAccess", self.cli("sign-in", "lab", "--region", "us-east-2", code=1).text)
         self.assertEqual(self.read(CONFIG), before)
 
+    def test_a_role_signs_in_to_its_source(self):
+        role = "[profile role]\nregion = us-east-2\nrole_arn = arn:aws:iam::123456789012:role/lab\nsource_profile = lab\n"
+        self.write(CONFIG, role + "[profile lab]\nregion = eu-north-1\n")
+        self.env["AWS_MAX_ATTEMPTS"] = "1"
+        # The service has no STS, so the role itself cannot be assumed.
+        self.assertIn("returned no credentials", self.cli("sign-in", "role", code=1).text)
+        self.assertEqual((self.service.logins, self.service.renewals, self.service.misdirected), (["eu-north-1"], ["eu-north-1"], []))
+        self.assertTrue(self.read(CONFIG).startswith(role))
+
     def test_the_next_day_in_a_project_of_another_region(self):
         self.env |= {"AWS_ENDPOINT_URL": self.serve(lambda *request: (200, IDENTITY) if "Caller" in request[2] else (400, ""))}
         self.env["AWS_REGION"] = "ap-south-1"
