@@ -53,11 +53,12 @@ echo 'Unattended-Upgrade::Origins-Pattern { "origin=security"; }; Unattended-Upg
 
 
 class Repositories(Throwaway):
-    def report_after_work(self, attempt):
+    def report_after_work(self, attempt, change="true"):
         """Sends a new request, as each apply does, and waits for the packages and the updates."""
-        self.sh("rm -f /run/csis/updated")
+        # Between two rounds of work: one that is under way has downloaded its lists already.
+        self.sh(f"flock /run/csis/packages sh -ec '{change}; rm -f /run/csis/updated'")
         self.request(attempt=attempt)
-        self.wait_for(self.path("/run/csis/updated").exists)
+        self.wait_for(lambda: self.path("/run/csis/updated").exists() and not self.path("/run/csis/wanted").exists())
         self.sh("flock /run/csis/packages true")
         return self.request(attempt=attempt)
 
@@ -72,8 +73,7 @@ class Repositories(Throwaway):
             self.assertRegex(message, f"^cannot download the lists of packages: .*{repository}")
         self.assertNotIn("time", report["upkeep"]["updates"])
 
-        self.sh("rm /srv/main/down")
-        report = self.report_after_work(2)
+        report = self.report_after_work(2, "rm /srv/main/down")
         self.assertEqual(
             [(one["name"], one["message"]) for one in report["problems"]], [("misspelled", "the distribution has no such package")]
         )
@@ -81,8 +81,7 @@ class Repositories(Throwaway):
         self.assertEqual((list(json.loads(self.sh("cat /var/lib/csis/updates.json"))), self.sh(version)), (["time"], "2"))
 
         # The lists of the last success prove nothing about today.
-        self.sh("touch /srv/main/down")
-        self.assertIn("cannot download", self.report_after_work(3)["upkeep"]["updates"]["error"])
+        self.assertIn("cannot download", self.report_after_work(3, "touch /srv/main/down")["upkeep"]["updates"]["error"])
 
     def test_dnf(self):
         self.edit("cfg/builders.yml", "type: debian", "type: amazon")
