@@ -98,14 +98,16 @@ void reportForeignKey(LoadState &state, const yaml::Node &written, const yaml::N
                     where);
         return;
     }
-    const QStringList near = model::singleFileKind().keysLike(key.text());
+    const QString answer = model::singleFileKind().answerTo(key.text(), {});
+    const QStringList near = answer.isEmpty() ? model::singleFileKind().keysLike(key.text()) : QStringList();
     QList<Fix> fixes;
     if (!near.isEmpty() && !written.entry(near.first()))
         fixes.append(schema::replaceFix(Say::tr("Rename to '%1'").arg(near.first()), where.file, where.range,
                                         near.first()));
     state.report(u"schema.unknown-key"_s, Severity::Error,
-                 Say::tr("%1 has no key `%2`").arg(where.file, key.text()) + didYouMeanText(near), where, {},
-                 fixes);
+                 Say::tr("%1 has no key `%2`").arg(where.file, key.text()) +
+                     (answer.isEmpty() ? didYouMeanText(near) : u". "_s + answer),
+                 where, {}, fixes);
 }
 
 } // namespace

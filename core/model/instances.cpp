@@ -5,6 +5,7 @@
 #include "core/model/describeremoval.h"
 #include "core/model/instancekeys.h"
 #include "core/model/shorthands.h"
+#include "core/model/wishes.h"
 
 using namespace Qt::StringLiterals;
 
@@ -87,7 +88,7 @@ const Kind &instanceKind()
 {
     static const Kind kind = [] {
         Describe<Instance> d({.key = u"instances"_s, .singular = Say::tr("instance"), .where = u"instances"_s,
-                              .doc = Say::tr("An EC2 instance that is launched from an image.")});
+                              .doc = Say::tr("An EC2 instance that is launched from an image."), .wishes = instanceWishes()});
         describeItem(d);
         d.add(&Instance::image, {.name = u"image"_s, .type = FieldType::Reference, .required = true, .refersTo = u"images"_s,
                                  .doc = Say::tr("The image to launch. Its group owns the instance."),

@@ -4,6 +4,7 @@
 
 #include "core/model/describecommon.h"
 #include "core/model/shorthands.h"
+#include "core/model/wishes.h"
 #include "core/schema/scalars.h"
 #include <QRegularExpression>
 
@@ -134,8 +135,8 @@ const Kind &groupKind()
 const Kind &userKind()
 {
     static const Kind kind = [] {
-        Describe<User> d({.key = u"users"_s, .singular = Say::tr("user"), .where = u"groups"_s, .doc = Say::tr("A person or service."),
-                          .unknown = UnknownKeys::Warn});
+        Describe<User> d({.key = u"users"_s, .singular = Say::tr("user"), .where = u"groups"_s, .doc = Say::tr("A person who logs in to the instances with an SSH key."),
+                          .unknown = UnknownKeys::Warn, .wishes = userWishes()});
         describeItem(d, false, Effect::Identity);
         d.custom({.name = u"aliases"_s, .type = FieldType::TextList, .effect = Effect::Load,
                   .doc = Say::tr("Not allowed: a user has one name.")},

@@ -5,6 +5,7 @@
 #include "core/model/describecommon.h"
 #include "core/model/registry.h"
 #include "core/model/settings.h"
+#include "core/model/wishes.h"
 #include "core/schema/shorthand.h"
 #include "core/yaml/derived.h"
 
@@ -228,6 +229,7 @@ const schema::Kind &singleFileKind()
     static const schema::Kind kind = [] {
         schema::Kind whole = singleFileKeysKind();
         whole.fields += globalSettingsKind().fields;
+        whole.wishes = projectWishes();
         std::ranges::find(whole.fields, u"id"_s, &schema::Field::name)->synonyms = {u"name"_s, u"project"_s};
         for (const QString &list : singleFileLists())
             whole.fields.append(withImpliedKeys(*documentKind(itemFolder(list))->field(list)));

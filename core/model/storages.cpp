@@ -4,6 +4,7 @@
 
 #include "core/model/describeremoval.h"
 #include "core/model/shorthands.h"
+#include "core/model/wishes.h"
 
 #include <algorithm>
 
@@ -170,7 +171,7 @@ const Kind &storageKind()
 {
     static const Kind kind = [] {
         Describe<Storage> d({.key = u"storages"_s, .singular = Say::tr("storage"), .where = u"storages"_s,
-                             .doc = Say::tr("A volume, file system or bucket that instances attach.")});
+                             .doc = Say::tr("A volume, file system or bucket that instances attach."), .wishes = storageWishes()});
         describeItem(d);
         d.add(&Storage::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                .refersTo = u"storage_builders"_s, .doc = Say::tr("The kind of storage. With separate files, this names a storage builder."),

@@ -119,11 +119,16 @@ void checkUnreadKeys(const Subject &subject, Findings &findings)
         for (const yaml::Entry &entry : user.node.entries()) {
             // The loader reports a misspelled key, and the pending changes have an attempt to end access.
             const QString &key = entry.key.text();
-            if (!model::userKind().field(key) && model::userKind().keysLike(key).isEmpty() &&
-                !review::triesToEndAccess(user, entry) && !usage.isUsed(entry))
-                findings.add(user, entry.key,
-                             RuleText::tr("'%1': %2. `is_enabled` and `admin` decide a user's access.")
-                                 .arg(user.name, unread(key)));
+            const QString answer = model::userKind().answerTo(key, user.name);
+            if (model::userKind().field(key) ||
+                (answer.isEmpty() && !model::userKind().keysLike(key).isEmpty()) ||
+                review::triesToEndAccess(user, entry) || usage.isUsed(entry))
+                continue;
+            findings.add(user, entry.key,
+                         answer.isEmpty()
+                             ? RuleText::tr("'%1': %2. `is_enabled` and `admin` decide a user's access.")
+                                   .arg(user.name, unread(key))
+                             : RuleText::tr("'%1': `%2` has no effect. %3").arg(user.name, key, answer));
         }
     }
 }

@@ -139,6 +139,8 @@ QString publicKeyFault(const QString &key)
         return RuleText::tr("PRIVATE key material (never allowed; the config repo is public)");
     if (text.contains(u'\n'))
         return RuleText::tr("multi-line value is not a public key");
+    if (text.startsWith("https://"_L1) || text.startsWith("http://"_L1))
+        return RuleText::tr("this is an address, and a run never fetches keys; paste the keys that it shows");
     if (isKeyPath(text))
         return RuleText::tr("'%1' is a file path, not a key; paste the contents of %2")
             .arg(text, publicFileOf(text));

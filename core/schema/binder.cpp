@@ -149,7 +149,9 @@ QString Binder::unknownKey(const Kind &kind, const yaml::Node &mapping, const ya
 {
     if (kind.unknown == UnknownKeys::Keep || key.text() == u"<<"_s)
         return {};
-    const QStringList near = kind.keysLike(key.text());
+    constexpr qsizetype longestList = 8;
+    const QString answer = kind.answerTo(key.text(), safeName(m_name));
+    const QStringList near = answer.isEmpty() ? kind.keysLike(key.text()) : QStringList();
     if (kind.unknown == UnknownKeys::Warn && near.isEmpty())
         return {};
     QString message = Say::tr("%1: unknown key '%2'").arg(subject(), key.text());
@@ -159,6 +161,10 @@ QString Binder::unknownKey(const Kind &kind, const yaml::Node &mapping, const ya
         // A rename to a key that this file has already would make it stand twice.
         if (const yaml::Entry *there = mapping.entry(near.first()); !there || fileOf(there->value) != fileOf(key))
             fixes.append(replaceFix(Say::tr("Rename to '%1'").arg(near.first()), fileOf(key), key.range(), near.first()));
+    } else if (!answer.isEmpty()) {
+        message += u". "_s + answer;
+    } else if (kind.fieldNames().size() > longestList) {
+        message += u". "_s + Say::tr("Remove it, or look up the key in the manual's reference.");
     } else {
         message += Say::tr(" (known here: %1)").arg(kind.fieldNames().join(u", "_s));
     }

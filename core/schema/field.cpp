@@ -41,6 +41,12 @@ QStringList Kind::keysLike(const QString &key) const
     return didYouMean(key, fieldNames());
 }
 
+QString Kind::answerTo(const QString &key, const QString &name) const
+{
+    const auto wish = std::ranges::find_if(wishes, [&](const Wish &one) { return one.keys.contains(key, Qt::CaseInsensitive); });
+    return wish == wishes.end() ? QString() : QString(wish->answer).replace(QLatin1StringView("%1"), name);
+}
+
 const Kind *entryKind(const Field &field, const yaml::Node &node)
 {
     if (field.variant) {

@@ -77,6 +77,12 @@ enum class UnknownKeys {
     Keep,
 };
 
+/// Keys that people write for something that no key of the mapping does.
+struct Wish {
+    QStringList keys;
+    QString answer; ///< says what to write instead, or that it is not supported; %1 is the item's name
+};
+
 /// A mapping's description.
 struct Kind {
     QString key;      ///< the list it stands in: "storages", "storage_builders", …
@@ -86,12 +92,15 @@ struct Kind {
     QString doc;
     UnknownKeys unknown = UnknownKeys::Refuse;
     QList<Field> fields;
+    QList<Wish> wishes = {};
 
     const Field *field(QStringView name) const;
     /// Names of the keys that may be written, retired ones left out.
     QStringList fieldNames() const;
     /// The keys that an unknown one may mean, best first: by synonym, else by spelling.
     QStringList keysLike(const QString &key) const;
+    /// The answer to an unknown key of the item `name`; empty if it is no known wish.
+    QString answerTo(const QString &key, const QString &name) const;
 };
 
 /// The Kind that entry `node` of a list field has: by its `type:` where the field has variants.

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/model/wishes.h"
+
+#include "core/model/describecommon.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::model {
+namespace {
+
+schema::Wish wishFor(const QString &keys, const QString &answer)
+{
+    return {keys.split(u' '), answer};
+}
+
+QList<schema::Wish> sharedWishes()
+{
+    return {
+        wishFor(u"ports port open_ports expose allow_from allow_ports ingress firewall"_s,
+                Say::tr("To open a port between the project's instances, list it under the project's "
+                        "`internal_ports`. To reach one from your computer, forward it when you connect. No "
+                        "port is opened to the internet.")),
+        wishFor(u"spot use_spot spot_price preemptible instance_market_options"_s,
+                Say::tr("Spot instances are not supported. An instance's `idle_stop` or `schedule` lowers "
+                        "its cost instead.")),
+        wishFor(u"domain dns elastic_ip static_ip load_balancer"_s,
+                Say::tr("Domain names, fixed public addresses and load balancers are not supported.")),
+    };
+}
+
+} // namespace
+
+QList<schema::Wish> projectWishes()
+{
+    return sharedWishes() << wishFor(u"database databases rds"_s,
+                                     Say::tr("Managed databases are not supported. Run one on an instance, "
+                                             "and list its port under `internal_ports`."))
+                          << wishFor(u"budget"_s,
+                                     Say::tr("Write `monthly_budget` and `budget_email` under `config`."));
+}
+
+QList<schema::Wish> instanceWishes()
+{
+    return sharedWishes()
+           << wishFor(u"disk disk_gb home_size storage_size"_s,
+                      Say::tr("For larger home directories, give the instance's `home` storage a `size`; in "
+                              "csis.yaml, add `{name: %1-home, size: 200GB}` to the project's `storages`. "
+                              "For the system's disk, write `root_volume_size`."))
+           << wishFor(u"count replicas copies num_nodes for_each"_s,
+                      Say::tr("Each instance needs its own entry. To repeat its settings, begin this one "
+                              "with the anchor `&box`, and add entries such as `{<<: *box, name: %1-2}`."))
+           << wishFor(u"cpu cpus cores memory ram gpu gpus accelerators"_s,
+                      Say::tr("`machine_type` decides the processors, the memory and the GPUs. One with a "
+                              "GPU, such as g5.xlarge, also needs an image with its driver, such as `gpu`."))
+           << wishFor(u"jupyter jupyterlab pip conda services setup run command"_s,
+                      Say::tr("Install software with `packages`, or with a script in `userdata` that ends. "
+                              "To reach a server on the instance, forward its port when you connect."))
+           << wishFor(u"key_name ssh_key ssh_keys public_keys"_s,
+                      Say::tr("SSH keys belong to users. List them under a user's `public_keys`."));
+}
+
+QList<schema::Wish> storageWishes()
+{
+    return {wishFor(
+        u"mount path instance instances attach_to"_s,
+        Say::tr("To mount it, list it under an instance's `storages`, where it can have a `mount_point`."))};
+}
+
+QList<schema::Wish> userWishes()
+{
+    return {
+        wishFor(u"github gitlab github_user gitlab_user"_s,
+                Say::tr("A run never fetches keys. Paste them under `public_keys`, or let the dialog or the "
+                        "command that adds a user get them.")),
+        wishFor(
+            u"count"_s,
+            Say::tr(
+                "Each user needs an entry. The dialog or the command that adds a user also takes a list.")),
+        wishFor(u"password passwd"_s,
+                Say::tr("Users log in with the SSH keys under `public_keys`, and have no password."))};
+}
+
+} // namespace csis::model
