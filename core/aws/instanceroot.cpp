@@ -13,6 +13,7 @@
 #include "core/aws/volumemoves.h"
 #include "core/base/names.h"
 #include "core/base/settingchange.h"
+#include "core/gate/guards.h"
 #include "core/secrets/references.h"
 
 #include <QCoreApplication>
@@ -429,6 +430,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     if (root.instances.isEmpty() && !root.hasRetained && !isBlocked) {
         gated.sanctions.append(Sanction{u"aws_security_group.csis_instances"_s, u"no instance is left on this root"_s, {}});
     }
+    if (!root.view.runtime.internalPorts.isEmpty())
+        result.allowed.append({u"aws_security_group.csis_instances"_s, gate::internalPortsRule, u"the project lists them under internal_ports"_s});
     addImageVariables(scope, root);
     addProgramFiles(root);
     for (terraform::Variable &variable : variablesOf(root.instances))

@@ -96,6 +96,7 @@ RuntimeView viewOf(const model::AwsRuntime &runtime)
     }
     view.additionalGroups = network.additionalSecurityGroups;
     view.sshGroups = network.sshIngressSecurityGroupIds;
+    view.internalPorts = model::portRanges(network.internalPorts);
     return view;
 }
 

@@ -6,6 +6,7 @@
 #include "core/config/configuration.h"
 #include "core/identity/identity.h"
 #include "core/meta/records.h"
+#include "core/model/internalports.h"
 #include "core/terraform/rootresult.h"
 
 namespace csis::aws {
@@ -64,6 +65,7 @@ struct RuntimeView {
     QStringList privateSubnets; ///< one a zone
     QStringList additionalGroups;
     QStringList sshGroups;
+    QList<model::PortRange> internalPorts;
     QString onFailure;
     model::Tags defaultTags;
     QString permissionsBoundary;

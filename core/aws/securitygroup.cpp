@@ -47,6 +47,13 @@ void writeSecurityGroup(hcl::Body &file, terraform::Sources &sources, const Inst
                           origins);
     else
         ingress.attribute("security_groups", hcl::Value::texts(runtime.sshGroups), origins);
+    for (const model::PortRange &ports : runtime.internalPorts) {
+        hcl::Body &internal = group.block("ingress", {}, origins);
+        internal.attribute("from_port", ports.first, origins);
+        internal.attribute("to_port", ports.last, origins);
+        internal.attribute("protocol", ports.protocol(), origins);
+        internal.attribute("self", true);
+    }
     hcl::Body &egress = group.block("egress");
     egress.attribute("from_port", 0);
     egress.attribute("to_port", 0);

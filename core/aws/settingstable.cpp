@@ -505,6 +505,13 @@ template<typename Call> QList<Setting<Call>> completed(QList<Setting<Call>> rows
     return rows;
 }
 
+bool gainsEntry(const QString &before, const QString &after)
+{
+    const QStringList had = entriesOfListValue(before);
+    return !std::ranges::all_of(entriesOfListValue(after),
+                                [&](const QString &one) { return had.contains(one); });
+}
+
 constexpr auto leftOpen = [](const auto &) { return QString(); };
 
 } // namespace
@@ -550,6 +557,8 @@ const QList<Setting<InstanceCall>> &instanceSettings()
           {.key = u"networking.ssh_ingress_security_group_ids"_s,
            .declared = [](auto &c) { return listValue(inOrder(c.root.runtime.sshGroups)); }, .consequence = Access},
           {.key = u"networking.network"_s, .declared = [](auto &c) { return valueOrUnset(c.root.runtime.vpc); }}}},
+        {model::internalPortsKey, {}, {}, [](auto &c) { return runtimeKey(c, u"networking.internal_ports"_s); },
+         {{.declared = [](auto &c) { return model::portsValue(c.root.runtime.internalPorts); }, .consequence = Access, .when = gainsEntry, .isOptional = true}}},
         {u"networking"_s, "subnet_id", subnetArgument, [](auto &c) { return networkKeys(c) << c.item.key(u"availability_zone"_s); },
          {{.key = u"subnet_id"_s, .declared = [](auto &c) { return c.root.runtime.subnet; },
            .attribute = u"aws_instance.this.subnet_id"_s, .consequence = Replacement},

@@ -42,6 +42,8 @@ template<typename Call> struct Tracked
     /// Whether AWS keeps its value, because `declared` is only what a new resource would get.
     std::function<bool(const Call &)> isLeftAlone = {};
     bool checksDrift = false; ///< core/live reads it from AWS under the same key
+    /// It is recorded only if it is set, so the records of versions that lacked it are complete.
+    bool isOptional = false;
 };
 
 /// One row of the table of settings.

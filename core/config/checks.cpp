@@ -8,6 +8,7 @@
 #include "core/base/suggest.h"
 #include "core/config/runtimes.h"
 #include "core/config/say.h"
+#include "core/model/internalports.h"
 #include "core/model/registry.h"
 #include "core/schema/binder.h"
 
@@ -141,6 +142,11 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
                     state.isSingleFile ? runtime.placeOf(node.find(u"addl_security_groups")) : placeOf(u"addl_security_groups"));
         if (state.isSingleFile)
             setPlainMessage(state.diagnostics.last(), Say::tr("`security_groups` can have five entries at most."));
+    }
+    if (net.internalPorts.size() > model::mostInternalPorts) {
+        state.error(u"schema.value"_s,
+                    Say::tr("`internal_ports` can have %1 entries at most. Write neighboring ports as a range, such as 8000-8010.").arg(model::mostInternalPorts),
+                    runtime.placeOf(node.find(model::internalPortsKey.toString())));
     }
 }
 

@@ -203,6 +203,7 @@ QString impliedRuntime(const ImpliedProject &project)
            listIfSet(u"    ignore_tags: "_s, keys.ignoreTags) +
            line(u"    networking:\n      network: "_s, keys.network.isEmpty() ? u"default"_s : keys.network) +
            listIfSet(u"      addl_security_groups: "_s, keys.securityGroups) +
+           listIfSet(u"      internal_ports: "_s, keys.internalPorts) +
            (project.hasOtherZones() ? u"      instance_zones: true\n"_s : QString()) +
            line(u"      subnets:\n        - subnet_id: "_s,
                 keys.subnetId.isEmpty() ? u"default"_s : keys.subnetId) +

@@ -5,6 +5,8 @@
 #include "core/desk/reviewtext.h"
 #include "core/desk/unlistedchanges.h"
 #include "core/gate/datalesstypes.h"
+#include "core/gate/guards.h"
+#include "core/model/internalports.h"
 
 #include <algorithm>
 
@@ -57,16 +59,31 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
     return isNew && kind == Alias;
 }
 
-// The gate has found no wider access, so a change of its rules can only close something.
-bool closesListedPorts(const ResourceChange &group, const ExpectedItem &shared)
+// The first ports of the rules that the pending changes of a root module open or close.
+QStringList listedPorts(const QList<ExpectedItem> &forecast, const QString &root)
 {
-    return !shared.settings.isEmpty() && group.action == ReviewAction::Update &&
-           portsOnlyIn(group, &gate::Attribute::after, &gate::Attribute::before).isEmpty() &&
-           std::ranges::all_of(portsOnlyIn(group, &gate::Attribute::before, &gate::Attribute::after),
-                               [&](const QString &port) {
-                                   return std::ranges::contains(shared.settings, port,
-                                                                &SettingChange::before);
-                               });
+    QStringList ports;
+    for (const ExpectedItem &item : forecast) {
+        for (const SettingChange &change : item.root == root ? item.settings : QList<SettingChange>()) {
+            if (change.key == events::openedPortKey)
+                ports.append(change.before);
+            if (change.key != model::internalPortsKey)
+                continue;
+            for (const model::PortRange &range :
+                 model::portRanges(entriesOfListValue(change.before) + entriesOfListValue(change.after)))
+                ports.append(QString::number(range.first));
+        }
+    }
+    return ports;
+}
+
+// isExpected() has ruled out wider access other than `internal_ports`.
+bool changesListedPorts(const ResourceChange &group, const QStringList &listed)
+{
+    return !listed.isEmpty() && group.action == ReviewAction::Update &&
+           std::ranges::all_of(portsOnlyIn(group, &gate::Attribute::before, &gate::Attribute::after) +
+                                   portsOnlyIn(group, &gate::Attribute::after, &gate::Attribute::before),
+                               [&](const QString &port) { return listed.contains(port); });
 }
 
 // The first instance of a root module brings the security group that all of them use, and that group follows
@@ -76,16 +93,13 @@ bool areSharedChangesExpected(const QList<ExpectedItem> &forecast, ItemChanges p
     planned.resources.removeIf(
         [](const ResourceChange &one) { return gate::isPublishedProgram(one.address); });
     const auto isGroup = [](const ResourceChange &one) { return one.type == "aws_security_group"_L1; };
-    if (const auto shared = std::ranges::find(forecast, planned.item, &ExpectedItem::ref);
-        shared != forecast.end()) {
-        for (ResourceChange &one : std::exchange(planned.resources, {})) {
-            const bool hasListedRules = isGroup(one) && closesListedPorts(one, *shared) &&
-                                        one.attributes.removeIf([](const gate::Attribute &rule) {
-                                            return rule.path.startsWith("ingress"_L1);
-                                        }) > 0;
-            if (!hasListedRules || !one.attributes.isEmpty())
-                planned.resources.append(one);
-        }
+    const QStringList listed = listedPorts(forecast, planned.root);
+    const auto isRule = [](const gate::Attribute &one) { return one.path.startsWith("ingress"_L1); };
+    for (ResourceChange &one : std::exchange(planned.resources, {})) {
+        const bool hasListedRules =
+            isGroup(one) && changesListedPorts(one, listed) && one.attributes.removeIf(isRule) > 0;
+        if (!hasListedRules || !one.attributes.isEmpty())
+            planned.resources.append(one);
     }
     return planned.effects.isEmpty() && std::ranges::all_of(planned.resources, isGroup) &&
            std::ranges::any_of(forecast, [&](const ExpectedItem &one) {
@@ -102,10 +116,15 @@ bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &p
     const auto expected = std::ranges::find_if(forecast, [&](const ExpectedItem &one) {
         return one.root == planned.root && one.ref() == planned.item;
     });
-    const bool isImplied = expected != forecast.end() && !planned.exposures.isEmpty() &&
-                           std::ranges::all_of(planned.exposures, [&](const QString &rule) {
-                               return isImpliedExposure(rule, *expected);
-                           });
+    const auto isImpliedRule = [&](const QString &rule) {
+        if (rule == gate::internalPortsRule)
+            return std::ranges::any_of(forecast, [&](const ExpectedItem &one) {
+                return one.root == planned.root && one.setting(model::internalPortsKey.toString());
+            });
+        return expected != forecast.end() && isImpliedExposure(rule, *expected);
+    };
+    const bool isImplied =
+        !planned.exposures.isEmpty() && std::ranges::all_of(planned.exposures, isImpliedRule);
     if ((planned.isExposed && !isImplied) || planned.isAdopted || planned.blocked)
         return false;
     if (!planned.destroysData && planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())

@@ -91,6 +91,10 @@ private:
                     m_shown.append(u"Outage: %1: %2"_s.arg(change.address, loss.text));
                     continue;
                 }
+                if (loss.isInternal && sanctionOf(change.address, internalPortsRule)) {
+                    loss.rule = internalPortsRule;
+                    loss.text = QString::fromLatin1(QT_TRANSLATE_NOOP("csis::gate", "it would allow more traffic between its instances"));
+                }
                 if (const GuardSanction *sanction = sanctionOf(change.address, loss.rule)) {
                     loss.sanctionedBy = sanction->address;
                     loss.why = sanction->reason;

@@ -43,6 +43,8 @@ QByteArray encodeGuards(const Guards &guards);
 
 inline constexpr QLatin1StringView overwriteRule{"overwrite"};
 inline constexpr QLatin1StringView duplicateRule{"duplicate"};
+/// Lifts the rule `ingress` only for traffic between the members of the security group.
+inline constexpr QLatin1StringView internalPortsRule{"internal-ports"};
 /// Whether one of `allowed` lifts the rule for this address.
 bool isAllowed(const QList<GuardSanction> &allowed, const QString &address, const QString &rule);
 

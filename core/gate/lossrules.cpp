@@ -98,7 +98,9 @@ QString affectedPorts(const LossRule &rule, const Triple &values)
 
 Loss lossOf(const LossRule &rule, const Triple &values)
 {
-    return {json::toText(rule.id), rule.lossClass, json::toText(rule.text) + affectedPorts(rule, values), {}, {}};
+    const bool isInternal = rule.test == Test::GainsTraffic && rule.path == "ingress" && !json::isTrue(step(values.unknown, rule.path))
+        && isOnlyAmongMembers(step(values.after, rule.path), step(values.before, rule.path));
+    return {json::toText(rule.id), rule.lossClass, json::toText(rule.text) + affectedPorts(rule, values), {}, {}, isInternal};
 }
 
 // What a whole action means, whatever the values.
@@ -227,7 +229,7 @@ void dropCompanions(Plan &plan)
 
 QStringList sanctionableRules()
 {
-    QStringList names{u"check"_s, u"duplicate"_s, u"forget"_s, u"import"_s, u"overwrite"_s, u"ownership-tags"_s, u"recreate"_s};
+    QStringList names{u"check"_s, u"duplicate"_s, u"forget"_s, u"import"_s, internalPortsRule, u"overwrite"_s, u"ownership-tags"_s, u"recreate"_s};
     for (const LossRule &rule : lossRules) {
         const QString name = json::toText(rule.id);
         if (!names.contains(name))

@@ -41,6 +41,7 @@ struct Loss {
     QString text;        ///< what it would do, in words
     QString sanctionedBy; ///< the address of the sanction that allows it
     QString why;          ///< that sanction's reason
+    bool isInternal = false; ///< all new traffic comes from the security group itself; events do not have it
 };
 
 /// What the gate thinks of one change.

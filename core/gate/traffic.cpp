@@ -85,20 +85,37 @@ auto permissionsOf(const std::optional<json::dom::element> &rules)
     return all;
 }
 
+std::vector<Permission> permissionsOnlyIn(const std::optional<json::dom::element> &rules,
+                                          const std::optional<json::dom::element> &others)
+{
+    const auto allowed = permissionsOf(others);
+    std::vector<Permission> found;
+    for (const Permission &permission : permissionsOf(rules)) {
+        const auto covers = [&](const Permission &other) { return other.covers(permission); };
+        if (!allowed.contains(permission) && std::ranges::none_of(allowed, covers))
+            found.push_back(permission);
+    }
+    return found;
+}
+
 } // namespace
 
 QStringList trafficOnlyIn(const std::optional<json::dom::element> &rules,
                           const std::optional<json::dom::element> &others)
 {
-    const auto allowed = permissionsOf(others);
     QStringList traffic;
-    for (const Permission &permission : permissionsOf(rules)) {
-        const auto covers = [&](const Permission &other) { return other.covers(permission); };
-        if (!allowed.contains(permission) && std::ranges::none_of(allowed, covers))
-            traffic.append(permission.description());
-    }
+    for (const Permission &permission : permissionsOnlyIn(rules, others))
+        traffic.append(permission.description());
     traffic.removeDuplicates();
     return traffic;
+}
+
+bool isOnlyAmongMembers(const std::optional<json::dom::element> &rules,
+                        const std::optional<json::dom::element> &others)
+{
+    const std::vector<Permission> found = permissionsOnlyIn(rules, others);
+    return !found.empty() &&
+           std::ranges::all_of(found, [](const Permission &one) { return one.peerKind == "self"; });
 }
 
 } // namespace csis::gate

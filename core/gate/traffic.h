@@ -14,4 +14,8 @@ namespace csis::gate {
 QStringList trafficOnlyIn(const std::optional<json::dom::element> &rules,
                           const std::optional<json::dom::element> &others);
 
+/// Whether all of that traffic is between the members of the group itself.
+bool isOnlyAmongMembers(const std::optional<json::dom::element> &rules,
+                        const std::optional<json::dom::element> &others);
+
 } // namespace csis::gate

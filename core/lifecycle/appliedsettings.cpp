@@ -38,7 +38,7 @@ template<typename Call> struct SettingsReader
                 // Only a plan can tell which subnet is the default one.
                 const QString value =
                     tracked.read && declared != "default"_L1 ? tracked.read(state) : declared;
-                if (declared.isEmpty() && valueOrUnset(value) == unsetValue)
+                if ((declared.isEmpty() || tracked.isOptional) && valueOrUnset(value) == unsetValue)
                     continue;
                 if (const config::EncryptedValue *secret =
                         encryptedSource(configuration, sourcesOf(row, tracked, open)))

@@ -4,6 +4,7 @@
 
 #include "core/model/accountkeys.h"
 #include "core/model/describecommon.h"
+#include "core/model/internalports.h"
 
 using namespace Qt::StringLiterals;
 
@@ -128,6 +129,7 @@ const Kind &awsNetworkingKind()
             .add(&AwsNetworking::sshIngressSecurityGroupIds,
                  {.name = u"ssh_ingress_security_group_ids"_s, .type = FieldType::TextList,
                   .doc = Say::tr("Security groups whose members may connect on port 22.")})
+            .add(&AwsNetworking::internalPorts, internalPortsField())
             .done();
     return kind;
 }

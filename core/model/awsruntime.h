@@ -35,6 +35,7 @@ struct AwsNetworking {
     QList<AwsAvailabilityZone> availabilityZones;
     QStringList additionalSecurityGroups;
     QStringList sshIngressSecurityGroupIds;
+    QStringList internalPorts;
     bool instanceZones = false;
 
     const AwsSubnet *defaultSubnet() const;  ///< the first marked as default

@@ -3,6 +3,7 @@
 #include "core/model/singlefile.h"
 
 #include "core/model/describecommon.h"
+#include "core/model/internalports.h"
 #include "core/model/registry.h"
 #include "core/model/settings.h"
 #include "core/model/wishes.h"
@@ -178,6 +179,7 @@ const schema::Kind &singleFileKeysKind()
                                  "account and the region."),
                   .check = looksLike(u"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"_s, u"lab-state"_s),
                   .form = {Say::tr("State bucket")}})
+            .add(&SingleFileKeys::internalPorts, internalPortsField())
             .add(&SingleFileKeys::tags, defaultTagsField(u"tags"_s))
             .add(&SingleFileKeys::ignoreTags, ignoreTagsField())
             .add(&SingleFileKeys::permissionsBoundary, permissionsBoundaryField())

@@ -35,6 +35,7 @@ struct SingleFileKeys
     QString permissionsBoundary;
     QString instanceProfile;
     QStringList securityGroups;
+    QStringList internalPorts;
     std::optional<Access> access;
 };
 

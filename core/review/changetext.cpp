@@ -6,6 +6,7 @@
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
 #include "core/events/notices.h"
+#include "core/model/internalports.h"
 #include "core/review/accounttext.h"
 
 using namespace Qt::StringLiterals;
@@ -132,6 +133,8 @@ QStringList ChangeText::creationPhrases(const PendingItem &item)
             phrases.append(tr("image %1").arg(after));
         else if (key == "internet"_L1)
             phrases.append(tr("internet access"));
+        else if (key == model::internalPortsKey)
+            phrases.append(tr("open to the project's instances on %1").arg(names(entriesOfListValue(after))));
         else
             phrases.append(after);
     }

@@ -36,6 +36,10 @@ void describeCreation(events::PendingItem &item, const config::Configuration &co
         add(u"machine_type"_s, view->machineType);
         add(u"image"_s, view->image);
         add(u"internet"_s, flagValue(view->internet));
+        const model::AwsRuntime *runtime =
+            aws::runtimeOf(configuration, *configuration.builder(config::BuilderClass::Instance, item.root));
+        if (const QList<model::PortRange> ports = aws::viewOf(*runtime).internalPorts; !ports.isEmpty())
+            add(model::internalPortsKey, model::portsValue(ports));
         for (const aws::MountView &mount : view->mounts)
             item.attached.append(mount.storage);
         item.access = lifecycle::InstanceUpdates::accessAtLaunch(*view);

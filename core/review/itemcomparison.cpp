@@ -88,9 +88,11 @@ void ItemComparison::compareTable(const QList<aws::Setting<Call>> &rows, const C
             const QString declared = tracked.declared(call);
             const bool isOfAccount = m_hasAccount && (tracked.key.startsWith("access"_L1) ||
                                                       tracked.key == "permissions_boundary"_L1);
-            if (declared.isEmpty() || isOfAccount || !differs(m_recorded.stored(tracked.key), declared))
+            const QString stored = tracked.isOptional ? valueOrUnset(m_recorded.stored(tracked.key))
+                                                      : m_recorded.stored(tracked.key);
+            if (declared.isEmpty() || isOfAccount || !differs(stored, declared))
                 continue;
-            SettingChange change{tracked.key, m_recorded.stored(tracked.key), declared};
+            SettingChange change{tracked.key, stored, declared};
             const QString applied = m_recorded.value(tracked.key);
             const bool isLeftAlone = tracked.isLeftAlone && tracked.isLeftAlone(call);
             if (isLeftAlone && applied == unsetValue) // AWS chooses it

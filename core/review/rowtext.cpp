@@ -5,6 +5,7 @@
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
+#include "core/model/internalports.h"
 #include "core/model/schedule.h"
 #include "core/review/accounttext.h"
 #include "core/review/changetext.h"
@@ -95,6 +96,8 @@ ChangeLine RowText::line(const SettingChange &change)
         return {tr("%1. The volume cannot shrink again.").arg(text), ChangeLine::Weight::Irreversible};
     if (!change.obstacle.isEmpty())
         return {text};
+    if (change.key == model::internalPortsKey && change.consequence == Consequence::Access)
+        return {tr("%1, which gives the project's other instances wider access to it").arg(text)};
     if (change.key == "docker"_L1)
         return {
             (change.after == flagValue(true)

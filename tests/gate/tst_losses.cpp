@@ -48,6 +48,26 @@ class TestLosses : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void internalPortsAllowNoOtherSource()
+    {
+        const auto rules = [](const QByteArray &self, const QByteArray &cidrs) {
+            return R"({"ingress":[{"protocol":"tcp","from_port":5432,"to_port":5432,"self":)" + self + R"(,"cidr_blocks":[)" + cidrs
+                + R"(],"ipv6_cidr_blocks":[],"prefix_list_ids":[],"security_groups":[]}]})";
+        };
+        const auto passes = [](const QByteArray &after, const QString &rule, const QByteArray &unknown = "{}") {
+            const QByteArray plan = planOf(updateOf("aws_security_group", R"({"ingress":[]})", after, unknown));
+            gate::Guards guards;
+            guards.sanctions = {{gate::readPlan(plan, {true, false})->changes.first().address, rule, u"why"_s}};
+            return judged(plan, guards).passed();
+        };
+        QVERIFY(passes(rules("true", ""), gate::internalPortsRule));
+        QVERIFY(passes(rules("true", ""), u"ingress"_s));
+        QVERIFY(!passes(rules("true", ""), u"egress"_s));
+        QVERIFY(!passes(rules("true", R"("10.0.0.0/8")"), gate::internalPortsRule));
+        QVERIFY(!passes(rules("true", "null"), gate::internalPortsRule));
+        QVERIFY(!passes("{}", gate::internalPortsRule, R"({"ingress":true})"));
+    }
+
     void updates_data()
     {
         QTest::addColumn<QByteArray>("change");

@@ -85,12 +85,17 @@ class WholeProject(Lab):
         self.ec2.authorize_security_group_ingress(GroupId=group, IpProtocol="tcp", FromPort=8888, ToPort=8888, CidrIp="0.0.0.0/0")
         with self.editing() as project:
             project["tags"] = {"CostCenter": "4713"}
+            project["internal_ports"] = [5432]
             project["config"] = {"monthly_budget": 500, "budget_email": ["lab@example.org"]}
             project["storages"].append({"name": "more"})  # so that the instances are planned after the approval
             project["instances"][0]["storages"].append("more")
         self.assertEqual(self.pending()["account"], ["budget_email", "monthly_budget", "tags.CostCenter"])
         summary = on_terminal(self, "apply", answers=["yes"]).partition("Type yes")[0]
         self.assertIn("closes port 8888", summary)
+        self.assertRegex(summary, r"internal_ports: none → \[5432\], which gives the project's other instances\s+wider\s+access")
+        rules = self.ec2.describe_security_groups(GroupIds=[group])["SecurityGroups"][0]["IpPermissions"]
+        sources = {one["FromPort"]: [pair["GroupId"] for pair in one["UserIdGroupPairs"]] for one in rules}
+        self.assertEqual(sources, {22: [], 5432: [group]})
         self.assertIn("monthly_budget: none → 500", summary)
         self.assertNotRegex(summary, r"module\.|aws_|bootstrap")
         volumes = self.ec2.describe_volumes()["Volumes"]

@@ -9,18 +9,27 @@ using namespace Qt::StringLiterals;
 namespace csis::cloud {
 namespace {
 
-QStringList portsBeyondSsh(const live::Element &group, qsizetype sshSources)
+QStringList undeclaredPorts(const live::Element &group, const aws::RuntimeView &runtime)
 {
+    constexpr model::PortRange ssh{22, 22};
     QStringList ports;
     for (const live::Element &rule : group["ipPermissions"_L1].children) {
-        const QString port = QString::number(rule["fromPort"_L1].text.toInt()); // all traffic has none
-        const bool isSsh =
-            rule["ipProtocol"_L1].text == "tcp"_L1 && port == "22"_L1 && rule["toPort"_L1].text == port;
+        // A rule for all traffic has no ports.
+        const QString protocol = rule["ipProtocol"_L1].text;
+        const model::PortRange range{rule["fromPort"_L1].text.toInt(), rule["toPort"_L1].text.toInt(),
+                                     protocol == "udp"_L1};
+        const bool isOpenInside =
+            runtime.internalPorts.contains(range) &&
+            std::ranges::any_of(rule["groups"_L1].children, [&](const live::Element &source) {
+                return source["groupId"_L1].text == group["groupId"_L1].text;
+            });
+        qsizetype declared =
+            (isOpenInside ? 1 : 0) + (range == ssh ? std::max<qsizetype>(1, runtime.sshGroups.size()) : 0);
         for (const QLatin1StringView sources :
              {"ipRanges"_L1, "ipv6Ranges"_L1, "groups"_L1, "prefixListIds"_L1})
-            sshSources -= isSsh ? qsizetype(rule[sources].children.size()) : 0;
-        if (!isSsh || sshSources < 0)
-            ports.append(port);
+            declared -= qsizetype(rule[sources].children.size());
+        if (declared < 0 || protocol != range.protocol())
+            ports.append(QString::number(range.first));
     }
     ports.removeDuplicates();
     return ports;
@@ -28,7 +37,8 @@ QStringList portsBeyondSsh(const live::Element &group, qsizetype sshSources)
 
 } // namespace
 
-Result<QStringList> openedPorts(const AwsClient &client, const QStringList &instanceIds, qsizetype sshSources)
+Result<QStringList> openedPorts(const AwsClient &client, const QStringList &instanceIds,
+                                const aws::RuntimeView &runtime)
 {
     return describeInstances(client).and_then(
         [&](const QList<live::Element> &instances) -> Result<QStringList> {
@@ -40,7 +50,7 @@ Result<QStringList> openedPorts(const AwsClient &client, const QStringList &inst
                     return describe(client, u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1,
                                     {{u"GroupId.1"_s, group["groupId"_L1].text}})
                         .transform([&](const QList<live::Element> &found) {
-                            return portsBeyondSsh(found.value(0), sshSources);
+                            return undeclaredPorts(found.value(0), runtime);
                         });
                 }
             }

@@ -99,8 +99,7 @@ QList<events::PendingItem> portForecast(const RunContext &context)
             continue;
         const auto ports = process::aside([&] {
             return context.clientOf(*runtime).and_then([&](const cloud::AwsClient &client) {
-                return cloud::openedPorts(client, ids,
-                                          std::max<qsizetype>(1, aws::viewOf(*runtime).sshGroups.size()));
+                return cloud::openedPorts(client, ids, aws::viewOf(*runtime));
             });
         });
         events::PendingItem shared{owner.builder->name, {}, owner.builder->name};
