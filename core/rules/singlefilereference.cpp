@@ -47,11 +47,22 @@ schema::Kind &detachedKind(schema::Field &field)
 
 void putCommonKeysFirst(schema::Kind &kind)
 {
-    std::ranges::stable_sort(kind.fields, {}, [](const schema::Field &field) {
-        const bool listsEntries = field.type == schema::FieldType::ObjectList && field.form.label.isEmpty() &&
-                                  model::singleFileLists().contains(field.name);
-        return std::tuple(!field.required, !listsEntries, field.form.section);
+    const auto listsEntries = [](const schema::Field &field) {
+        return field.type == schema::FieldType::ObjectList && field.form.label.isEmpty() &&
+               model::singleFileLists().contains(field.name);
+    };
+    const auto isRare = [&](const schema::Field &field) {
+        return !field.required && !listsEntries(field) &&
+               (field.form.section == schema::Section::Other ||
+                field.effect == schema::Effect::Documentation);
+    };
+    std::ranges::stable_sort(kind.fields, {}, [&](const schema::Field &field) {
+        return std::tuple(isRare(field), !field.required, !listsEntries(field), field.form.section);
     });
+    constexpr qsizetype shortTable = 8;
+    if (const auto rare = std::ranges::find_if(kind.fields, isRare);
+        rare != kind.fields.end() && kind.fields.size() > shortTable)
+        kind.firstRareKey = rare->name;
 }
 
 /// Copies the values that are in effect in the sample project into the descriptions of their keys.

@@ -93,6 +93,7 @@ struct Kind {
     UnknownKeys unknown = UnknownKeys::Refuse;
     QList<Field> fields;
     QList<Wish> wishes = {};
+    QString firstRareKey = {}; ///< in the manual, this key begins a second table
 
     const Field *field(QStringView name) const;
     /// Names of the keys that may be written, retired ones left out.

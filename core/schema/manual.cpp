@@ -64,9 +64,12 @@ public:
 private:
     void table(const Kind &kind, const QString &heading)
     {
-        m_text += u"\n| %1 | %2 | %3 | %4 |\n| --- | --- | --- | --- |\n"_s.arg(Say::tr("key"), Say::tr("value"), Say::tr("default"),
-                                                                              Say::tr("what it is"));
+        const QString head = u"\n| %1 | %2 | %3 | %4 |\n| --- | --- | --- | --- |\n"_s.arg(Say::tr("key"), Say::tr("value"), Say::tr("default"),
+                                                                                        Say::tr("what it is"));
+        m_text += head;
         for (const Field &field : kind.fields) {
+            if (field.name == kind.firstRareKey)
+                m_text += u"\n%1\n%2"_s.arg(Say::tr("Fewer projects need these keys:"), head);
             if (!field.retired.isEmpty()) {
                 m_text += u"| `%1` | – | – | %2 |\n"_s.arg(field.name, Say::tr("Retired; no longer accepted."));
                 continue;
