@@ -11,6 +11,7 @@
 #include "app/cli/projectdirectory.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/names.h"
+#include "core/model/registry.h"
 
 #include <CLI/CLI.hpp>
 
@@ -77,32 +78,6 @@ void addOptions(CLI::App &app, const OptionSet &options, QStringList *itemWords 
     }
 }
 
-std::string firstName(const Option &option)
-{
-    const std::string names = option.name;
-    return names.substr(0, names.find(','));
-}
-
-CommandWords wordsOf(const CLI::App &app, const OptionSet &options)
-{
-    CommandWords words{
-        QString::fromStdString(app.get_name()), QString::fromStdString(app.get_description()), {}, false, {}};
-    for (const CLI::Option *option : app.get_options()) {
-        const auto declared = std::ranges::find(options.all(), option->get_name(), firstName);
-        const QStringList values =
-            declared == options.all().end() ? QStringList() : declared->choices + declared->suggestions;
-        for (const std::string &name : option->get_lnames())
-            words.options.append({u"--"_s + QString::fromStdString(name),
-                                  QString::fromStdString(option->get_description()),
-                                  option->get_expected_max() > 0, values});
-        if (option->get_positional()) {
-            words.takesArguments = true;
-            words.choices += values;
-        }
-    }
-    return words;
-}
-
 QString suggestion(const QString &typed, const QStringList &names)
 {
     // What other tools call it. These are not aliases, because their arguments and effects differ.
@@ -150,6 +125,10 @@ public:
 
     std::expected<Invocation, int> parse(int argc, char **argv)
     {
+        if (argc < 2) {
+            print(shortHelp(m_commands));
+            return std::unexpected(exitUsage);
+        }
         try {
             m_app.parse(reversedArguments({argv + 1, argv + argc}));
         } catch (const CLI::CallForHelp &) {
@@ -186,13 +165,9 @@ public:
         return std::unexpected(exitUsage);
     }
 
-    QList<CommandWords> words() const
+    CompletionRequest complete(const QStringList &words) const
     {
-        QList<CommandWords> all{wordsOf(m_app, m_globalOptions)};
-        all.first().name.clear();
-        for (const DeclaredCommand &declared : m_commands)
-            all.append(wordsOf(appOf(declared), declared.options));
-        return all;
+        return completionRequest(m_commands, m_globalOptions, words);
     }
 
     QString manual(ManualFormat format) const { return commandManual(m_commands, m_globalOptions, format); }
@@ -240,12 +215,17 @@ private:
     void addGlobalOptions()
     {
         OptionSet &options = m_globalOptions;
-        options.text("--root-dir", m_global.rootDir,
-                     "The project directory (default: the project that you are in)");
+        options
+            .text("--root-dir", m_global.rootDir,
+                  "The project directory (default: the project that you are in)")
+            .takesDirectory();
         declareTarget(options);
-        options.list("--overlay", m_global.overlays, "Apply this overlay file for this command only");
-        options.list("--undeclare", m_global.undeclare,
-                     "KIND:NAME: treat this entry as removed for this command only");
+        options.list("--overlay", m_global.overlays, "Apply this overlay file for this command only")
+            .takesFile();
+        options
+            .list("--undeclare", m_global.undeclare,
+                  "KIND:NAME: treat this entry as removed for this command only")
+            .takes(Takes::QualifiedName, model::itemKeys());
         options.flag("--json", m_global.json, "Print JSON");
         options.flag("--verbose,!--no-verbose", m_global.verbose, "Print more detail");
         options.flag("--locked", m_global.locked,
@@ -329,12 +309,12 @@ private:
 
     QStringList optionNames()
     {
-        QList<CommandWords::Option> options = wordsOf(m_app, m_globalOptions).options;
+        QList<OfferedWord> options = longOptionNames(m_globalOptions);
         if (const DeclaredCommand *declared = selected())
-            options += wordsOf(appOf(*declared), declared->options).options;
-        QStringList names;
-        for (const CommandWords::Option &option : std::as_const(options))
-            names.append(option.name);
+            options += longOptionNames(declared->options);
+        QStringList names{u"--help"_s, u"--help-all"_s, u"--version"_s};
+        for (const OfferedWord &option : std::as_const(options))
+            names.append(option.text);
         return names;
     }
 
@@ -359,9 +339,9 @@ QString commandManual(ManualFormat format)
     return Parser().manual(format);
 }
 
-QList<CommandWords> commandWords()
+CompletionRequest completionRequest(const QStringList &words)
 {
-    return Parser().words();
+    return Parser().complete(words);
 }
 
 } // namespace csis::cli

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/cli/command.h"
-#include "app/cli/completewords.h"
+#include "app/cli/completionrequest.h"
 #include "app/cli/manualwriter.h"
 
 #include <expected>
@@ -25,7 +25,7 @@ std::expected<Invocation, int> parseCommandLine(int argc, char **argv);
 /// The man page or the command reference, from the declarations of the commands.
 QString commandManual(ManualFormat format);
 
-/// The commands and their options, for shell completion. The first entry has the global options.
-QList<CommandWords> commandWords();
+/// For shell completion. The last of `words` is the one at the cursor.
+CompletionRequest completionRequest(const QStringList &words);
 
 } // namespace csis::cli

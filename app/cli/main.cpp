@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commandline.h"
-#include "app/cli/commands/completion.h"
+#include "app/cli/completionoutput.h"
 #include "app/cli/console.h"
 #include "app/cli/jsonoutput.h"
 #include "core/base/plainmessage.h"
@@ -79,7 +79,7 @@ int main(int argc, char **argv)
     QCoreApplication::setApplicationVersion(QStringLiteral(CSIS_VERSION));
     // The words after it belong to a command line that is being typed, so they are not parsed.
     if (const QStringList words = QCoreApplication::arguments(); words.value(1) == u"complete-words") {
-        csis::cli::completeWords(words.sliced(words.value(2) == u"--" ? 3 : 2));
+        csis::cli::printCompletions(words.sliced(words.value(2) == u"--" ? 3 : 2));
         return 0;
     }
     if (const QStringList words = QCoreApplication::arguments(); words.value(1) == csis::providers::hostArgument)

@@ -16,6 +16,18 @@ using Names = std::vector<std::string_view>;
 /// What happens when an option is given to an action that does not use it.
 enum class IfIgnored { Warn, Fail };
 
+/// What the value of an option is, for shell completion.
+enum class Takes {
+    Text, ///< anything, or one of its choices or suggestions
+    File,
+    Directory,
+    Name,          ///< of an entry of the project
+    QualifiedName, ///< KIND:NAME
+    Rule,
+    Template,
+    Profile,
+};
+
 /// An option of a command. A name without leading dashes is a positional argument.
 struct Option
 {
@@ -34,6 +46,8 @@ struct Option
     QStringList itemKinds;    ///< see namesItem()
     bool prefersKind = false; ///< in a list of names, a leading kind is one even if an item has that name
     bool isKind = false;      ///< see OptionSet::kind()
+    Takes valueType = Takes::Text;
+    QStringList nameKinds = {}; ///< the lists that have the names
 
     bool isPositional() const { return name[0] != '-'; }
     bool isList() const { return std::holds_alternative<QStringList *>(value); }
@@ -43,7 +57,24 @@ struct Option
     Option &namesItem(QStringList kinds)
     {
         itemKinds = std::move(kinds);
+        return takesName(itemKinds);
+    }
+
+    Option &takes(Takes type, QStringList kinds = {})
+    {
+        valueType = type;
+        nameKinds = std::move(kinds);
         return *this;
+    }
+
+    Option &takesFile() { return takes(Takes::File); }
+    Option &takesDirectory() { return takes(Takes::Directory); }
+    Option &takesName(QStringList kinds) { return takes(Takes::Name, std::move(kinds)); }
+    Option &takesUser() { return takesName({QStringLiteral("users")}); }
+    Option &takesRuntime() { return takesName({QStringLiteral("runtime_builders")}); }
+    Option &takesRoot()
+    {
+        return takesName({QStringLiteral("storage_builders"), QStringLiteral("instance_builders")});
     }
 
     Option &namesInstance() { return namesItem({QStringLiteral("instances")}); }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/statelesscontroller.h"
 
-#include "app/studio/wizardcontroller.h"
+#include "workers/desk/proposals.h"
 #include "workers/desk/statelessenvironment.h"
 #include "workers/live/windowstate.h"
 
@@ -36,7 +36,7 @@ StatelessController::StatelessController(Context context) : m_context(std::move(
     connect(&m_client, &RunClient::failedToStart, this,
             [this](const QString &message) { fail(tr("Cannot start cs-image-system: %1").arg(message)); });
     loadFolders();
-    QtConcurrent::run(awsProfileNames).then(this, [this](const Result<QStringList> &names) {
+    QtConcurrent::run(desk::awsProfileNames).then(this, [this](const Result<QStringList> &names) {
         m_window.form()->setProfiles(names.value_or(QStringList()));
     });
 }

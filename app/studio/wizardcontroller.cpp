@@ -14,49 +14,14 @@ using namespace Qt::StringLiterals;
 
 namespace csis::studio {
 
-namespace {
-
-/// What the wizard proposes for a new project.
-struct Proposals
-{
-    QString directory = u"csis-project"_s;
-    QString user;
-    QString keyFile;
-};
-
-Proposals findProposals()
-{
-    Proposals found;
-    for (int number = 2; QDir::home().exists(found.directory); ++number)
-        found.directory = u"csis-project-%1"_s.arg(number);
-    if (const QString login = qEnvironmentVariable("USER"); login != "root"_L1)
-        found.user = login;
-    for (const QString &file : {u".ssh/id_rsa.pub"_s, u".ssh/id_ecdsa.pub"_s, u".ssh/id_ed25519.pub"_s}) {
-        if (QDir::home().exists(file))
-            found.keyFile = u"~/"_s + file;
-    }
-    return found;
-}
-
-} // namespace
-
-Result<QStringList> awsProfileNames()
-{
-    return cloud::readSettings(cloud::awsHome(QProcessEnvironment::systemEnvironment()))
-        .transform([](const cloud::UserSettings &user) {
-            QStringList names = user.settings.profiles.keys() + user.settings.keys.keys();
-            names.removeDuplicates();
-            return names;
-        });
-}
-
 WizardController::WizardController(shell::ProjectWizard *wizard, const QString &commandLine) : QObject(wizard)
 {
     using shell::ProjectWizard;
     readProfiles();
-    QtConcurrent::run(findProposals).then(this, [wizard](const Proposals &found) {
-        wizard->propose(u"~/"_s + found.directory, found.user, found.keyFile);
-    });
+    QtConcurrent::run(desk::findProposals, QDir::homePath())
+        .then(this, [wizard](const desk::Proposals &found) {
+            wizard->propose(u"~/"_s + found.directory, found.user, found.keyFile);
+        });
     connect(wizard, &ProjectWizard::discoveryAsked, this,
             [this, wizard](const QString &profile, const QString &region, const QString &vpc) {
                 QtConcurrent::run(cloud::discoverAccount, profile, region, vpc,
@@ -85,7 +50,7 @@ WizardController::WizardController(shell::ProjectWizard *wizard, const QString &
 void WizardController::readProfiles()
 {
     auto *wizard = static_cast<shell::ProjectWizard *>(parent());
-    QtConcurrent::run(awsProfileNames).then(this, [wizard](const Result<QStringList> &names) {
+    QtConcurrent::run(desk::awsProfileNames).then(this, [wizard](const Result<QStringList> &names) {
         if (names)
             wizard->setProfiles(*names);
         else
@@ -96,3 +61,4 @@ void WizardController::readProfiles()
 } // namespace csis::studio
 
 #include "moc_wizardcontroller.cpp"
+#include "workers/desk/proposals.h"

@@ -9,9 +9,6 @@
 
 namespace csis::studio {
 
-/// The profiles in the user's AWS configuration. Blocks.
-Result<QStringList> awsProfileNames();
-
 /// Discovers the account and creates the project for a ProjectWizard, which owns the controller.
 class WizardController : public QObject
 {

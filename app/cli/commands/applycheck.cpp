@@ -23,10 +23,10 @@ public:
     {
         options.text("--lifecycle", m_request.lifecycle, "identity, storage, instances or release", OptionSet::Presence::Required,
                      {u"identity"_s, u"storage"_s, u"instances"_s, u"release"_s});
-        options.text("--config-root", m_request.configRoot, "The project directory (default: search upward from the current directory)");
-        options.text("--root", m_request.root, "The builder of the root module");
-        options.list("--root-alias", m_request.rootAliases, "An alternative name for the root module, such as its runtime");
-        options.text("--apply-runtime", m_request.applyRuntime, "The value that the run was given");
+        options.text("--config-root", m_request.configRoot, "The project directory (default: search upward from the current directory)").takesDirectory();
+        options.text("--root", m_request.root, "The builder of the root module").takesRoot();
+        options.list("--root-alias", m_request.rootAliases, "An alternative name for the root module, such as its runtime").takesRuntime();
+        options.text("--apply-runtime", m_request.applyRuntime, "The value that the run was given").takesRuntime();
     }
 
     int execute(const GlobalOptions &global) override

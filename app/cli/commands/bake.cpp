@@ -49,9 +49,11 @@ public:
     void declare(OptionSet &options) override
     {
         constexpr int lastPort = 65535;
-        options.list("images", m_request.selection.names,
-                     "OS builders or images, as NAME or NAME@RUNTIME (default: all)");
-        options.text("--runtime", m_request.selection.runtime, "Bake only on this runtime");
+        options
+            .list("images", m_request.selection.names,
+                  "OS builders or images, as NAME or NAME@RUNTIME (default: all)")
+            .takesName({u"images"_s, u"os_builders"_s});
+        options.text("--runtime", m_request.selection.runtime, "Bake only on this runtime").takesRuntime();
         options.flag("--force", m_request.selection.force,
                      "Bake the selected images even if they are current");
         options.flag("--plan", m_request.planOnly, "Show what is due and why, without baking");
@@ -61,10 +63,11 @@ public:
             "In the sandbox, provision the throwaway guest whose SSH server is on this port of 127.0.0.1", 1,
             lastPort);
         options.text("--guest-key", m_request.guest.keyFile, "The private key for the guest")
+            .takesFile()
             .needs("--guest-port");
         options.text("--guest-user", m_request.guest.user, "The guest's SSH user (default: the image's)")
             .needs("--guest-port");
-        options.text("--events", m_events, eventsHelp);
+        options.text("--events", m_events, eventsHelp).takesFile();
     }
 
     QString validate(const GlobalOptions &global) const override

@@ -26,7 +26,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("--runtime", m_request.runtime, "The runtime to prepare (default: the default runtime)");
+        options.text("--runtime", m_request.runtime, "The runtime to prepare (default: the default runtime)")
+            .takesRuntime();
         options.flag("--plan", m_request.planOnly, "Show the plan and the gate result without applying");
         options.flag("--yes", m_yes, "Apply without prompting");
         options.flag("--no-endpoints", m_request.noEndpoints, "Do not create VPC endpoints");
@@ -39,7 +40,7 @@ public:
         options.flag("--sync", m_request.sync, "First update meta-state, as `state sync` does");
         options.list("--restore-access", m_request.restoredAccess,
                      "Confirm that this withdrawn location or policy is granted again");
-        options.text("--events", m_events, eventsHelp);
+        options.text("--events", m_events, eventsHelp).takesFile();
     }
 
     QString validate(const GlobalOptions &global) const override { return eventsConflict(m_events, global); }

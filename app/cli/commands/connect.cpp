@@ -41,8 +41,10 @@ public:
             .text("instance", m_request.instance, "The instance's name, host name or alias",
                   OptionSet::Presence::Required)
             .namesInstance();
-        options.text("--user", m_request.user, "Log in as this user, with SSH tunneled through SSM");
-        options.text("--identity", m_request.identityFile, "The SSH private key file (requires --user)");
+        options.text("--user", m_request.user, "Log in as this user, with SSH tunneled through SSM")
+            .takesUser();
+        options.text("--identity", m_request.identityFile, "The SSH private key file (requires --user)")
+            .takesFile();
         options.text("--command", m_command, "Run this instead of a shell (requires --user)");
         options.list("--forward", m_forwards,
                      "Forward PORT, or LOCAL:PORT, to the instance during the session (requires --user)");

@@ -44,7 +44,7 @@ public:
                      "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.number("--lock-timeout", m_request.lockTimeoutSeconds,
                        "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
-        options.text("--events", m_events, eventsHelp);
+        options.text("--events", m_events, eventsHelp).takesFile();
     }
 
     QString validate(const GlobalOptions &global) const override { return eventsConflict(m_events, global); }

@@ -27,17 +27,17 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("plan_json", m_request.planJson, "A file containing the output of `show -json`");
-        options.text("--planfile", m_request.planFile, "A saved plan file");
-        options.text("--tofu", m_request.tool, "The OpenTofu or Terraform executable (default: tofu)");
+        options.text("plan_json", m_request.planJson, "A file containing the output of `show -json`").takesFile();
+        options.text("--planfile", m_request.planFile, "A saved plan file").takesFile();
+        options.text("--tofu", m_request.tool, "The OpenTofu or Terraform executable (default: tofu)").takesFile();
         options.list("--allow-destroy", m_request.allowDestroy, "Allow this address, and everything under it, to be destroyed");
-        options.list("--allow-destroy-from", m_request.allowDestroyFrom, "Read the allowed addresses from this file, one per line");
+        options.list("--allow-destroy-from", m_request.allowDestroyFrom, "Read the allowed addresses from this file, one per line").takesFile();
         options.list("--require-unmounted", m_request.requireUnmounted, "INSTANCE:STORAGE: require a receipt for this unmount");
-        options.text("--guards", m_request.guards, "The root module's guards.json; also checks for data loss, exposure and lost state");
+        options.text("--guards", m_request.guards, "The root module's guards.json; also checks for data loss, exposure and lost state").takesFile();
         options.flag("--partial", m_request.isPartial, "Accept a plan that was limited with -target, as one pass of an apply is");
         options.flag("--explain", m_explain, "Explain how to resolve each blocked change");
-        options.text("--report", m_report, "Write the gate result to this file as JSON");
-        options.text("--plan-json", m_request.savePlanJson, "Save the plan's JSON to this file, readable only by you");
+        options.text("--report", m_report, "Write the gate result to this file as JSON").takesFile();
+        options.text("--plan-json", m_request.savePlanJson, "Save the plan's JSON to this file, readable only by you").takesFile();
     }
 
     int execute(const GlobalOptions &global) override

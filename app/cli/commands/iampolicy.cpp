@@ -32,11 +32,12 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("--runtime", m_runtime, "The runtime (default: the default runtime)");
+        options.text("--runtime", m_runtime, "The runtime (default: the default runtime)").takesRuntime();
         options.flag("--bootstrap", m_bootstrap,
                      "Add the permissions of `bootstrap`, which can create any role's policy");
         options
             .text("--member", m_member, "Print the policy to start, stop and log in to this user's instances")
+            .takesUser()
             .excludes("--bootstrap");
         options.flag("--roles", m_roles, "Print the roles of `bootstrap`, for an administrator to create")
             .excludes("--bootstrap")

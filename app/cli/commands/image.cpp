@@ -36,7 +36,9 @@ public:
         options.text("name", m_image, "The image's name", OptionSet::Presence::Required)
             .namesItem({u"images"_s});
         options.text("--ami", m_ami, "The AMI to register").onlyFor({"register"});
-        options.text("--runtime", m_runtime, "The runtime, if the image has several").onlyFor({"register"});
+        options.text("--runtime", m_runtime, "The runtime, if the image has several")
+            .takesRuntime()
+            .onlyFor({"register"});
     }
 
     int execute(const GlobalOptions &global) override

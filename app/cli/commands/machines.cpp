@@ -26,10 +26,10 @@ public:
     {
         using enum OptionSet::Presence;
         options.text("what", m_kind, "storage", Required, {u"storage"_s});
-        options.text("--instance", m_request.instance, "The name of the instance", Required);
-        options.text("--storage", m_request.storage, "The storage to unmount", Required);
+        options.text("--instance", m_request.instance, "The name of the instance", Required).takesName({u"instances"_s});
+        options.text("--storage", m_request.storage, "The storage to unmount", Required).takesName({u"storages"_s});
         options.text("--mount-point", m_request.mountPoint, "The mount point on the instance", Required);
-        options.text("--workdir", m_request.workdir, "Where to write the receipt (default: the current directory)");
+        options.text("--workdir", m_request.workdir, "Where to write the receipt (default: the current directory)").takesDirectory();
         options.flag("--confirm", m_request.confirm, "Confirm that nothing is mounted, without contacting the instance");
         options.number("--timeout", m_request.timeout, "Seconds to wait for the instance (default: 300)", 1, maxTimeout);
     }

@@ -23,8 +23,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("source", m_source, "The generated directory", OptionSet::Presence::Required);
-        options.text("dest", m_destination, "Where to write the copy (default: under _private/)");
+        options.text("source", m_source, "The generated directory", OptionSet::Presence::Required).takesDirectory();
+        options.text("dest", m_destination, "Where to write the copy (default: under _private/)").takesDirectory();
     }
 
     int execute(const GlobalOptions &global) override

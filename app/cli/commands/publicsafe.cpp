@@ -75,10 +75,10 @@ public:
     void declare(OptionSet &options) override
     {
         options.flag("--staged", m_staged, "Scan the files staged for the next commit");
-        options.text("--tree", m_tree, "Scan this directory; in a repository or project, only what git does not ignore");
+        options.text("--tree", m_tree, "Scan this directory; in a repository or project, only what git does not ignore").takesDirectory();
         options.flag("--include-ignored", m_includesIgnored, "Also scan what git ignores, as you should before you publish an archive")
             .needs("--tree").excludes("--staged");
-        options.text("--config", m_configFile, "Read public_safe.allow from this YAML file");
+        options.text("--config", m_configFile, "Read public_safe.allow from this YAML file").takesFile();
     }
 
     int execute(const GlobalOptions &global) override

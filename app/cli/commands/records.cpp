@@ -60,7 +60,7 @@ public:
         options.kind("kind", m_upgrade.kind, "instance or image").suggest({u"instance"_s, u"image"_s});
         options.text("name", m_upgrade.name, "The name of the instance or image", Required).namesItem(m_kinds);
         options.text("--to", m_upgrade.to, "The build to pin (default: the newest)");
-        options.text("--runtime", m_upgrade.runtime, "The runtime, if the image has several");
+        options.text("--runtime", m_upgrade.runtime, "The runtime, if the image has several").takesRuntime();
     }
 
     QString validate(const GlobalOptions &) const override
@@ -105,7 +105,7 @@ public:
         options.text("--build", m_release.build, "The build to release (default: the newest)");
         options.text("--model", m_release.model, "The model to release it for (default: the image's model, or 'default')");
         options.text("--note", m_release.note, "A note to store with the release");
-        options.text("--runtime", m_release.runtime, "The runtime, if the image has several");
+        options.text("--runtime", m_release.runtime, "The runtime, if the image has several").takesRuntime();
     }
 
     int execute(const GlobalOptions &global) override
@@ -135,7 +135,7 @@ public:
         options.list("build", m_disposal.builds, "The IDs of the builds");
         options.flag("--all", m_disposal.all, "Delete every unused build");
         options.flag("--retention", m_disposal.retention, "Delete the builds that exceed the retention settings");
-        options.text("--runtime", m_disposal.runtime, "Limit --all or --retention to this runtime");
+        options.text("--runtime", m_disposal.runtime, "Limit --all or --retention to this runtime").takesRuntime();
     }
 
     QString validate(const GlobalOptions &) const override
@@ -178,7 +178,7 @@ public:
         options.flag("--strict", m_request.strict, "Exit with code 1 on drift, a failed request, or a session that expires soon").onlyFor({"query"});
         options.flag("--images,!--no-images", m_request.import.images, "Include images (default)").onlyFor({"import"});
         options.flag("--storages,!--no-storages", m_request.import.storages, "Include storages (default)").onlyFor({"import"});
-        options.text("--storage", m_storage, "Import only this declared storage").onlyFor({"import"});
+        options.text("--storage", m_storage, "Import only this declared storage").takesName({u"storages"_s}).onlyFor({"import"});
         options.text("--id", m_id, "The ID of its volume or file system, or the name of its bucket").needs("--storage").onlyFor({"import"});
     }
 

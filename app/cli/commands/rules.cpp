@@ -23,7 +23,7 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("rule", m_rule, "The ID of a rule");
+        options.text("rule", m_rule, "The ID of a rule").takes(Takes::Rule);
         options.text("--format", m_format, "text or markdown", OptionSet::Presence::Optional, {u"text"_s, u"markdown"_s});
         options.text("--area", m_area, "Print the manual's page of this area as Markdown", OptionSet::Presence::Optional, rules::areaNames()).excludes("rule");
     }

@@ -349,18 +349,18 @@ public:
             options.list("lifecycles", a.lifecycles, "identity, storage, base-image, instance-image, release, retention or all").suggest(names);
         options.flag("--state-query,!--no-state-query", a.stateQuery,
                      a.kind == RunKind::Generate ? "Has no effect: generate does not check for drift" : "Check for drift first (default)");
-        options.text("--only-runtime", a.onlyRuntime, "Limit the run to this runtime");
-        options.text("--apply-runtime", a.applyRuntime, "Allow this runtime's root modules to be applied in this run");
-        options.text("--events", a.events, eventsHelp);
+        options.text("--only-runtime", a.onlyRuntime, "Limit the run to this runtime").takesRuntime();
+        options.text("--apply-runtime", a.applyRuntime, "Allow this runtime's root modules to be applied in this run").takesRuntime();
+        options.text("--events", a.events, eventsHelp).takesFile();
         options.flag("--move", a.move, "Treat an entry that replaced another as a rename");
         options.flag("--no-move", a.noMove, "Treat it as a removal and an addition").excludes("--move");
         options.number("--allow-removals", a.allowRemovals, "Confirm the removal of exactly this many entries", 0, 1000000);
-        options.list("--restore-access", a.restoreAccess, "Confirm that this user, location or policy gets revoked access back");
+        options.list("--restore-access", a.restoreAccess, "Confirm that this user, location or policy gets revoked access back").takesUser();
         options.flag("--upgrade-providers", a.upgradeProviders, "Use the newest allowed providers and update the lock files");
         if (!isPlanOrApply()) {
             options.flag("--all", a.all, "Select every lifecycle");
-            options.list("--only", a.only, "Generate the Packer files of these images only, or of none");
-            options.list("--force-bake", a.forceBake, "Has no effect: use bake --force");
+            options.list("--only", a.only, "Generate the Packer files of these images only, or of none").takesName({u"images"_s});
+            options.list("--force-bake", a.forceBake, "Has no effect: use bake --force").takesName({u"images"_s});
             options.flag("--allow-unscoped-bakes", a.allowUnscopedBakes, "Has no effect: only the bake command bakes");
             options.flag("--no-tool", a.noTool, "Skip OpenTofu's fmt, init and validate in generate and dry runs");
         }
@@ -379,7 +379,7 @@ public:
         options.flag("--sync", a.sync, "First update meta-state, as `state sync` does");
         if (a.kind == RunKind::Plan) {
             options.flag("--detailed-exitcode", a.detailedExit, "Exit with code 2 if an apply would change something, and with 1 for an error in the project");
-            options.text("--out", a.out, "Write an approval file for `apply --approved`");
+            options.text("--out", a.out, "Write an approval file for `apply --approved`").takesFile();
             options.flag("--speculative", a.speculative, "Plan in a temporary copy: take no lock, write no project file, and skip the drift check")
                 .excludes("--out")
                 .excludes("--release-lock")
@@ -387,10 +387,10 @@ public:
             return;
         }
         options.flag("--commit,!--no-commit", a.commit, "Commit the generated files and meta-state");
-        options.list("--migrate-state", a.migrateState, "Move this root module's state to its new backend");
+        options.list("--migrate-state", a.migrateState, "Move this root module's state to its new backend").takesRoot();
         if (a.kind == RunKind::Apply) {
             options.flag("--yes", a.yes, "Apply without asking; the gate still runs");
-            options.text("--approved", a.approved, "Apply without asking, but only plans that match this file from `plan --out`");
+            options.text("--approved", a.approved, "Apply without asking, but only plans that match this file from `plan --out`").takesFile();
             return;
         }
         options.flag("--apply,!--no-apply", a.apply, "Plan and apply after generating (default)");

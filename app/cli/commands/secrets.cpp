@@ -49,7 +49,7 @@ struct SecretInput {
     void declare(OptionSet &options, const char *name, const char *help)
     {
         options.text(name, value, help);
-        options.list("--file", files, "A YAML file to edit in place");
+        options.list("--file", files, "A YAML file to edit in place").takesFile();
         options.list("--field", fields, "A key, or a path such as users[0].email");
     }
 };

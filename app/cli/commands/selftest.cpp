@@ -26,12 +26,14 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("--profile", m_options.profile, "The AWS profile");
+        options.text("--profile", m_options.profile, "The AWS profile").takes(Takes::Profile);
         options.text("--region", m_options.region, "The region (default: the profile's)");
         options.text("--vpc", m_options.vpc, "The VPC (default: the region's default VPC)");
         options.text("--machine-type", m_options.instanceType, "An x86 instance type (default: t3.micro)");
-        options.text("--dir", m_options.folder,
-                     "The directory for the project and the report (default: csis-self-test)");
+        options
+            .text("--dir", m_options.folder,
+                  "The directory for the project and the report (default: csis-self-test)")
+            .takesDirectory();
         options.number("--timeout", m_options.verifySeconds,
                        "Seconds to wait for the first boot (default: 600)", 1, 86400);
         options.flag("--iam-policy", m_printsPolicy, "Only print the IAM policy that the test needs");

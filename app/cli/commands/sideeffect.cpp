@@ -48,11 +48,14 @@ public:
                      "The storage, instance or builder; for list, ACTION:NAME entries");
         options.text("--lifecycle", m_request.lifecycle, "The lifecycle of the root module", Required,
                      {u"storage"_s, u"instances"_s});
-        options.text("--root", m_request.root, "The builder of the root module", Required);
-        options.text("--apply-runtime", m_request.applyRuntime, "The value that the run was given");
+        options.text("--root", m_request.root, "The builder of the root module", Required).takesRoot();
+        options.text("--apply-runtime", m_request.applyRuntime, "The value that the run was given")
+            .takesRuntime();
         options.text("--tofu", m_request.tool, "The program that shows the plan (default: tofu)")
+            .takesFile()
             .onlyFor({"list"});
         options.text("--plan-json", m_request.planJson, "The plan's JSON, as saved by gate-plan")
+            .takesFile()
             .onlyFor({"list"});
     }
 

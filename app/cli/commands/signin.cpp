@@ -32,7 +32,8 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("profile", m_profile, "The AWS profile", OptionSet::Presence::Required);
+        options.text("profile", m_profile, "The AWS profile", OptionSet::Presence::Required)
+            .takes(Takes::Profile);
         options.text("--region", m_region, "The region of a profile that has none yet");
         options.text("--start-url", m_startUrl, "Create the profile for this portal of IAM Identity Center")
             .needs("--region");

@@ -26,20 +26,23 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("--user", m_request.user, "The account to log in as");
-        options.text("--identity", m_request.identityFile, "The SSH private key file");
+        options.text("--user", m_request.user, "The account to log in as").takesUser();
+        options.text("--identity", m_request.identityFile, "The SSH private key file").takesFile();
         options.text("--prefix", m_request.prefix, "Start each host's name with this text");
-        options.text("--out", m_request.file, "Write to this file instead of standard output");
+        options.text("--out", m_request.file, "Write to this file instead of standard output").takesFile();
         options.flag("--portable", m_isPortable,
                      "Find each instance by its tags, so that the entries survive a replacement");
         options.text("--member", m_member, "Write portable entries for this user's instances")
+            .takesUser()
             .excludes("--user");
         options.text("--os", m_system, "Where portable entries are used (default: posix)",
                      OptionSet::Presence::Optional, {u"posix"_s, u"windows"_s});
-        options.text("--profile", m_profile, "The AWS profile in portable entries (default: the runtime's)");
+        options.text("--profile", m_profile, "The AWS profile in portable entries (default: the runtime's)")
+            .takes(Takes::Profile);
         options
             .text("--export", m_request.kitFolder,
                   "Write the member's entries, scripts and instructions to this directory")
+            .takesDirectory()
             .needs("--member")
             .excludes("--out")
             .excludes("--os");

@@ -506,13 +506,13 @@ public:
         const Names online{"plan", "apply", "destroy", "foreign", "mv", "import-state", "export-state"};
         const Names gated{"plan", "apply", "destroy", "mv", "import-state"};
         const Names applying{"apply", "destroy", "mv", "import-state"};
-        options.list("operands", m_options.operands, "The action's own operands, if any, and then the root module (default: the current directory)");
+        options.list("operands", m_options.operands, "The action's own operands, if any, and then the root module (default: the current directory)").takesFile();
         options.text("--estate", m_options.estate, "The name in the ownership tags of this root module's resources");
-        options.text("--tofu", m_options.tool, "The program to run (default: tofu, else terraform)").onlyFor(online);
+        options.text("--tofu", m_options.tool, "The program to run (default: tofu, else terraform)").takesFile().onlyFor(online);
         options.list("--var", m_options.variables, "NAME=VALUE: set an input variable");
-        options.list("--var-file", m_options.variableFiles, "Read input variables from this file");
+        options.list("--var-file", m_options.variableFiles, "Read input variables from this file").takesFile();
         options.list("--allow-destroy", m_options.allowDestroy, "Allow this address, and everything below it, to be destroyed").onlyFor(gated);
-        options.list("--allow-destroy-from", m_options.allowDestroyFrom, "Read such addresses from this file, one per line").onlyFor(gated);
+        options.list("--allow-destroy-from", m_options.allowDestroyFrom, "Read such addresses from this file, one per line").takesFile().onlyFor(gated);
         options.list("--allow-change", m_options.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks").onlyFor(gated);
         options.list("--adopt", m_options.adopt, "ADDRESS[=ID]: adopt an existing resource that has no ownership tags").onlyFor(adopting);
         options.list("--foreign", m_options.foreign, "Ignore an undeclared rule, route or policy (address) or someone else's resource (ID)")
@@ -522,11 +522,11 @@ public:
         options.list("--policy", m_options.policy, "CASE=ACTION: override the ownership policy, such as declared_untagged=adopt");
         options.flag("--report-foreign", m_options.reportForeign, "Also list resources that no estate owns, and those that can be adopted")
             .onlyFor(adopting);
-        options.text("--out", m_options.approvalOut, "Write an approval file for `apply --approved`").onlyFor(gated);
-        options.text("--approved", m_options.approved, "Proceed only if the plan matches this approval file")
+        options.text("--out", m_options.approvalOut, "Write an approval file for `apply --approved`").takesFile().onlyFor(gated);
+        options.text("--approved", m_options.approved, "Proceed only if the plan matches this approval file").takesFile()
             .onlyFor(applying, IfIgnored::Fail);
-        options.text("--outputs", m_options.outputs, "Write the outputs to this file, for terraform_remote_state").onlyFor(applying);
-        options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX");
+        options.text("--outputs", m_options.outputs, "Write the outputs to this file, for terraform_remote_state").takesFile().onlyFor(applying);
+        options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX").takesDirectory();
         options.flag("--init-records", m_options.initRecords, "Start the estate's first record store; without --records, in the root module's directory").onlyFor(adopting);
         options.flag("--accept-outdated-records", m_options.acceptOutdated, "Use a record store that is older than the estate's resources").onlyFor(online);
         options.text("--prefer", m_options.prefer, "Which values to keep where the state and the record store differ", Optional, {u"state"_s, u"records"_s})
@@ -544,7 +544,7 @@ public:
             .onlyFor(online);
         options.number("--parallelism", m_options.parallelism, "How many resources to change at once (default: 10)", 1, 256)
             .onlyFor(applying);
-        options.text("--events", m_options.events, eventsHelp).onlyFor(gated);
+        options.text("--events", m_options.events, eventsHelp).takesFile().onlyFor(gated);
         options.flag("--yes", m_options.yes, "Apply without asking; the gate still runs").onlyFor(applying);
         options.flag("--detailed-exitcode", m_options.detailedExit, "Exit with code 2 if there are changes").onlyFor({"plan"});
     }

@@ -42,13 +42,14 @@ public:
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("--root", m_request.builder, "The builder of the root module", Required);
+        options.text("--root", m_request.builder, "The builder of the root module", Required).takesRoot();
         options.text("--estate", m_request.estate, "The name in the ownership tags", Required);
-        options.text("--tofu", m_request.tool, "The program to run", Required);
+        options.text("--tofu", m_request.tool, "The program to run", Required).takesFile();
         options.list("--tofu-argument", m_request.arguments, "An additional option for that program");
         options
             .text("--import-state", m_request.importedState,
                   "Add ownership tags to the resources in this state")
+            .takesFile()
             .onlyFor({"plan"}, IfIgnored::Fail);
     }
 

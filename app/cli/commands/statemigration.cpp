@@ -46,10 +46,10 @@ public:
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("--workspace", m_request.workspace, "The builder whose state is migrated", Required);
+        options.text("--workspace", m_request.workspace, "The builder whose state is migrated", Required).takesRoot();
         options.text("--run", m_request.run, "The ID of the run", Required);
-        options.text("--tofu", m_request.tool, "The OpenTofu or Terraform executable (default: tofu)").onlyFor({"begin", "backup"});
-        options.text("--backend-config", m_request.backendConfig, "The settings file of the new backend").onlyFor({"begin"}, IfIgnored::Fail);
+        options.text("--tofu", m_request.tool, "The OpenTofu or Terraform executable (default: tofu)").takesFile().onlyFor({"begin", "backup"});
+        options.text("--backend-config", m_request.backendConfig, "The settings file of the new backend").takesFile().onlyFor({"begin"}, IfIgnored::Fail);
         options.text("--location", m_request.location, "The new state location").onlyFor({"begin"}, IfIgnored::Fail);
     }
 

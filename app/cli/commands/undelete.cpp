@@ -28,7 +28,9 @@ public:
     void declare(OptionSet &options) override
     {
         options.kind("kind", m_kind, "storage or instance", {u"storage"_s, u"instance"_s});
-        options.text("name", m_name, "Its name", OptionSet::Presence::Required).namesItem(m_kinds);
+        options.text("name", m_name, "Its name", OptionSet::Presence::Required)
+            .namesItem(m_kinds)
+            .takes(Takes::Text); // it is no longer declared
         options.text("--snapshot", m_snapshot, "Restore this snapshot instead of the newest one");
     }
 
