@@ -33,6 +33,8 @@ constexpr auto variableEntries = std::to_array<ManualEntry>({
     {"CSIS_PLAIN_MESSAGES", "If set, problems are worded as on a terminal. Otherwise a pipe gets the stable "
                             "wording that scripts can match."},
     {"CSIS_LANGUAGE", "The language of the messages that have a translation, such as `de`"},
+    {"CSIS_GITHUB_URL, CSIS_GITLAB_URL",
+     "The address of your own GitHub or GitLab server, from which `add user` and Studio get keys"},
     {"CSIS_LOG", "A file for a diagnostic log without secrets"},
     {"CSIS_NO_DOWNLOAD", "Set to 1 to prevent downloading OpenTofu and the emulator"},
     {"NO_COLOR", "Turns off colored output"},

@@ -51,15 +51,6 @@ QString flowList(QStringList names)
     return u'[' + names.join(u", "_s) + u']';
 }
 
-// Files belong to IDs, so a user's ID must not depend on who else is listed, or in what order.
-quint32 impliedUid(const QString &name)
-{
-    constexpr quint32 first = 20000;
-    constexpr quint32 count = 40000;
-    const QByteArray digest = QCryptographicHash::hash(safeName(name).toUtf8(), QCryptographicHash::Sha256);
-    return first + (qFromBigEndian<quint32>(digest.constData()) % count);
-}
-
 // Empty unless the instance needs the arm64 variant of an implied image.
 QString armImageOf(const yaml::Node &instance)
 {
@@ -304,6 +295,14 @@ bool ImpliedProject::hasOtherZones() const
     const auto isElsewhere = [this](const yaml::Node &entry) { return !otherZoneOf(entry).isEmpty(); };
     return !keptZones.isEmpty() || std::ranges::any_of(written.find(u"instances").items(), isElsewhere) ||
            std::ranges::any_of(written.find(u"storages").items(), isElsewhere);
+}
+
+quint32 impliedUid(const QString &name)
+{
+    constexpr quint32 first = 20000;
+    constexpr quint32 count = 40000;
+    const QByteArray digest = QCryptographicHash::hash(safeName(name).toUtf8(), QCryptographicHash::Sha256);
+    return first + (qFromBigEndian<quint32>(digest.constData()) % count);
 }
 
 QString listIfSet(const QString &start, const QStringList &entries)

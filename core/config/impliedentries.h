@@ -43,4 +43,7 @@ QStringList armImagesOf(const ImpliedProject &project);
 /// even if it is written, when its arm64 variant takes its place.
 QString impliedEntries(const ImpliedProject &project);
 
+/// Files belong to IDs, so a user's ID must not depend on who else is listed, or in what order.
+quint32 impliedUid(const QString &name);
+
 } // namespace csis::config

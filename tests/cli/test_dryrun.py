@@ -39,6 +39,7 @@ STEP = "--lifecycle storage --root disks"
 STATELESS_STEP = "--no-dry-run --root disks --estate disks --tofu tofu"
 MIGRATION = "--workspace disks --run 1"
 CASES = {
+    "add user": [Case("newcomer", "This would add")],
     "apply": [dry_run("storage --yes")],
     "apply-check": [Case("--lifecycle storage")],
     "bake": [Case("--yes", "Nothing was baked")],

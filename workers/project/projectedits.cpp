@@ -53,24 +53,32 @@ Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &
     return result;
 }
 
-Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
-                         const std::function<Result<void>()> &then)
+Result<QList<Diagnostic>> errorsCausedBy(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                                         config::ConfigurationPtr *project)
 {
-    const config::Configuration &project = *tree.configuration;
-    const Result<LoadedTree> after =
-        loadTree({project.root, project.overlays, project.undeclared, tree.target, edited},
-                 files::SystemClock().now());
-    if (!after)
-        return std::unexpected(after.error());
+    const config::Configuration &before = *tree.configuration;
     const auto problemsOf = [](const LoadedTree &one) {
         return validateTree(one, true, tools::toolEnvironment()).found;
     };
-    if (const QList<Diagnostic> errors = config::newErrors(problemsOf(tree), problemsOf(*after));
-        !errors.isEmpty())
-        return failure(errors.first().id,
-                       tr("Nothing was changed, because the project would not be valid: %1")
-                           .arg(errors.first().message));
-    return saveFiles(tree, edited, then);
+    return loadTree({before.root, before.overlays, before.undeclared, tree.target, edited},
+                    files::SystemClock().now())
+        .transform([&](const LoadedTree &after) {
+            if (project)
+                *project = after.configuration;
+            return config::newErrors(problemsOf(tree), problemsOf(after));
+        });
+}
+
+Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                         const std::function<Result<void>()> &then)
+{
+    return errorsCausedBy(tree, edited).and_then([&](const QList<Diagnostic> &errors) {
+        return errors.isEmpty()
+                   ? saveFiles(tree, edited, then)
+                   : failure(errors.first().id,
+                             tr("Nothing was changed, because the project would not be valid: %1")
+                                 .arg(errors.first().message));
+    });
 }
 
 Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit,

@@ -19,6 +19,10 @@ QMap<QString, QByteArray> editedFiles(const LoadedTree &tree, const QList<FileEd
 Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
                        const std::function<Result<void>()> &then);
 
+/// The validation errors that the edited files would add. `project` gets the edited project, if it loads.
+Result<QList<Diagnostic>> errorsCausedBy(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                                         config::ConfigurationPtr *project = nullptr);
+
 /// Writes nothing if the edit would cause a validation error. `then` is as for saveFiles().
 Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
                          const std::function<Result<void>()> &then = {});

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/rules/keyaccounts.h"
+
+namespace csis::operations {
+
+inline constexpr qsizetype largestUserList = qsizetype(1) << 20; ///< in bytes
+inline constexpr qsizetype mostListedUsers = 500;
+
+/// A person to add to a project.
+struct NewUser
+{
+    int row = 0; ///< 0 unless it comes from a list
+    QString name = {};
+    QStringList keys = {}; ///< as rules::cleanPublicKey() returns them
+    QList<rules::KeyAccount> accounts = {};
+    bool isAdmin = false;
+    QString firstName = {};
+    QString lastName = {};
+
+    /// Adds each key of a text that has one on each line.
+    Result<void> addKeys(const QString &text);
+    Result<void> addAccount(rules::KeyAccount::Site site, const QString &text);
+    /// A sentence about this person, after their row and name.
+    QString about(const QString &sentence) const;
+};
+
+struct UserList
+{
+    QList<NewUser> users = {};
+    QStringList problems = {}; ///< each names its row, which is not among `users`
+    QStringList ignoredColumns = {};
+
+    QList<rules::KeyAccount> accounts() const;
+};
+
+/// Reads a CSV file or a pasted list. With a header, the columns are found by their titles. Without one, a
+/// row has a login name, and then keys, accounts such as github:NAME, or the word admin.
+UserList readUserList(const QString &text);
+
+/// Why a text cannot be a login name; empty if it can.
+QString loginNameFault(const QString &name);
+
+} // namespace csis::operations
