@@ -25,7 +25,7 @@ endforeach()
 set(unpooled "^(providers_.*|safety_reuse_.*|sandbox[.]terraform_.*|stateless_(life|public_modules)|stateserver_.*|team_interrupted)$")
 
 # CI runs only the broadest scenarios of these parts. The others get the label `extended`, for .ci/full.
-set(finished_parts "^(stateless_|stateserver_|providers_|safety_reuse_|sandbox[.]terraform_|okta_)")
+set(finished_parts "^(stateless_|stateserver_|providers_|safety_reuse_|sandbox[.]terraform_|okta_|example_)")
 set(broadest stateless_sample stateless_life stateless_upgrade stateless_values stateless_records stateless_builder
   stateserver_terraform providers_plans safety_reuse_sandbox sandbox.terraform_1_15 okta_gids)
 

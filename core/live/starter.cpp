@@ -68,8 +68,11 @@ void fillSingleFile(const StarterValues &values, config::ProjectEdit &file, cons
     if (!values.isDefaultVpc) {
         file.addAfter(top / u"subnet_id", u"region"_s, first.id);
         file.addAfter(top / u"network", u"region"_s, first.vpc);
-        if (values.hasInternetGateway)
-            file.setYaml(top / u"instances" / firstEntry / u"internet", u"true"_s);
+        for (qsizetype i = 0; values.hasInternetGateway && i < file.at(top / u"instances").items().size();
+             ++i) {
+            if (const config::Place key = top / u"instances" / i / u"internet"; file.at(key).isMissing())
+                file.setYaml(key, u"true"_s);
+        }
     } else if (first.zone != values.region + u'a') {
         file.addAfter(top / u"availability_zone", u"region"_s, first.zone);
     }

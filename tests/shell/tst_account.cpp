@@ -111,7 +111,7 @@ private Q_SLOTS:
     void everyTemplateIsOffered()
     {
         test::Studio studio;
-        const QStringList names{u"quickstart"_s, u"complete"_s, u"lab"_s, u"minimal"_s, u"standard-aws"_s, u"standard-aws-posix"_s};
+        const QStringList names{u"quickstart"_s, u"class"_s, u"complete"_s, u"database"_s, u"europe"_s, u"gpu"_s, u"jupyter"_s, u"lab"_s, u"minimal"_s, u"standard-aws"_s, u"standard-aws-posix"_s};
         QCOMPARE(live::exampleNames(test::sourceDir() + u"/examples"_s), names);
         studio.controller().setExamples(test::sourceDir() + u"/examples"_s);
         studio.controller().show();

@@ -9,6 +9,7 @@
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QRegularExpression>
+#include <QStandardItemModel>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -53,6 +54,11 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     addPathRow(project, tr("&Directory"), m_directory,
                [this] { return QFileDialog::getExistingDirectory(this); });
     m_template->addItem(tr("One file: an instance and a volume, with local state"), u"minimal"_s);
+    m_template->addItem(tr("A class: two instances with shared homes, on a schedule"), u"class"_s);
+    m_template->addItem(tr("An application with a database on a second instance"), u"database"_s);
+    m_template->addItem(tr("A GPU instance with a home of 200 GB"), u"gpu"_s);
+    m_template->addItem(tr("JupyterLab for several people"), u"jupyter"_s);
+    m_template->addItem(tr("A lab in Europe, with working hours and a cost center"), u"europe"_s);
     m_template->addItem(tr("For a team: several files, with state in S3"), u"standard-aws"_s);
     project->addRow(tr("Temp&late"), m_template);
     project->addRow(tr("&User"), m_user);
@@ -180,11 +186,16 @@ QString ProjectWizard::directory() const
 void ProjectWizard::advance()
 {
     setBusy(true);
-    m_template->setEnabled(m_withAccount->isChecked());
+    // The last template needs an account.
+    const int last = m_template->count() - 1;
+    qobject_cast<QStandardItemModel *>(m_template->model())
+        ->item(last)
+        ->setEnabled(m_withAccount->isChecked());
     if (m_steps->currentIndex() == 0 && m_withoutAccount->isChecked()) {
         m_account = {};
         m_account.region = m_region->text().trimmed();
-        m_template->setCurrentIndex(0);
+        if (m_template->currentIndex() == last)
+            m_template->setCurrentIndex(0);
         m_found->setText(tr("You can add an account later, under Project > Account and region."));
         m_steps->setCurrentIndex(1);
         setBusy(false);
@@ -227,7 +238,7 @@ void ProjectWizard::updateButtons()
     const bool hasAccount = m_withAccount->isChecked();
     m_profile->setEnabled(hasAccount);
     m_vpc->setEnabled(hasAccount);
-    m_region->setPlaceholderText(hasAccount ? tr("the profile's region") : u"us-east-1"_s);
+    m_region->setPlaceholderText(hasAccount ? tr("the profile's region") : tr("the template's region"));
     m_next->setEnabled(m_steps->isEnabled() &&
                        (first ? !hasAccount || !m_profile->currentText().isEmpty() : !directory().isEmpty()));
 }

@@ -94,6 +94,11 @@ QStringList templateNames(const QString &dataFolder)
     return names;
 }
 
+bool isSingleFileTemplate(const QString &dataFolder, const QString &name)
+{
+    return QDir(dataFolder + u"/examples/"_s + name).exists(model::singleFile);
+}
+
 Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name, const QString &destination, bool force,
                                  const TemplateFilter &filter)
 {

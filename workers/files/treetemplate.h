@@ -16,6 +16,7 @@ Result<QString> dataFolder();
 
 /// The names of the trees that a new one can begin as.
 QStringList templateNames(const QString &dataFolder);
+bool isSingleFileTemplate(const QString &dataFolder, const QString &name);
 
 /// Adds what runs write and what must stay out of git to a .gitignore, and keeps what it contains.
 Result<void> extendGitignore(const QString &path);

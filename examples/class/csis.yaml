@@ -1,0 +1,26 @@
+# A class. Everyone has the same home directory on both instances.
+defaults: 2
+id: class
+region: us-east-1
+
+instances:
+  - &room
+    name: room1
+    image: ubuntu-24.04
+    machine_type: t3.xlarge
+    packages: [git, build-essential]
+    home: homes
+    schedule: {start: "08:00", stop: "18:00", days: mon-fri, time_zone: America/New_York}
+  - <<: *room # the same settings, under another name
+    name: room2
+
+storages:
+  - name: homes
+    type: efs
+    backup: true
+
+# Add the students from a list or a CSV file.
+users:
+  - name: owner
+    admin: true
+    public_keys: []
