@@ -3,6 +3,7 @@
 #include "app/studio/controller.h"
 
 #include "app/serverpanel/stateservercontroller.h"
+#include "app/studio/keycontroller.h"
 #include "app/studio/pricecontroller.h"
 #include "app/studio/sandboxpreview.h"
 #include "app/studio/savedplancontroller.h"
@@ -15,7 +16,6 @@
 #include "widgets/run/runfollower.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/stateserver/stateserverpanel.h"
-#include "core/rules/publickeys.h"
 #include "workers/desk/survey.h"
 #include "workers/live/examples.h"
 #include "workers/live/windowstate.h"
@@ -63,7 +63,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
         m_prices->readCache();
         m_window.statePage()->deployed()->invalidate();
     });
-    m_window.workspace()->chooseKey = std::bind_front(&Controller::chooseKeyFile, this);
+    KeyController::serve(m_window.workspace());
     new StatusController(m_window.statePage()->deployed(), invoke);
     connect(m_window.statePage()->deployed(), &shell::DeployedView::backendsRead, &m_session, &live::Session::rescan);
     m_window.setRecent(windowState().recentTrees());
@@ -261,25 +261,6 @@ void Controller::connectWizard(shell::ProjectWizard *wizard)
     }, Qt::QueuedConnection);
     connect(wizard, &shell::ProjectWizard::signInAsked, m_window.actions()->action(u"command.sign-in"_s), &QAction::trigger);
     connect(&m_commands, &CommandLauncher::finished, controller, &WizardController::readProfiles);
-}
-
-void Controller::chooseKeyFile(QObject *owner, const std::function<void(const QString &)> &then)
-{
-    const QPointer<QObject> asker(owner);
-    const QString path = QFileDialog::getOpenFileName(&m_window, tr("SSH public key"), QDir::home().filePath(u".ssh"_s), tr("Public keys (*.pub)"));
-    if (path.isEmpty())
-        return;
-    QtConcurrent::run([path] {
-        constexpr qint64 longestKey = 16384;
-        QFile file(path);
-        return file.open(QIODevice::ReadOnly) ? rules::cleanPublicKey(QString::fromUtf8(file.read(longestKey)))
-                                              : failure(u"files.unreadable"_s, file.errorString());
-    }).then(this, [this, asker, then, path](const Result<QString> &key) {
-        if (!key)
-            m_window.workspace()->showMessage(look::MessageBar::Kind::Error, u"%1: %2"_s.arg(path, key.error().message));
-        else if (asker)
-            then(*key);
-    });
 }
 
 void Controller::connectRunsPage()

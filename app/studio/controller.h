@@ -68,7 +68,6 @@ private:
     void addStateServerTab();
     void showTerraformFolder();
     void connectWizard(shell::ProjectWizard *wizard);
-    void chooseKeyFile(QObject *owner, const std::function<void(const QString &)> &then);
     /// Calls `leave` once the user has saved or discarded the project's unsaved files.
     void leaveProject(const std::function<void()> &leave);
     QStringList overlays() const;

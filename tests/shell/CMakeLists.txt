@@ -21,6 +21,7 @@ csis_test(shell_pages WIDGETS SOURCES tst_pages.cpp userinput.h sheets.h USES cs
 csis_test(shell_costs WIDGETS SIMULATED SOURCES tst_costs.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_deployed WIDGETS SOURCES tst_deployed.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_single_file WIDGETS SOURCES tst_singlefile.cpp userinput.h sheets.h USES csis_tests_studio)
+csis_test(shell_add_users WIDGETS SIMULATED SOURCES tst_addusers.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_shorthands WIDGETS SOURCES tst_shorthands.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_removals WIDGETS SOURCES tst_removals.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system)
 csis_test(shell_images WIDGETS SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)

@@ -5,7 +5,6 @@
 #include "core/aws/imagearchitecture.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/stockimage.h"
-#include "core/aws/usagehistory.h"
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
 #include "core/config/impliedentries.h"
@@ -15,6 +14,7 @@
 #include "core/model/distributions.h"
 #include "core/model/instancekeys.h"
 #include "core/model/registry.h"
+#include "core/operations/useraddition.h"
 #include "core/rules/publickeys.h"
 #include "core/rules/trialedit.h"
 #include "widgets/operations/guided.h"
@@ -32,6 +32,12 @@ constexpr auto groupRow = "+group"_L1;
 constexpr auto groupAdminRow = "+admin"_L1;
 constexpr auto instancesRow = "+instances"_L1;
 constexpr auto storagesRow = "+storages"_L1;
+constexpr std::array keySites{rules::KeyAccount::Site::GitHub, rules::KeyAccount::Site::GitLab};
+
+QString rowOfSite(rules::KeyAccount::Site site)
+{
+    return u'+' + rules::KeyAccount::siteName(site).toLower();
+}
 
 QStringList namesIn(const QString &list)
 {
@@ -66,9 +72,9 @@ void addRequiredRows(QList<FormField> &rows, const config::Configuration &projec
 
 } // namespace
 
-AddForm::AddForm(rules::VerdictPtr verdict, QString kind, Values values)
+AddForm::AddForm(rules::VerdictPtr verdict, QString kind, Values values, rules::PublishedKeys published)
     : m_verdict(std::move(verdict)), m_project(*m_verdict->loaded.configuration), m_kind(std::move(kind)),
-      m_values(std::move(values))
+      m_values(std::move(values)), m_published(std::move(published))
 {
 }
 
@@ -77,20 +83,50 @@ FormField AddForm::row(const QString &key, const QString &value) const
     return {key, *model::itemKind(m_kind)->field(key), value};
 }
 
-// A removed user's files keep their uid, so nobody else may get it.
-QString AddForm::unusedUid() const
+QList<rules::KeyAccount> AddForm::accounts() const
 {
-    constexpr int firstUid = 2001;
-    const aws::UsageHistory history(m_verdict->meta);
-    int uid = config::nextNumber(m_project, m_kind).value_or(firstUid);
-    while (!history.namesOf(QString::number(uid)).isEmpty())
-        ++uid;
-    return QString::number(uid);
+    QList<rules::KeyAccount> all;
+    for (const rules::KeyAccount::Site site : keySites) {
+        if (const Result<rules::KeyAccount> account =
+                rules::KeyAccount::on(site, m_values.value(rowOfSite(site))))
+            all.append(*account);
+    }
+    return all;
+}
+
+QStringList AddForm::publishedKeys() const
+{
+    QStringList keys;
+    for (const rules::KeyAccount &account : accounts())
+        keys += m_published.value(account).value_or(QStringList());
+    return keys;
+}
+
+QMultiMap<QString, Diagnostic> AddForm::accountProblems() const
+{
+    QMultiMap<QString, Diagnostic> byRow;
+    for (const rules::KeyAccount::Site site : keySites) {
+        const QString entered = m_values.value(rowOfSite(site));
+        const Result<QStringList> keys =
+            rules::KeyAccount::on(site, entered).and_then([this](const rules::KeyAccount &account) {
+                return m_published.value(account);
+            });
+        if (!entered.isEmpty() && !keys)
+            byRow.insert(rowOfSite(site), {keys.error().id, Severity::Error, keys.error().message});
+    }
+    return byRow;
 }
 
 QList<FormField> AddForm::userRows() const
 {
     QList<FormField> rows{row(u"public_keys"_s)};
+    for (const rules::KeyAccount::Site site : keySites) {
+        const QString name = rules::KeyAccount::siteName(site);
+        rows.append({rowOfSite(site),
+                     {.name = name,
+                      .doc = tr("The user gets the SSH keys that this account has published."),
+                      .form = {tr("Or a %1 user name").arg(name)}}});
+    }
     if (m_project.defaultsVersion >= 2)
         rows.append(row(u"admin"_s));
     if (m_project.defaultsVersion > 0)
@@ -99,18 +135,16 @@ QList<FormField> AddForm::userRows() const
                     {.name = u"members"_s,
                      .doc = tr("The user gets an account on the instances of this group."),
                      .form = {tr("Group")}}};
-    for (const model::Group &one : m_project.groups) {
+    group.value = operations::usualGroup(m_project);
+    for (const model::Group &one : m_project.groups)
         group.options.append({one.name, one.displayName});
-        if (group.value.isEmpty() && std::ranges::contains(m_project.images, one.name, &model::Image::group))
-            group.value = one.name;
-    }
     group.options.append({{}, tr("None, and so no account")});
     FormField admin = row(u"admin"_s);
     admin.path = groupAdminRow;
     admin.field.name = u"admins"_s;
     admin.field.doc = tr("Lists the user as an administrator of the group.");
     return rows << group << admin << row(u"first_name"_s) << row(u"last_name"_s)
-                << row(u"uid"_s, unusedUid());
+                << row(u"uid"_s, QString::number(operations::unusedUid(m_project, m_verdict->meta)));
 }
 
 QList<FormField> AddForm::storageRows() const
@@ -255,11 +289,12 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
     QString group;
     for (const FormField &one : rows()) {
         QString value = valueOf(one);
-        if (one.field.form.control == schema::Control::PublicKeys && !value.isEmpty()) {
-            const Result<QString> key = rules::cleanPublicKey(value);
-            if (!key)
-                return std::unexpected(key.error());
-            value = *key;
+        if (one.field.form.control == schema::Control::PublicKeys) {
+            operations::NewUser user{.keys = publishedKeys()};
+            if (const Result<void> read = value.isEmpty() ? Result<void>() : user.addKeys(value); !read)
+                return std::unexpected(read.error());
+            user.keys.removeDuplicates();
+            value = user.keys.join(u',');
         } else if (one.path == "groups"_L1) { // an instance can mount only what its group may use
             for (const QString &name : instances)
                 value += u',' + (m_project.instance(name) ? groupOfImage(m_project.instance(name)->image)
@@ -308,7 +343,7 @@ QMultiMap<QString, Diagnostic> AddForm::problems(const QList<FileEdit> &edits) c
     const config::Configuration &project =
         after.loaded.configuration ? *after.loaded.configuration : m_project;
     const model::ItemRef added{m_kind, safeName(m_values.value(u"name"_s))};
-    QMultiMap<QString, Diagnostic> byRow;
+    QMultiMap<QString, Diagnostic> byRow = accountProblems();
     for (const Diagnostic &found : after.diagnostics) {
         const Position &at = found.where.range.begin;
         const model::Item *item = project.itemAt(found.where.file, at.line);
@@ -341,9 +376,11 @@ QStringList AddForm::notes() const
     if (m_kind != "users"_L1)
         return {};
     const QString key = m_values.value(u"public_keys"_s);
-    QStringList notes{key.isEmpty()
-                          ? tr("Without an SSH key, this user cannot log in. You can add one later.")
-                          : rules::describePublicKey(key)};
+    QStringList notes;
+    for (const QString &one : QStringList{key} + publishedKeys())
+        notes.append(rules::describePublicKey(one));
+    if (key.isEmpty() && accounts().isEmpty())
+        notes.append(tr("Without an SSH key, this user cannot log in. You can add one later."));
     if (m_project.defaultsVersion == 1)
         notes.append(tr("In this project, every user has sudo."));
     notes.removeAll(QString());

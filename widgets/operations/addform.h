@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/rules/keyaccounts.h"
 #include "core/rules/verdict.h"
 #include "core/schema/field.h"
 
@@ -28,13 +29,15 @@ public:
     /// What the user has entered so far, by path.
     using Values = QMap<QString, QString>;
 
-    AddForm(rules::VerdictPtr verdict, QString kind, Values values = {});
+    AddForm(rules::VerdictPtr verdict, QString kind, Values values = {}, rules::PublishedKeys published = {});
 
     /// The rows can depend on the values of `type` and `machine_type`.
     QList<FormField> rows() const;
     Result<QList<FileEdit>> edits(const QString &file) const;
     /// What the user should know before adding it.
     QStringList notes() const;
+    /// The accounts whose published keys a new user gets.
+    QList<rules::KeyAccount> accounts() const;
     /// The problems that the edits cause, by the path of their row, which is empty if none fits.
     QMultiMap<QString, Diagnostic> problems(const QList<FileEdit> &edits) const;
 
@@ -45,7 +48,8 @@ private:
     QList<FormField> instanceRows() const;
     QList<FormField> requiredRows() const;
     QString fittingImage() const;
-    QString unusedUid() const;
+    QStringList publishedKeys() const;
+    QMultiMap<QString, Diagnostic> accountProblems() const;
     QString valueOf(const FormField &row) const;
     QString groupOfImage(const QString &image) const;
 
@@ -53,6 +57,7 @@ private:
     const config::Configuration &m_project;
     QString m_kind;
     Values m_values;
+    rules::PublishedKeys m_published;
 };
 
 } // namespace csis::shell

@@ -15,6 +15,8 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QProgressBar>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QShowEvent>
@@ -90,7 +92,7 @@ struct EditSheet::Shown {
 
 EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *parent)
     : QDialog(parent), m_grid(new QGridLayout), m_why(new QLabel(explanation)), m_notes(new QLabel), m_count(new QLabel),
-      m_changes(new preview::CodeView), m_apply(new QPushButton)
+      m_changes(new preview::CodeView), m_apply(new QPushButton), m_fingerprints(new QPlainTextEdit), m_progress(new QProgressBar)
 {
     setObjectName(u"edit-sheet"_s);
     setAttribute(Qt::WA_DeleteOnClose);
@@ -110,6 +112,14 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     m_notes->setTextFormat(Qt::RichText);
     m_notes->setAccessibleName(tr("Notes"));
     m_notes->hide();
+    m_fingerprints->setObjectName(u"fingerprints"_s);
+    m_fingerprints->setAccessibleName(tr("Fingerprints of the keys"));
+    m_fingerprints->setReadOnly(true);
+    m_fingerprints->setTabChangesFocus(true);
+    m_fingerprints->setLineWrapMode(QPlainTextEdit::NoWrap);
+    m_fingerprints->hide();
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->hide();
     auto *changed = new QLabel(tr("Preview of the edit"));
     changed->setFont(look::Look::heading(font()));
     m_count->setForegroundRole(QPalette::PlaceholderText);
@@ -140,6 +150,8 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     layout->addLayout(m_grid);
     layout->addSpacing(look::spaceTiny);
     layout->addWidget(m_notes);
+    layout->addWidget(m_progress);
+    layout->addWidget(m_fingerprints, 1);
     layout->addLayout(head);
     layout->addWidget(m_changes, 1);
     layout->addLayout(buttons);
@@ -215,6 +227,19 @@ QComboBox *EditSheet::addChoice(const QString &label, const QStringList &choices
     layOut();
     connect(box, &QComboBox::currentTextChanged, this, &EditSheet::choiceChanged);
     return box;
+}
+
+QPlainTextEdit *EditSheet::addText(const QString &label, const QString &placeholder)
+{
+    auto *text = new QPlainTextEdit;
+    text->setPlaceholderText(placeholder);
+    text->setTabChangesFocus(true);
+    text->setLineWrapMode(QPlainTextEdit::NoWrap);
+    text->setMaximumHeight(7 * fontMetrics().lineSpacing());
+    m_rows.append(makeRow(label, text, {}));
+    layOut();
+    connect(text, &QPlainTextEdit::textChanged, this, &EditSheet::choiceChanged);
+    return text;
 }
 
 QCheckBox *EditSheet::addTick(const QString &text, bool on)
@@ -295,10 +320,32 @@ AddForm::Values EditSheet::values() const
     return all;
 }
 
-void EditSheet::addAlternative(const QString &text, QAction *action)
+QPushButton *EditSheet::addButton(const QString &text)
 {
     auto *button = new QPushButton(text);
     m_buttons->insertWidget(0, button);
+    return button;
+}
+
+void EditSheet::showRefusal(const QString &message)
+{
+    m_refusal = message;
+    showNotes();
+}
+
+void EditSheet::showProgress(int done, int total)
+{
+    m_progress->setRange(0, total > 1 ? total : 0);
+    m_progress->setValue(done);
+    m_progress->setVisible(done < total);
+    m_apply->setEnabled(false);
+    if (done >= total)
+        refresh();
+}
+
+void EditSheet::addAlternative(const QString &text, QAction *action)
+{
+    const QPushButton *button = addButton(text);
     connect(button, &QPushButton::clicked, this, &QDialog::reject);
     connect(button, &QPushButton::clicked, action, &QAction::trigger, Qt::QueuedConnection);
 }
@@ -390,7 +437,9 @@ void EditSheet::take(const std::shared_ptr<const Shown> &shown)
     const int files = outcome.edits ? int(outcome.edits->size()) : 0;
     m_count->setText(shown->places == 0 ? tr("nothing") : tr("%n place(s)", nullptr, shown->places) + u" · "_s + tr("%n file(s)", nullptr, files));
     m_apply->setText(outcome.apply);
-    m_apply->setEnabled(shown->places > 0 && !std::ranges::contains(outcome.problems, Severity::Error, &Diagnostic::severity));
+    m_fingerprints->setPlainText(outcome.fingerprints.join(u'\n'));
+    m_fingerprints->setVisible(!outcome.fingerprints.isEmpty());
+    m_apply->setEnabled(m_progress->isHidden() && (outcome.needsPreparation || (shown->places > 0 && !std::ranges::contains(outcome.problems, Severity::Error, &Diagnostic::severity))));
     if (std::exchange(m_applyThen, false) && m_apply->isEnabled())
         apply();
 }
@@ -422,6 +471,10 @@ void EditSheet::apply()
         m_applyThen = true;
         if (!m_working && !m_waits)
             start();
+        return;
+    }
+    if (m_made && m_made->outcome.needsPreparation) {
+        Q_EMIT preparationRequested();
         return;
     }
     if (!m_made || !m_made->outcome.edits || !m_carryOut)

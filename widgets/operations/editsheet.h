@@ -19,6 +19,8 @@ class QGridLayout;
 class QHBoxLayout;
 class QLabel;
 class QLineEdit;
+class QPlainTextEdit;
+class QProgressBar;
 class QPushButton;
 
 namespace csis::preview {
@@ -54,6 +56,8 @@ public:
         QString explanation{}; ///< in the place of the one that the sheet began with
         qsizetype ticks = 0;   ///< so many of the first ticks have a meaning
         QMultiMap<QString, Diagnostic> problems{}; ///< by the path of a row; an error prevents the edit
+        QStringList fingerprints{};
+        bool needsPreparation = false; ///< the button emits preparationRequested() instead of making the edit
     };
     /// Makes the outcome, in any thread.
     using Job = std::function<Outcome()>;
@@ -65,6 +69,7 @@ public:
 
     QLineEdit *addLine(const QString &label, const QString &value, const QString &doc = {});
     QComboBox *addChoice(const QString &label, const QStringList &choices, const QString &current, const QString &doc = {});
+    QPlainTextEdit *addText(const QString &label, const QString &placeholder);
     /// Shown when an outcome says that it means something.
     QCheckBox *addTick(const QString &text, bool on);
     /// The rows above all others; those that are there already keep what was entered.
@@ -74,6 +79,12 @@ public:
     /// What was entered in the row at a path.
     QString value(const QString &path) const;
     AddForm::Values values() const;
+    /// Adds a button beside Cancel.
+    QPushButton *addButton(const QString &text);
+    /// Shows why something failed, until a choice changes.
+    void showRefusal(const QString &message);
+    /// The sheet's own button waits while `done` is less than `total`.
+    void showProgress(int done, int total);
     /// Adds a button beside Cancel, which closes the sheet and triggers `action`.
     void addAlternative(const QString &text, QAction *action);
 
@@ -92,6 +103,7 @@ public:
 Q_SIGNALS:
     /// A row of setFields has another value.
     void fieldChanged(const QString &path);
+    void preparationRequested();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -132,6 +144,8 @@ private:
     QLabel *m_count;
     preview::CodeView *m_changes;
     QPushButton *m_apply;
+    QPlainTextEdit *m_fingerprints;
+    QProgressBar *m_progress;
 };
 
 } // namespace csis::shell

@@ -16,7 +16,10 @@
 #include "widgets/look/messagebar.h"
 #include "widgets/operations/guided.h"
 #include "widgets/operations/itemedits.h"
+#include "widgets/operations/keylookup.h"
+#include "widgets/operations/userlistsheet.h"
 
+#include <QAction>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
@@ -179,7 +182,11 @@ EditSheet *makeEditSheet(Workspace *workspace, const QString &title, const QStri
     return sheet;
 }
 
-ItemOperations::ItemOperations(Workspace *workspace) : QObject(workspace), m_workspace(workspace) {}
+ItemOperations::ItemOperations(Workspace *workspace)
+    : QObject(workspace), m_workspace(workspace), m_addUserList(new QAction(this))
+{
+    connect(m_addUserList, &QAction::triggered, this, [workspace] { UserListSheet::open(workspace); });
+}
 
 QList<PaletteEntry> ItemOperations::entries(const model::ItemRef &item)
 {
@@ -214,6 +221,11 @@ QList<PaletteEntry> ItemOperations::addEntries()
                         {},
                         look::icon(look::kindIcon(kind)),
                         [this, kind] { startAdd(kind); }});
+    entries.insert(
+        entries.size() - 1,
+        {u"add.user-list"_s, tr("Add several users…"), {}, look::icon(look::kindIcon(u"users"_s)), [this] {
+             m_addUserList->trigger();
+         }});
     return entries;
 }
 
@@ -312,11 +324,17 @@ void ItemOperations::startAdd(const QString &kind)
     if (kind == "storages"_L1 && m_workspace->configuration()->defaultsVersion == 1)
         sheet->addAlternative(tr("Enable shared folders and buckets…"),
                               m_workspace->action(u"command.upgrade-defaults"_s));
-    sheet->setMake([this, kind, sheet, file, only = files.first()]() -> EditSheet::Job {
+    if (kind == "users"_L1)
+        sheet->addAlternative(tr("Add several from a list…"), m_addUserList);
+    const auto *lookup = new KeyLookup(sheet, m_workspace, [sheet, kind, verdict = m_workspace->verdict()] {
+        return AddForm(verdict, kind, sheet->values()).accounts();
+    });
+    sheet->setMake([this, kind, sheet, file, lookup, only = files.first()]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, kind, form = AddForm(verdict, kind, sheet->values()),
+        return [verdict, kind, published = lookup->published(),
+                form = AddForm(verdict, kind, sheet->values(), lookup->published()),
                 path = file ? file->currentText() : only, name = sheet->value(u"name"_s)] {
             const Result<QList<FileEdit>> edits = form.edits(path);
             EditSheet::Outcome made{edits, tr("add %1").arg(name), tr("Add %1").arg(name), form.notes(),
@@ -325,6 +343,7 @@ void ItemOperations::startAdd(const QString &kind)
                 made.problems = form.problems(*edits);
             else if (edits) // a builder or an image can need further entries before it is valid
                 made.notes += effectNotes(*verdict, *edits);
+            KeyLookup::offer(made, form.accounts(), published);
             return made;
         };
     });

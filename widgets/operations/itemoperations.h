@@ -34,6 +34,7 @@ private:
     void showOnceValidated(const model::ItemRef &item);
 
     Workspace *m_workspace;
+    QAction *m_addUserList;
 };
 
 } // namespace csis::shell

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/rules/keyaccounts.h"
 #include "core/rules/verdict.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/log/linestore.h"
@@ -118,6 +119,12 @@ public:
 
     /// The controller sets this, because it reads a file.
     forms::KeyChooser chooseKey;
+    /// The controller sets these too. Their callbacks are not called once `owner` is gone.
+    std::function<void(QObject *owner, const std::function<void(const Result<QString> &text)> &then)>
+        chooseUserList;
+    std::function<void(QObject *owner, const QList<rules::KeyAccount> &accounts,
+                       const rules::KeysFetched &report)>
+        fetchKeys;
     /// What can be done with an item. Every page offers these.
     std::function<QList<PaletteEntry>(const model::ItemRef &)> itemActions;
 
