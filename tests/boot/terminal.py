@@ -30,8 +30,8 @@ def on_terminal(test, *arguments, answers=(), code=0):
         with contextlib.suppress(OSError):
             while chunk := os.read(ours, 4096):
                 shown += chunk
-                if re.search(rb"(\[y/N\]|Type [^\r\n]*[:.])(\s|\x1b\[K)*\Z", shown):
-                    os.write(ours, (answers.pop(0) if answers else "unexpected").encode() + b"\n")
+                if re.search(rb"(\[y/N\]|\]: |Type [^\r\n]*[:.])(\s|\x1b\[K)*\Z", shown):
+                    os.write(ours, (answers.pop(0) if answers else "\x04").encode() + b"\n")
                     shown += b"\x1b[0m"
     os.close(ours)
     screen = "\n".join(line.rpartition("\r")[2] for line in re.sub(r"\x1b\[\d*[mK]", "", shown.decode()).split("\r\n"))

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/initquestions.h"
+#include "app/cli/streams.h"
 #include "core/base/text.h"
 #include "core/rules/publickeys.h"
 #include "workers/cloud/discovery.h"
@@ -23,22 +25,27 @@ public:
     {
         return {"init-config", "Create a project from a template", CommandGroup::Main,
         DryRun::rejected(tr("To look at a template, create the project in a temporary directory.")), {Globals::Json},
-        "init demo --from minimal\ninit lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
+        "init my-project\ninit demo --from minimal\ninit lab --from lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
     }
 
     void declare(OptionSet &options) override
     {
-        options.text("dest", m_destination, "The new project's directory", OptionSet::Presence::Required);
+        options.text("dest", m_destination, "The new project's directory; on a terminal, init asks for it").takesDirectory();
         options.text("--from", m_template,
-                     "The template: quickstart (default), minimal or lab (a single file), standard-aws (default with --profile), "
-                     "standard-aws-posix or complete");
+                     "The template. In one file: minimal, lab, class, database, europe, gpu or jupyter. In separate files: quickstart, standard-aws, "
+                     "standard-aws-posix or complete. Default: minimal if init asks, standard-aws with --profile, --user or --ssh-key, else quickstart").takes(Takes::Template);
         options.flag("--force", m_force, "Overwrite existing files");
         options.text("--profile", m_profile,
-                     "Fill in the account, region, VPC and subnets of this AWS profile");
-        options.text("--region", m_region, "The region (default: the profile's); needs --profile or --from minimal");
+                     "Fill in the account, region, VPC and subnets of this AWS profile").takes(Takes::Profile);
+        options.text("--region", m_region, "The region (default: the profile's); needs --profile or a template in one file");
         options.text("--vpc", m_vpc, "The VPC (default: the region's default VPC)").needs("--profile");
         options.text("--user", m_user, "The login name of the first user");
-        options.text("--ssh-key", m_keyFile, "The first user's SSH public key file");
+        options.text("--ssh-key", m_keyFile, "The first user's SSH public key file").takesFile();
+    }
+
+    QString validate(const GlobalOptions &global) const override
+    {
+        return m_destination.isNull() && !asksQuestions(global) ? u"Error: dest is required\nTry 'cs-image-system init --help'."_s : QString();
     }
 
     int execute(const GlobalOptions &global) override
@@ -47,24 +54,27 @@ public:
             complain(u"init-config: "_s + message);
             return code;
         };
+        if (asksQuestions(global) && !takeAnswers())
+            return reject(tr("The input ended, and nothing was created."), 1);
         const bool fills = !(m_profile + m_user + m_keyFile).isEmpty();
-        if (m_template.isEmpty())
+        const bool isDefault = m_template.isEmpty();
+        if (isDefault)
             m_template = fills ? u"standard-aws"_s : u"quickstart"_s;
-        const bool isMinimal = m_template == "minimal"_L1;
-        if (fills && !isMinimal && !m_template.startsWith("standard-"_L1))
-            return reject(tr("--profile, --user and --ssh-key require the template minimal, standard-aws or "
+        const Result<QString> data = files::dataFolder();
+        if (!data)
+            return reject(data.error().message, 1);
+        const bool isOneFile = files::isSingleFileTemplate(*data, m_template);
+        if (fills && !isOneFile && !m_template.startsWith("standard-"_L1))
+            return reject(tr("--profile, --user and --ssh-key require a template in one file, such as minimal, or standard-aws or "
                              "standard-aws-posix"),
                           2);
-        if (!m_region.isEmpty() && m_profile.isEmpty() && !isMinimal)
-            return reject(tr("--region requires --profile or --from minimal"), 2);
+        if (!m_region.isEmpty() && m_profile.isEmpty() && !isOneFile)
+            return reject(tr("--region requires --profile or a template in one file, such as minimal"), 2);
         const QString destination = absolutePath(m_destination);
         const Result<live::StarterValues> values = readValues(destination);
         if (!values)
             return reject(values.error().message, 1);
-        const Result<QStringList> copied = files::dataFolder().and_then([&](const QString &data) {
-            return files::copyTemplate(data, m_template, destination, m_force,
-                                       std::bind_front(live::fillStarter, *values));
-        });
+        const Result<QStringList> copied = files::copyTemplate(*data, m_template, destination, m_force, std::bind_front(live::fillStarter, *values));
         if (!copied)
             return reject(copied.error().message, copied.error().id == "template.unknown"_L1 ? 2 : 1);
         if (global.json) {
@@ -76,18 +86,42 @@ public:
         const bool isTerminal = ::isatty(STDOUT_FILENO) != 0;
         complain(isTerminal ? tr("Created %1 from the template %2.").arg(m_destination, m_template)
                             : tr("%1 file(s) of %2 copied to %3").arg(copied->size()).arg(m_template, destination));
+        if (isDefault)
+            complain(m_template == "quickstart"_L1 ? tr("This project is in separate files, and lacks the safeguards against deletion. For one file with them, use --from minimal.")
+                                                   : tr("This project is in separate files. For one file, use --from minimal."));
         if (!m_profile.isEmpty())
             complain(tr("Using account %1, region %2, %3.").arg(values->account, values->region, values->subnets.first().vpc));
-        complain(tr("Next: %1").arg(nextStep(destination)));
+        complain(tr("Next: %1").arg(nextStep(destination, isOneFile)));
         if (!isTerminal)
             printLine(destination);
         return 0;
     }
 
 private:
-    QString nextStep(const QString &destination) const
+    bool asksQuestions(const GlobalOptions &global) const
+    {
+        return Streams::current().isTyped && Streams::current().isTerminal && !global.json && !m_force
+            && (m_template + m_profile + m_region + m_user + m_keyFile).isEmpty();
+    }
+
+    bool takeAnswers()
+    {
+        const std::optional<InitAnswers> answers = askForProject(m_destination);
+        if (!answers)
+            return false;
+        m_destination = answers->directory;
+        m_template = u"minimal"_s;
+        m_profile = answers->profile;
+        m_region = answers->region;
+        m_user = answers->user;
+        m_keyFile = answers->keyFile;
+        return true;
+    }
+
+    QString nextStep(const QString &destination, bool isOneFile) const
     {
         const QString command = m_profile.isEmpty() ? process::hints().command({u"apply"_s, u"--target"_s, u"sandbox"_s})
+            : isOneFile                             ? process::hints().command({u"apply"_s, u"--target"_s, u"cloud"_s})
                                                     : process::hints().command({u"bootstrap"_s, u"--target"_s, u"cloud"_s});
         if (destination == absolutePath({}))
             return process::hints().withoutPaths(command);

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+#include <optional>
+
+namespace csis::cli {
+
+/// What `init` asks for on a terminal. An empty value was declined.
+struct InitAnswers
+{
+    QString directory;
+    QString profile = {};
+    QString region = {};
+    QString user = {};
+    QString keyFile = {};
+};
+
+/// Repeats a question until its answer is valid. It asks for the directory only if that is empty. Returns
+/// nothing if the input ends first.
+std::optional<InitAnswers> askForProject(const QString &directory);
+
+} // namespace csis::cli

@@ -1,0 +1,164 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What a newcomer meets first: `init`, completion, and keys that do not exist."""
+
+import json
+import re
+import unittest
+
+import jsonschema
+import yaml
+from support import KEY, SOURCE, ProjectTest
+from terminal import on_terminal
+
+FILE = "csis.yaml"
+EXAMPLES = ("class", "database", "europe", "gpu", "jupyter")
+
+
+class Newcomer(ProjectTest):
+    def setUp(self):
+        super().setUp()
+        self.project = self.home
+        self.env |= {"HOME": str(self.home), "USER": "me"}
+
+    def start(self, template="minimal", *options):
+        self.project = self.home
+        self.cli("init", template, "--from", template, *options)
+        self.project = self.home / template
+
+    def problems(self):
+        return [one for one in json.loads(self.cli("validate", "--json", code=None).stdout) if one["severity"] != "info"]
+
+
+class Init(Newcomer):
+    def test_a_terminal_is_asked_and_gets_one_file(self):
+        self.write(".ssh/id_ed25519.pub", KEY)
+        screen = on_terminal(self, "init", answers=["lab", "other", "", "Frankfurt", "eu-central-1", "two words", "", "missing.pub", ""])
+        self.assertIn("Enter a region such as", screen)
+        self.assertIn("Next: cd lab && cs-image-system apply --target sandbox", screen)
+        project = yaml.safe_load(self.read("lab/csis.yaml"))
+        self.assertEqual((project["id"], project["region"]), ("lab", "eu-central-1"))
+        self.assertEqual(project["users"], [{"name": "me", "admin": True, "public_keys": [" ".join(KEY.split()[:2])]}])
+
+        self.assertIn("lab has a project already", on_terminal(self, "init", "lab", answers=["", "", "", "", "none"]))
+        self.assertEqual(yaml.safe_load(self.read("csis-project/csis.yaml"))["users"][0]["public_keys"], [])
+
+    def test_the_end_of_the_input_creates_nothing(self):
+        on_terminal(self, "init", "lab", answers=["\x04"], code=1)
+        self.assertFalse((self.home / "lab").exists())
+
+    def test_an_option_asks_nothing(self):
+        on_terminal(self, "init", "lab", "--from", "quickstart")
+        self.assertTrue((self.home / "lab/cfg").is_dir())
+
+    def test_a_script_still_gets_the_quickstart(self):
+        done = self.cli("init", "lab")
+        self.assertEqual(done.stdout, f"{self.home / 'lab'}\n")
+        self.assertIn("in separate files, and lacks the safeguards", done.stderr)
+        self.assertTrue((self.home / "lab/cfg").is_dir())
+        self.assertIn("dest is required", self.cli("init", code=2).stderr)
+
+    def test_the_bare_command_prints_the_help(self):
+        self.assertEqual(self.cli(code=2).stdout, self.cli("--help").stdout)
+
+    def test_every_example_takes_a_user_and_is_on_its_page(self):
+        self.write("id.pub", KEY)
+        schema = jsonschema.Draft202012Validator(json.loads(self.cli("schema", FILE).stdout))
+        page = (SOURCE / "docs/guides/examples.md").read_text()
+        for name in (*EXAMPLES, "lab"):
+            with self.subTest(name):
+                self.start(name, "--user", "me", "--ssh-key", "id.pub", "--region", "eu-west-1")
+                self.assertEqual(self.problems(), [])
+                self.assertEqual(yaml.safe_load(self.read(FILE))["users"][0]["name"], "me")
+                schema.validate(yaml.safe_load(self.read(FILE)))
+        excerpts = re.findall(r"(?s)\(\.\./\.\./examples/(\w+)/csis\.yaml\).*?```yaml\n(.*?)```", page)
+        self.assertEqual(sorted(name for name, _ in excerpts), list(EXAMPLES))
+        for name, excerpt in excerpts:
+            self.assertIn(excerpt, (SOURCE / "examples" / name / FILE).read_text())
+
+
+class Completion(Newcomer):
+    def offered(self, line):
+        lines = self.cli("complete-words", "--", *line.split(" ")).stdout.splitlines()
+        return [one.partition("\t")[0] for one in lines if one != "words"]
+
+    def test_arguments_offer_what_they_take(self):
+        self.start("lab")
+        for line, words in {
+            "connect ": "web analysis",
+            "connect instance a": "analysis",
+            "start web a": "analysis",
+            "connect web --user ": "owner guest",
+            "connect web --user=g": "--user=guest",
+            "connect web --command ": "",
+            "connect web --identity ": "files",
+            "ssh-config --member ": "owner guest",
+            "remove s": "scratch shared",
+            "remove user ": "owner guest",
+            "rename s": "storage scratch shared",
+            "rename data ": "",
+            "snapshot ": "create delete list restore",
+            "snapshot create d": "data",
+            "add ": "user",
+            "add user --from ": "files",
+            "init ": "folders",
+            "init x --from da": "database",
+        }.items():
+            with self.subTest(line):
+                self.assertEqual(sorted(self.offered(line)), sorted(words.split()))
+        self.assertIn("--forward", self.offered("connect web "))
+
+    def test_the_commands_of_scripts_are_left_out(self):
+        offered = set(self.offered(""))
+        self.assertLess({"apply", "add", "init"}, offered)
+        self.assertEqual(offered & {"side-effect", "stateless-step", "apply-check"}, set())
+
+
+class Wishes(Newcomer):
+    def test_a_wish_gets_one_sentence(self):
+        self.start()
+        original = self.read(FILE)
+        for line, key, answer in (
+            ("  - name: web\n", "    ports: [5432]", "`internal_ports`"),
+            ("  - name: web\n", "    allow_from: [app]", "`internal_ports`"),
+            ("  - name: web\n", "    disk: 200GB", "`{name: web-home, size: 200GB}`"),
+            ("  - name: web\n", "    spot: true", "Spot instances are not supported"),
+            ("  - name: web\n", "    count: 25", "`{<<: *box, name: web-2}`"),
+            ("  - name: web\n", "    memory: 64GB", "`machine_type` decides"),
+            ("  - name: web\n", "    colour: red", "look up the key"),
+            ("  - name: data\n", "    attach_to: web", "under an instance's `storages`"),
+            ("  - name: owner\n", "    github: someone", "A run never fetches keys"),
+            ("id: minimal\n", "ports: [80]", "No port is opened to the internet"),
+        ):
+            with self.subTest(key):
+                self.write(FILE, original.replace(line, f"{line}{key}\n"))
+                (problem,) = self.problems()
+                self.assertIn(answer, problem["message"])
+                self.assertNotIn("known here", problem["message"])
+        self.write(FILE, original.replace("public_keys: []", "public_keys: [https://example.org/someone.keys]"))
+        self.assertIn("a run never fetches keys", self.problems()[0]["message"])
+
+    def test_the_advice_works(self):
+        self.start()
+        self.edit(
+            FILE,
+            "  - name: web\n    storages: [{name: data, mount_point: /data}]\n",
+            "  - &box\n    name: web\n  - {<<: *box, name: web-2}\n",
+        )
+        self.edit(FILE, "storages:\n", "storages:\n  - {name: web-home, size: 200GB}\n")
+        self.assertEqual(self.problems(), [])
+        self.assertRegex(self.cli("explain", "web").stdout, r"home\b.*web-home")
+
+    def test_a_bad_port_gets_one_error_at_its_line(self):
+        self.start()
+        original = self.read(FILE)
+        for value in ("0", "65536", "90-80", "http", "53/icmp", "'80:8080'", "'${x}'", ", ".join(map(str, range(1, 52)))):
+            with self.subTest(value):
+                self.write(FILE, f"internal_ports: [{value}]\n{original}")
+                (problem,) = self.problems()
+                self.assertIn("such as 8000-8010", problem["message"])
+                self.assertRegex(self.cli("validate", code=1).text, r"csis\.yaml:1:")
+
+
+if __name__ == "__main__":
+    unittest.main()
