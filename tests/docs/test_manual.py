@@ -67,7 +67,7 @@ def project_examples(block):
 def problems_in(example):
     """Merges the example into a project in one file, or into the quickstart if it needs builders, and validates that."""
     one_file = set(example) <= {"storages", "instances", "encryption", "removed"} and "research" not in str(example)
-    one_file = one_file or bool(set(example) & {"tags", "access"})  # only csis.yaml has them at the top
+    one_file = one_file or bool(set(example) & {"tags", "access", "internal_ports"})  # only csis.yaml has them at the top
     with tempfile.TemporaryDirectory() as folder:
         root = pathlib.Path(folder) / "project"
         cli("init", root, "--from", "minimal" if one_file else "quickstart").check_returncode()
