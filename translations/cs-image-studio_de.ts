@@ -1479,14 +1479,6 @@
         <translation>implizit</translation>
     </message>
     <message>
-        <source>--profile, --user and --ssh-key require the template minimal, standard-aws or standard-aws-posix</source>
-        <translation>--profile, --user und --ssh-key erfordern die Vorlage minimal, standard-aws oder standard-aws-posix</translation>
-    </message>
-    <message>
-        <source>--region requires --profile or --from minimal</source>
-        <translation>--region erfordert --profile oder --from minimal</translation>
-    </message>
-    <message>
         <source>There is no record store. Set `records` in %1, or pass --records.</source>
         <translation>Es gibt keine Datensatzablage. Setzen Sie `records` in %1, oder geben Sie --records an.</translation>
     </message>
@@ -1953,6 +1945,74 @@
     <message>
         <source>The profile %1 keeps its region, %2. A project can have another one.</source>
         <translation>Das Profil %1 behält seine Region %2. Ein Projekt kann eine andere haben.</translation>
+    </message>
+    <message>
+        <source>Shows the fingerprints, and edits nothing.</source>
+        <translation>Zeigt die Fingerabdrücke und ändert nichts.</translation>
+    </message>
+    <message>
+        <source>add user: Give a login name, or a list with --from FILE.</source>
+        <translation>add user: Geben Sie einen Anmeldenamen an oder mit --from FILE eine Liste.</translation>
+    </message>
+    <message>
+        <source>The input ended, and nothing was created.</source>
+        <translation>Die Eingabe endete, und nichts wurde erstellt.</translation>
+    </message>
+    <message>
+        <source>--profile, --user and --ssh-key require a template in one file, such as minimal, or standard-aws or standard-aws-posix</source>
+        <translation>--profile, --user und --ssh-key erfordern eine Vorlage in einer Datei wie minimal, oder standard-aws oder standard-aws-posix</translation>
+    </message>
+    <message>
+        <source>--region requires --profile or a template in one file, such as minimal</source>
+        <translation>--region erfordert --profile oder eine Vorlage in einer Datei wie minimal</translation>
+    </message>
+    <message>
+        <source>This project is in separate files, and lacks the safeguards against deletion. For one file with them, use --from minimal.</source>
+        <translation>Dieses Projekt besteht aus getrennten Dateien und hat keine Schutzvorkehrungen gegen das Löschen. Für eine Datei mit diesem Schutz verwenden Sie --from minimal.</translation>
+    </message>
+    <message>
+        <source>This project is in separate files. For one file, use --from minimal.</source>
+        <translation>Dieses Projekt besteht aus getrennten Dateien. Für eine einzige Datei verwenden Sie --from minimal.</translation>
+    </message>
+    <message>
+        <source>%1 has a project already. Choose another directory.</source>
+        <translation>%1 enthält bereits ein Projekt. Wählen Sie ein anderes Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>Enter a region such as us-east-1 or eu-central-1.</source>
+        <translation>Geben Sie eine Region wie us-east-1 oder eu-central-1 ein.</translation>
+    </message>
+    <message>
+        <source>Enter one of these, or none to try the project in the sandbox.</source>
+        <translation>Geben Sie eines davon ein, oder none, um das Projekt in der Sandbox auszuprobieren.</translation>
+    </message>
+    <message>
+        <source>AWS profile (%1)</source>
+        <translation>AWS-Profil (%1)</translation>
+    </message>
+    <message>
+        <source>the profile&apos;s</source>
+        <translation>die des Profils</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>This creates a project in one file, and nothing in AWS. Enter accepts the value in brackets.</source>
+        <translation>Dies erstellt ein Projekt in einer Datei und nichts in AWS. Die Eingabetaste übernimmt den Wert in Klammern.</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>Verzeichnis</translation>
+    </message>
+    <message>
+        <source>Your login name on the instances</source>
+        <translation>Ihr Anmeldename auf den Instanzen</translation>
+    </message>
+    <message>
+        <source>Your SSH public key file, or none</source>
+        <translation>Die Datei mit Ihrem öffentlichen SSH-Schlüssel, oder none</translation>
     </message>
 </context>
 <context>
@@ -2467,11 +2527,11 @@
     </message>
     <message>
         <source>the session of profile &apos;%1&apos; cannot be renewed; run `%2`. Cause: %3</source>
-        <translation>die Sitzung des Profils &#x27;%1&#x27; lässt sich nicht erneuern; führen Sie `%2` aus. Ursache: %3</translation>
+        <translation>die Sitzung des Profils &apos;%1&apos; lässt sich nicht erneuern; führen Sie `%2` aus. Ursache: %3</translation>
     </message>
     <message>
         <source>Profile &apos;%1&apos; does not exist. Create it with `%2`.</source>
-        <translation>Das Profil &#x27;%1&#x27; existiert nicht. Legen Sie es mit `%2` an.</translation>
+        <translation>Das Profil &apos;%1&apos; existiert nicht. Legen Sie es mit `%2` an.</translation>
     </message>
 </context>
 <context>
@@ -2972,6 +3032,10 @@
         <source>Name &apos;%1&apos; in list for key &apos;%2&apos; contains template markers.</source>
         <translation>Der Name „%1“ in der Liste „%2“ enthält Vorlagenzeichen.</translation>
     </message>
+    <message>
+        <source>`internal_ports` can have %1 entries at most. Write neighboring ports as a range, such as 8000-8010.</source>
+        <translation>`internal_ports` kann höchstens %1 Einträge haben. Schreiben Sie benachbarte Ports als Bereich, etwa 8000-8010.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>
@@ -3165,6 +3229,17 @@
     <message>
         <source>If the instances run all month, the estimate of %1/month exceeds the monthly budget of %2 by %3.</source>
         <translation>Wenn die Instanzen den ganzen Monat laufen, übersteigt die Schätzung von %1/Monat das Monatsbudget von %2 um %3.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::csv</name>
+    <message>
+        <source>This is not a text file. In the spreadsheet, save it as CSV.</source>
+        <translation>Dies ist keine Textdatei. Speichern Sie die Tabelle als CSV.</translation>
+    </message>
+    <message>
+        <source>Row %1: A quotation mark is not closed. Close it, or remove it.</source>
+        <translation>Zeile %1: Ein Anführungszeichen ist nicht geschlossen. Schließen oder entfernen Sie es.</translation>
     </message>
 </context>
 <context>
@@ -5511,6 +5586,10 @@
         <source>new instances in it would get public addresses</source>
         <translation>neue Instanzen darin bekämen öffentliche Adressen</translation>
     </message>
+    <message>
+        <source>it would allow more traffic between its instances</source>
+        <translation>es würde mehr Verkehr zwischen seinen Instanzen erlauben</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle</name>
@@ -7164,10 +7243,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>user</source>
         <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>A person or service.</source>
-        <translation>Ein Mensch oder Dienst.</translation>
     </message>
     <message>
         <source>The user builder.</source>
@@ -9145,6 +9220,78 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>The name of an existing instance profile, in place of the one that the project creates.</source>
         <translation>Der Name eines vorhandenen Instanzprofils, das anstelle des vom Projekt erstellten verwendet wird.</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; is not a port; write a number from 1 to 65535, a range such as 8000-8010, or a UDP port such as 53/udp</source>
+        <translation>&apos;%1&apos; ist kein Port; schreiben Sie eine Zahl von 1 bis 65535, einen Bereich wie 8000-8010 oder einen UDP-Port wie 53/udp</translation>
+    </message>
+    <message>
+        <source>Ports that are open between the project&apos;s instances, and to nothing else, such as 5432, 8000-8010 or 53/udp.</source>
+        <translation>Ports, die zwischen den Instanzen des Projekts offen sind und für nichts anderes, etwa 5432, 8000-8010 oder 53/udp.</translation>
+    </message>
+    <message>
+        <source>Ports between the instances</source>
+        <translation>Ports zwischen den Instanzen</translation>
+    </message>
+    <message>
+        <source>A person who logs in to the instances with an SSH key.</source>
+        <translation>Eine Person, die sich mit einem SSH-Schlüssel an den Instanzen anmeldet.</translation>
+    </message>
+    <message>
+        <source>To open a port between the project&apos;s instances, list it under the project&apos;s `internal_ports`. To reach one from your computer, forward it when you connect. No port is opened to the internet.</source>
+        <translation>Um einen Port zwischen den Instanzen des Projekts zu öffnen, tragen Sie ihn unter `internal_ports` des Projekts ein. Um einen von Ihrem Computer aus zu erreichen, leiten Sie ihn beim Verbinden weiter. Zum Internet wird kein Port geöffnet.</translation>
+    </message>
+    <message>
+        <source>Spot instances are not supported. An instance&apos;s `idle_stop` or `schedule` lowers its cost instead.</source>
+        <translation>Spot-Instanzen werden nicht unterstützt. Stattdessen senken `idle_stop` oder `schedule` die Kosten einer Instanz.</translation>
+    </message>
+    <message>
+        <source>Domain names, fixed public addresses and load balancers are not supported.</source>
+        <translation>Domainnamen, feste öffentliche Adressen und Load Balancer werden nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Managed databases are not supported. Run one on an instance, and list its port under `internal_ports`.</source>
+        <translation>Verwaltete Datenbanken werden nicht unterstützt. Betreiben Sie eine auf einer Instanz, und tragen Sie ihren Port unter `internal_ports` ein.</translation>
+    </message>
+    <message>
+        <source>Write `monthly_budget` and `budget_email` under `config`.</source>
+        <translation>Schreiben Sie `monthly_budget` und `budget_email` unter `config`.</translation>
+    </message>
+    <message>
+        <source>For larger home directories, give the instance&apos;s `home` storage a `size`; in csis.yaml, add `{name: %1-home, size: 200GB}` to the project&apos;s `storages`. For the system&apos;s disk, write `root_volume_size`.</source>
+        <translation>Für größere Home-Verzeichnisse geben Sie dem `home`-Speicher der Instanz eine `size`; fügen Sie in csis.yaml `{name: %1-home, size: 200GB}` zu den `storages` des Projekts hinzu. Für den Systemdatenträger schreiben Sie `root_volume_size`.</translation>
+    </message>
+    <message>
+        <source>Each instance needs its own entry. To repeat its settings, begin this one with the anchor `&amp;box`, and add entries such as `{&lt;&lt;: *box, name: %1-2}`.</source>
+        <translation>Jede Instanz braucht einen eigenen Eintrag. Um ihre Einstellungen zu wiederholen, beginnen Sie diesen mit dem Anker `&amp;box`, und fügen Sie Einträge wie `{&lt;&lt;: *box, name: %1-2}` hinzu.</translation>
+    </message>
+    <message>
+        <source>`machine_type` decides the processors, the memory and the GPUs. One with a GPU, such as g5.xlarge, also needs an image with its driver, such as `gpu`.</source>
+        <translation>`machine_type` bestimmt die Prozessoren, den Arbeitsspeicher und die GPUs. Ein Typ mit GPU wie g5.xlarge braucht auch ein Image mit ihrem Treiber, etwa `gpu`.</translation>
+    </message>
+    <message>
+        <source>Install software with `packages`, or with a script in `userdata` that ends. To reach a server on the instance, forward its port when you connect.</source>
+        <translation>Installieren Sie Software mit `packages` oder mit einem Skript in `userdata`, das endet. Um einen Server auf der Instanz zu erreichen, leiten Sie seinen Port beim Verbinden weiter.</translation>
+    </message>
+    <message>
+        <source>SSH keys belong to users. List them under a user&apos;s `public_keys`.</source>
+        <translation>SSH-Schlüssel gehören zu Benutzern. Tragen Sie sie unter `public_keys` eines Benutzers ein.</translation>
+    </message>
+    <message>
+        <source>To mount it, list it under an instance&apos;s `storages`, where it can have a `mount_point`.</source>
+        <translation>Um ihn einzuhängen, tragen Sie ihn unter `storages` einer Instanz ein, wo er einen `mount_point` haben kann.</translation>
+    </message>
+    <message>
+        <source>A run never fetches keys. Paste them under `public_keys`, or let the dialog or the command that adds a user get them.</source>
+        <translation>Ein Lauf ruft nie Schlüssel ab. Fügen Sie sie unter `public_keys` ein, oder lassen Sie sie vom Dialog oder Befehl zum Hinzufügen eines Benutzers abrufen.</translation>
+    </message>
+    <message>
+        <source>Each user needs an entry. The dialog or the command that adds a user also takes a list.</source>
+        <translation>Jeder Benutzer braucht einen Eintrag. Der Dialog und der Befehl zum Hinzufügen eines Benutzers nehmen auch eine Liste an.</translation>
+    </message>
+    <message>
+        <source>Users log in with the SSH keys under `public_keys`, and have no password.</source>
+        <translation>Benutzer melden sich mit den SSH-Schlüsseln unter `public_keys` an und haben kein Passwort.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -9669,6 +9816,80 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>An apply failed to change its type, which stops an instance first.</source>
         <translation>Die Änderung ihres Typs ist fehlgeschlagen; dafür wird eine Instanz zuerst gestoppt.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::operations::UserAddition</name>
+    <message>
+        <source>These columns are not used: %1.</source>
+        <translation>Diese Spalten werden nicht verwendet: %1.</translation>
+    </message>
+    <message>
+        <source>In this project, every user has sudo.</source>
+        <translation>In diesem Projekt haben alle Benutzer sudo.</translation>
+    </message>
+    <message>
+        <source>Row %1 has the same login name. Remove one of them.</source>
+        <translation>Zeile %1 hat denselben Anmeldenamen. Entfernen Sie eine der beiden.</translation>
+    </message>
+    <message>
+        <source>%1 is in the project already, and stays as it is.</source>
+        <translation>%1 ist bereits im Projekt und bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>The project has a user %1 with other keys or rights. Edit that entry, or choose another login name.</source>
+        <translation>Das Projekt hat einen Benutzer %1 mit anderen Schlüsseln oder Rechten. Bearbeiten Sie diesen Eintrag, oder wählen Sie einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>%1 has no SSH key, and cannot log in until you add one.</source>
+        <translation>%1 hat keinen SSH-Schlüssel und kann sich erst anmelden, wenn Sie einen hinzufügen.</translation>
+    </message>
+    <message>
+        <source>%1 (administrator)</source>
+        <translation>%1 (Administrator)</translation>
+    </message>
+    <message>
+        <source>There is no group named %1.</source>
+        <translation>Es gibt keine Gruppe namens %1.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::operations::UserList</name>
+    <message>
+        <source>Write yes or no in the column for administrators.</source>
+        <translation>Schreiben Sie in die Spalte für Administratoren ja oder nein.</translation>
+    </message>
+    <message>
+        <source>The row has more cells than the header. Put quotation marks around a cell that contains the separator.</source>
+        <translation>Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie eine Zelle, die das Trennzeichen enthält, in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>After the login name, write an SSH public key, github:NAME, gitlab:NAME or admin. Other columns need a header row.</source>
+        <translation>Schreiben Sie nach dem Anmeldenamen einen öffentlichen SSH-Schlüssel, github:NAME, gitlab:NAME oder admin. Andere Spalten brauchen eine Kopfzeile.</translation>
+    </message>
+    <message>
+        <source>Row %1 (%2): %3</source>
+        <translation>Zeile %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>Row %1: %2</source>
+        <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>A list can have %1 people and 1 MiB at most. Split it.</source>
+        <translation>Eine Liste kann höchstens %1 Personen und 1 MiB umfassen. Teilen Sie sie auf.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a private key, which must stay secret. Use the file that ends in .pub.</source>
+        <translation>Zeile %1 enthält einen privaten Schlüssel, der geheim bleiben muss. Verwenden Sie die Datei, die auf .pub endet.</translation>
+    </message>
+    <message>
+        <source>The login name is missing.</source>
+        <translation>Der Anmeldename fehlt.</translation>
+    </message>
+    <message>
+        <source>A login name begins with a letter, and has up to 32 letters, digits, dots, hyphens and underscores, without accents.</source>
+        <translation>Ein Anmeldename beginnt mit einem Buchstaben und hat bis zu 32 Buchstaben, Ziffern, Punkte, Bindestriche und Unterstriche, ohne Umlaute und Akzente.</translation>
     </message>
 </context>
 <context>
@@ -10826,6 +11047,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>%1 exists and is billed, but its launch did not finish. An apply launches it again.</source>
         <translation>%1 existiert und wird berechnet, aber der Start wurde nicht abgeschlossen. Beim Anwenden wird die Instanz erneut gestartet.</translation>
     </message>
+    <message>
+        <source>open to the project&apos;s instances on %1</source>
+        <translation>für die Instanzen des Projekts offen auf %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::ItemComparison</name>
@@ -11038,6 +11263,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>It exists and is billed, but its launch did not finish.</source>
         <translation>Sie existiert und wird berechnet, aber ihr Start wurde nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>%1, which gives the project&apos;s other instances wider access to it</source>
+        <translation>%1, was den anderen Instanzen des Projekts mehr Zugriff darauf gibt</translation>
     </message>
 </context>
 <context>
@@ -12673,6 +12902,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>%1, or set `config.live_updates: true`</source>
         <translation>%1, oder setzen Sie `config.live_updates: true`</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos;: `%2` has no effect. %3</source>
+        <translation>&apos;%1&apos;: `%2` hat keine Wirkung. %3</translation>
+    </message>
+    <message>
+        <source>this is an address, and a run never fetches keys; paste the keys that it shows</source>
+        <translation>dies ist eine Adresse, und ein Lauf ruft nie Schlüssel ab; fügen Sie die Schlüssel ein, die sie zeigt</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -12750,6 +12987,13 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>lifecycle %1 plans root %2 and asks the gate; it may not apply, see `config:`</source>
         <translation>Lebenszyklus %1 plant Root-Modul %2 und fragt das Gate; anwenden darf er nicht, siehe `config:`</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::KeyAccount</name>
+    <message>
+        <source>This is not a user name on %1. Enter the name from the address of the profile.</source>
+        <translation>Dies ist kein Benutzername bei %1. Geben Sie den Namen aus der Adresse des Profils ein.</translation>
     </message>
 </context>
 <context>
@@ -16060,6 +16304,45 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     </message>
 </context>
 <context>
+    <name>csis::runs::KeySite</name>
+    <message>
+        <source>%1 must be an address that begins with https://.</source>
+        <translation>%1 muss eine Adresse sein, die mit https:// beginnt.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached (%2). Check the network and try again, or paste the keys.</source>
+        <translation>%1 ist nicht erreichbar (%2). Prüfen Sie das Netzwerk und versuchen Sie es erneut, oder fügen Sie die Schlüssel ein.</translation>
+    </message>
+    <message>
+        <source>%1 has no user named %2. Check the spelling.</source>
+        <translation>%1 hat keinen Benutzer namens %2. Prüfen Sie die Schreibweise.</translation>
+    </message>
+    <message>
+        <source>%1 has received too many requests. Try again in %2 seconds, or paste the keys.</source>
+        <translation>%1 hat zu viele Anfragen erhalten. Versuchen Sie es in %2 Sekunden erneut, oder fügen Sie die Schlüssel ein.</translation>
+    </message>
+    <message>
+        <source>%1 has received too many requests. Try again later, or paste the keys.</source>
+        <translation>%1 hat zu viele Anfragen erhalten. Versuchen Sie es später erneut, oder fügen Sie die Schlüssel ein.</translation>
+    </message>
+    <message>
+        <source>%1 answered with the error %2. Try again later, or paste the keys.</source>
+        <translation>%1 hat mit dem Fehler %2 geantwortet. Versuchen Sie es später erneut, oder fügen Sie die Schlüssel ein.</translation>
+    </message>
+    <message>
+        <source>%1 answered with a web page instead of keys. Check the network, or paste the keys.</source>
+        <translation>%1 hat mit einer Webseite statt mit Schlüsseln geantwortet. Prüfen Sie das Netzwerk, oder fügen Sie die Schlüssel ein.</translation>
+    </message>
+    <message>
+        <source>%2 has no usable SSH key on %1. Ask them to add one there, or paste their key.</source>
+        <translation>%2 hat bei %1 keinen verwendbaren SSH-Schlüssel. Bitten Sie die Person, dort einen hinzuzufügen, oder fügen Sie ihren Schlüssel ein.</translation>
+    </message>
+    <message>
+        <source>It is larger than 1 MiB. Split the list.</source>
+        <translation>Sie ist größer als 1 MiB. Teilen Sie die Liste auf.</translation>
+    </message>
+</context>
+<context>
     <name>csis::runs::MetaStateUpdate</name>
     <message>
         <source>Cannot compare meta-state with the backend of &apos;%1&apos;: %2</source>
@@ -16127,6 +16410,45 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Provider reuse failed: %1. Trying again without it.</source>
         <translation>Die Wiederverwendung des Providers ist fehlgeschlagen: %1. Neuer Versuch ohne sie.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runs::addUsers</name>
+    <message>
+        <source>Nobody was added.</source>
+        <translation>Niemand wurde hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>%1 users</source>
+        <translation>%1 Benutzer</translation>
+    </message>
+    <message>
+        <source>This would add %1 in %2. Nothing was changed.</source>
+        <translation>Dies würde %1 in %2 hinzufügen. Nichts wurde geändert.</translation>
+    </message>
+    <message>
+        <source>Added %1 in %2.</source>
+        <translation>%1 in %2 hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>Added %1 to the group %3, in %2.</source>
+        <translation>%1 zur Gruppe %3 hinzugefügt, in %2.</translation>
+    </message>
+    <message>
+        <source>Nothing changes on the instances until you run `%1`.</source>
+        <translation>Auf den Instanzen ändert sich nichts, bis Sie `%1` ausführen.</translation>
+    </message>
+    <message>
+        <source>A project in one file has only one group. Remove --group.</source>
+        <translation>Ein Projekt in einer Datei hat nur eine Gruppe. Entfernen Sie --group.</translation>
+    </message>
+    <message>
+        <source>The list has no people.</source>
+        <translation>Die Liste enthält keine Personen.</translation>
+    </message>
+    <message>
+        <source>There is nobody to add.</source>
+        <translation>Es ist niemand hinzuzufügen.</translation>
     </message>
 </context>
 <context>
@@ -16489,6 +16811,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Fix the indentation</source>
         <translation>Einrückung korrigieren</translation>
+    </message>
+    <message>
+        <source>Remove it, or look up the key in the manual&apos;s reference.</source>
+        <translation>Entfernen Sie ihn, oder schlagen Sie den Schlüssel in der Referenz des Handbuchs nach.</translation>
+    </message>
+    <message>
+        <source>Fewer projects need these keys:</source>
+        <translation>Diese Schlüssel brauchen weniger Projekte:</translation>
     </message>
 </context>
 <context>
@@ -17133,6 +17463,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>%1 is already on %2. For several instances, use a shared folder.</source>
         <translation>%1 ist schon an %2 angehängt. Verwenden Sie für mehrere Instanzen einen gemeinsamen Ordner.</translation>
+    </message>
+    <message>
+        <source>The user gets the SSH keys that this account has published.</source>
+        <translation>Der Benutzer erhält die SSH-Schlüssel, die dieses Konto veröffentlicht hat.</translation>
+    </message>
+    <message>
+        <source>Or a %1 user name</source>
+        <translation>Oder ein Benutzername bei %1</translation>
     </message>
 </context>
 <context>
@@ -18382,6 +18720,14 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>Cannot apply yet:</source>
         <translation>Noch nicht anwendbar:</translation>
     </message>
+    <message>
+        <source>Fingerprints of the keys</source>
+        <translation>Fingerabdrücke der Schlüssel</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::EditorActions</name>
@@ -19323,6 +19669,25 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>You can change everything later in the form.</source>
         <translation>Sie können später alles im Formular ändern.</translation>
     </message>
+    <message>
+        <source>Add several users…</source>
+        <translation>Mehrere Benutzer hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add several from a list…</source>
+        <translation>Mehrere aus einer Liste…</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::KeyLookup</name>
+    <message>
+        <source>Get the keys</source>
+        <translation>Schlüssel abrufen</translation>
+    </message>
+    <message>
+        <source>Studio gets the published keys once, and shows their fingerprints before it adds anyone.</source>
+        <translation>Studio ruft die veröffentlichten Schlüssel einmal ab und zeigt ihre Fingerabdrücke, bevor es jemanden hinzufügt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::LineHints</name>
@@ -20178,6 +20543,30 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Account and region</source>
         <translation>Konto und Region</translation>
+    </message>
+    <message>
+        <source>A class: two instances with shared homes, on a schedule</source>
+        <translation>Ein Kurs: zwei Instanzen mit gemeinsamen Home-Verzeichnissen, nach Zeitplan</translation>
+    </message>
+    <message>
+        <source>An application with a database on a second instance</source>
+        <translation>Eine Anwendung mit einer Datenbank auf einer zweiten Instanz</translation>
+    </message>
+    <message>
+        <source>A GPU instance with a home of 200 GB</source>
+        <translation>Eine GPU-Instanz mit 200 GB für die Home-Verzeichnisse</translation>
+    </message>
+    <message>
+        <source>JupyterLab for several people</source>
+        <translation>JupyterLab für mehrere Personen</translation>
+    </message>
+    <message>
+        <source>A lab in Europe, with working hours and a cost center</source>
+        <translation>Ein Labor in Europa, mit Arbeitszeiten und Kostenstelle</translation>
+    </message>
+    <message>
+        <source>the template&apos;s region</source>
+        <translation>die Region der Vorlage</translation>
     </message>
 </context>
 <context>
@@ -21638,6 +22027,65 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>from your environment: %1</source>
         <translation>aus Ihrer Umgebung: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::UserListSheet</name>
+    <message>
+        <source>Add several users</source>
+        <translation>Mehrere Benutzer hinzufügen</translation>
+    </message>
+    <message>
+        <source>Paste one person on each line: a login name, and then an SSH public key, github:NAME or gitlab:NAME. A spreadsheet needs a header row, with the columns login, key, github, gitlab or admin.</source>
+        <translation>Fügen Sie je Zeile eine Person ein: einen Anmeldenamen und danach einen öffentlichen SSH-Schlüssel, github:NAME oder gitlab:NAME. Eine Tabelle braucht eine Kopfzeile mit den Spalten login, key, github, gitlab oder admin.</translation>
+    </message>
+    <message>
+        <source>People</source>
+        <translation>Personen</translation>
+    </message>
+    <message>
+        <source>Paste the list, or open a file</source>
+        <translation>Liste einfügen oder eine Datei öffnen</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Open a CSV file…</source>
+        <translation>CSV-Datei öffnen…</translation>
+    </message>
+    <message numerus="yes">
+        <source>add %n user(s)</source>
+        <translation>
+            <numerusform>%n Benutzer hinzufügen</numerusform>
+            <numerusform>%n Benutzer hinzufügen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Add %n user(s)</source>
+        <translation>
+            <numerusform>%n Benutzer hinzufügen</numerusform>
+            <numerusform>%n Benutzer hinzufügen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more note(s) like these.</source>
+        <translation>
+            <numerusform>Es gibt %n weiteren solchen Hinweis.</numerusform>
+            <numerusform>Es gibt %n weitere solche Hinweise.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more problem(s).</source>
+        <translation>
+            <numerusform>Es gibt %n weiteres Problem.</numerusform>
+            <numerusform>Es gibt %n weitere Probleme.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -23389,14 +23837,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>Die Dateien des Laufs liegen in %1</translation>
     </message>
     <message>
-        <source>SSH public key</source>
-        <translation>Öffentlicher SSH-Schlüssel</translation>
-    </message>
-    <message>
-        <source>Public keys (*.pub)</source>
-        <translation>Öffentliche Schlüssel (*.pub)</translation>
-    </message>
-    <message>
         <source>Stay open</source>
         <translation>Geöffnet lassen</translation>
     </message>
@@ -23419,6 +23859,25 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Studio stays open, because a dialog was open when the run finished.</source>
         <translation>Studio bleibt offen, weil am Ende des Laufs ein Dialog offen war.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::KeyController</name>
+    <message>
+        <source>SSH public key</source>
+        <translation>Öffentlicher SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Public keys (*.pub)</source>
+        <translation>Öffentliche Schlüssel (*.pub)</translation>
+    </message>
+    <message>
+        <source>List of people</source>
+        <translation>Liste der Personen</translation>
+    </message>
+    <message>
+        <source>Lists (*.csv *.tsv *.txt);;All files (*)</source>
+        <translation>Listen (*.csv *.tsv *.txt);;Alle Dateien (*)</translation>
     </message>
 </context>
 <context>

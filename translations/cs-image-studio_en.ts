@@ -439,6 +439,37 @@
     </message>
 </context>
 <context>
+    <name>csis::shell::UserListSheet</name>
+    <message numerus="yes">
+        <source>add %n user(s)</source>
+        <translation>
+            <numerusform>add %n user</numerusform>
+            <numerusform>add %n users</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Add %n user(s)</source>
+        <translation>
+            <numerusform>Add %n user</numerusform>
+            <numerusform>Add %n users</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more note(s) like these.</source>
+        <translation>
+            <numerusform>There is %n more note like these.</numerusform>
+            <numerusform>There are %n more notes like these.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more problem(s).</source>
+        <translation>
+            <numerusform>There is %n more problem.</numerusform>
+            <numerusform>There are %n more problems.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::Workspace</name>
     <message numerus="yes">
         <source>Edited %n file(s). One Undo reverts them all.</source>
