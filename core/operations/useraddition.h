@@ -16,7 +16,7 @@ class UserAddition
     Q_DECLARE_TR_FUNCTIONS(csis::operations::UserAddition)
 
 public:
-    /// The keys of an account that is not in `published` are left out, so fetch them before edit().
+    /// The keys of an account that is not in `published` are left out, so fetch them before addTo().
     UserAddition(const config::Configuration &project, const meta::MetaState &meta, const UserList &list,
                  const rules::PublishedKeys &published);
 
