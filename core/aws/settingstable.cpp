@@ -505,13 +505,6 @@ template<typename Call> QList<Setting<Call>> completed(QList<Setting<Call>> rows
     return rows;
 }
 
-bool gainsEntry(const QString &before, const QString &after)
-{
-    const QStringList had = entriesOfListValue(before);
-    return !std::ranges::all_of(entriesOfListValue(after),
-                                [&](const QString &one) { return had.contains(one); });
-}
-
 constexpr auto leftOpen = [](const auto &) { return QString(); };
 
 } // namespace
@@ -558,7 +551,7 @@ const QList<Setting<InstanceCall>> &instanceSettings()
            .declared = [](auto &c) { return listValue(inOrder(c.root.runtime.sshGroups)); }, .consequence = Access},
           {.key = u"networking.network"_s, .declared = [](auto &c) { return valueOrUnset(c.root.runtime.vpc); }}}},
         {model::internalPortsKey, {}, {}, [](auto &c) { return runtimeKey(c, u"networking.internal_ports"_s); },
-         {{.declared = [](auto &c) { return model::portsValue(c.root.runtime.internalPorts); }, .consequence = Access, .when = gainsEntry, .isOptional = true}}},
+         {{.declared = [](auto &c) { return model::portsValue(c.root.runtime.internalPorts); }, .consequence = Access, .when = model::opensMorePorts, .isOptional = true}}},
         {u"networking"_s, "subnet_id", subnetArgument, [](auto &c) { return networkKeys(c) << c.item.key(u"availability_zone"_s); },
          {{.key = u"subnet_id"_s, .declared = [](auto &c) { return c.root.runtime.subnet; },
            .attribute = u"aws_instance.this.subnet_id"_s, .consequence = Replacement},

@@ -7,6 +7,7 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <set>
 
 using namespace Qt::StringLiterals;
@@ -65,6 +66,18 @@ QString portsValue(const QList<PortRange> &ports)
     for (const PortRange &range : ports)
         texts.append(range.text());
     return listValue(texts);
+}
+
+bool opensMorePorts(const QString &before, const QString &after)
+{
+    const QList<PortRange> open = portRanges(entriesOfListValue(before));
+    return std::ranges::any_of(portRanges(entriesOfListValue(after)), [&](PortRange rest) {
+        for (const PortRange &range : open) { // sorted, so each can only cover the start of what is left
+            if (range.isUdp == rest.isUdp && range.first <= rest.first)
+                rest.first = std::max(rest.first, range.last + 1);
+        }
+        return rest.first <= rest.last;
+    });
 }
 
 Field internalPortsField()

@@ -30,6 +30,8 @@ struct PortRange
 QList<PortRange> portRanges(const QStringList &entries);
 /// As pending changes and meta-state show them.
 QString portsValue(const QList<PortRange> &ports);
+/// Whether one such value has a port that an earlier one lacks.
+bool opensMorePorts(const QString &before, const QString &after);
 
 schema::Field internalPortsField();
 

@@ -27,6 +27,20 @@ private Q_SLOTS:
         QVERIFY2(!summary.contains("gains access"_L1), qPrintable(summary));
     }
 
+    void onlyANewPortIsWiderAccess()
+    {
+        const SimulatedProject project(labProject() + "internal_ports: [8000-8005, 8006-8010]\n");
+        CSIS_ENDS_WITH(project.apply(), 0);
+        const char *written = "8000-8005, 8006-8010";
+        for (const auto &[ports, isWider] :
+             {std::pair("8001-8009", false), {"8001-8011", true}, {"8001/udp", true}}) {
+            project.edit(std::exchange(written, ports), ports);
+            const QString summary = project.plan().err;
+            VERIFY_HAS(summary, "internal_ports");
+            QVERIFY2(summary.simplified().contains("wider access"_L1) == isWider, qPrintable(summary));
+        }
+    }
+
     void aNightlyStopLeavesTheWholeMonthInTheBudget()
     {
         const SimulatedProject project(labProject() + "config: {monthly_budget: 500}\n");
