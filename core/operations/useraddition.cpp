@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/useraddition.h"
 
-#include "core/aws/usagehistory.h"
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
 #include "core/config/impliedentries.h"
@@ -110,17 +109,8 @@ void UserAddition::addTo(config::ProjectEdit &edit, const QString &file, const Q
     const bool isOneFile = m_project.defaultsVersion > 0;
     if (!group.isEmpty() && !m_project.item({u"groups"_s, group}))
         edit.fail(failure(u"edit.missing"_s, tr("There is no group named %1.").arg(group)));
-    const aws::UsageHistory history(m_meta);
-    QSet<int> uids;
+    UidChooser uids(m_project, m_meta);
     for (const NewUser &user : m_users) {
-        // Two names can imply the same uid. Someone who returns keeps theirs, and so their files.
-        const int implied = int(config::impliedUid(user.name));
-        const bool returns = isOneFile && history.namesOf(QString::number(implied)).contains(user.name);
-        const int uid =
-            returns ? implied
-                    : unusedUid(m_project, m_meta, isOneFile ? std::optional(implied) : std::nullopt, uids);
-        uids.insert(uid);
-
         config::NewItem item{u"users"_s, file, {}, {{u"name"_s, user.name}}};
         if (user.isAdmin && m_project.defaultsVersion >= 2)
             item.values.append({u"admin"_s, u"true"_s});
@@ -128,8 +118,7 @@ void UserAddition::addTo(config::ProjectEdit &edit, const QString &file, const Q
             item.values.append({u"first_name"_s, user.firstName.isEmpty() ? user.name : user.firstName});
         if (!isOneFile || !user.lastName.isEmpty())
             item.values.append({u"last_name"_s, user.lastName.isEmpty() ? u"-"_s : user.lastName});
-        if (!isOneFile || uid != implied)
-            item.values.append({u"uid"_s, QString::number(uid)});
+        item.values.append({u"uid"_s, uids.take(user.name)});
         item.values.append({u"public_keys"_s, user.keys.join(u',')});
         config::addItem(edit, item);
         if (!isOneFile && !group.isEmpty())
@@ -155,17 +144,31 @@ QString usualGroup(const config::Configuration &project)
     return found == project.groups.end() ? QString() : found->name;
 }
 
-int unusedUid(const config::Configuration &project, const meta::MetaState &meta, std::optional<int> first,
-              const QSet<int> &taken)
+UidChooser::UidChooser(const config::Configuration &project, const meta::MetaState &meta)
+    : m_project(project), m_history(meta)
+{
+    for (const model::User &user : project.users) {
+        if (user.uid)
+            m_taken.insert(*user.uid);
+    }
+}
+
+QString UidChooser::take(const QString &name)
 {
     constexpr int lowest = 2001;
-    const aws::UsageHistory history(meta);
-    int uid = first.value_or(config::nextNumber(project, u"users"_s).value_or(lowest));
-    while (taken.contains(uid) ||
-           std::ranges::contains(project.users, std::optional(uid), &model::User::uid) ||
-           !history.namesOf(QString::number(uid)).isEmpty())
+    const bool isOneFile = m_project.defaultsVersion > 0;
+    const int first = isOneFile ? int(config::impliedUid(name))
+                                : config::nextNumber(m_project, u"users"_s).value_or(lowest);
+    // Someone who returns keeps their uid, and so their files.
+    const auto isFree = [&](int uid) {
+        const QStringList owners = m_history.namesOf(QString::number(uid));
+        return !m_taken.contains(uid) && (owners.isEmpty() || (isOneFile && owners.contains(name)));
+    };
+    int uid = first;
+    while (!isFree(uid)) // two names can imply the same uid
         ++uid;
-    return uid;
+    m_taken.insert(uid);
+    return isOneFile && uid == first ? QString() : QString::number(uid);
 }
 
 } // namespace csis::operations

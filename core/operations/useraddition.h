@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/usagehistory.h"
 #include "core/config/projectedit.h"
 #include "core/meta/records.h"
 #include "core/operations/userlist.h"
@@ -52,9 +53,19 @@ private:
 /// The group that a new user most likely joins: the first that has an image.
 QString usualGroup(const config::Configuration &project);
 
-/// The lowest uid from `first` on that is not `taken`, and that no user has or has had. A removed user's
-/// files keep theirs. By default it begins after the highest that is declared.
-int unusedUid(const config::Configuration &project, const meta::MetaState &meta,
-              std::optional<int> first = {}, const QSet<int> &taken = {});
+/// Gives new users a uid that nobody else has or has had, because a removed user's files keep theirs.
+class UidChooser
+{
+public:
+    UidChooser(const config::Configuration &project, const meta::MetaState &meta);
+
+    /// The `uid` to write in a new user's entry. It is empty if the one that their name implies will do.
+    QString take(const QString &name);
+
+private:
+    const config::Configuration &m_project;
+    aws::UsageHistory m_history;
+    QSet<int> m_taken;
+};
 
 } // namespace csis::operations

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Adding people in Studio, with a simulated GitHub on a loopback port.
+#include "core/config/impliedentries.h"
 #include "core/rules/publickeys.h"
 #include "tests/cloud/standin.h"
 #include "tests/shell/sheets.h"
@@ -98,6 +99,18 @@ private Q_SLOTS:
         QVERIFY(studio.settle());
         QCOMPARE(studio.window().workspace()->configuration()->user(u"s1"_s)->publicKeys,
                  QStringList{keyOf("known")});
+    }
+
+    void aNameThatImpliesATakenUidGetsTheNextOne()
+    {
+        QCOMPARE(config::impliedUid(u"s69997"_s), config::impliedUid(u"owner"_s));
+        Studio studio(u"class"_s);
+        openActive(studio);
+        test::apply(startAdding(studio, u"user"_s, {{u"name"_s, u"s69997"_s}}));
+        QVERIFY(studio.settle());
+        QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
+        QCOMPARE(studio.window().workspace()->configuration()->user(u"s69997"_s)->uid,
+                 int(config::impliedUid(u"owner"_s)) + 1);
     }
 
     void aClassFromACsvFile()

@@ -144,7 +144,7 @@ QList<FormField> AddForm::userRows() const
     admin.field.name = u"admins"_s;
     admin.field.doc = tr("Lists the user as an administrator of the group.");
     return rows << group << admin << row(u"first_name"_s) << row(u"last_name"_s)
-                << row(u"uid"_s, QString::number(operations::unusedUid(m_project, m_verdict->meta)));
+                << row(u"uid"_s, operations::UidChooser(m_project, m_verdict->meta).take({}));
 }
 
 QList<FormField> AddForm::storageRows() const
@@ -306,6 +306,9 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
         if (!one.path.startsWith(u'+'))
             item.values.append({one.path, value});
     }
+
+    if (m_kind == "users"_L1 && m_project.defaultsVersion > 0 && !m_project.item(added))
+        item.values.append({u"uid"_s, operations::UidChooser(m_project, m_verdict->meta).take(added.name)});
 
     config::ProjectEdit edit(m_verdict->loaded, m_verdict->tree.files);
     config::addItem(edit, item);

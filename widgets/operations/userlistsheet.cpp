@@ -88,9 +88,8 @@ EditSheet::Outcome UserListSheet::outcomeOf(const Input &input)
     QStringList problems;
     for (const Diagnostic &error :
          config::newErrors(rules::validateEdited(verdict.tree).diagnostics, after.diagnostics)) {
-        if (error.id != "launch.immutable"_L1) // replacing the instance is the next step
-            problems.append(addition.explain(
-                error, *(after.loaded.configuration ? after : verdict).loaded.configuration));
+        problems.append(
+            addition.explain(error, *(after.loaded.configuration ? after : verdict).loaded.configuration));
     }
     addProblems(made, problems);
     return made;
