@@ -176,9 +176,7 @@ int Indentation::ofNextLine(QStringView before) const
     const bool continues = line.opensText() || !line.missingClosers().isEmpty();
     if (!line.key.isEmpty())
         return line.content + (continues || line.opensBlock() ? indentStep : 0);
-    const bool awaitsValue =
-        line.value().isEmpty() || (line.value().startsWith(u'&') && !line.value().contains(u' '));
-    return line.dashes.isEmpty() || continues || awaitsValue ? line.content : line.dashes.last();
+    return line.dashes.isEmpty() || continues || line.awaitsValue() ? line.content : line.dashes.last();
 }
 
 bool Indentation::knowsKey(const QString &key) const

@@ -63,11 +63,10 @@ QStringView LineShape::value() const
     return scanValue(rest.trimmed()).value;
 }
 
-bool LineShape::opensBlock() const
+bool LineShape::awaitsValue() const
 {
     const QStringView written = value();
-    const bool isAnchor = written.startsWith(u'&') && !written.contains(u' ');
-    return !key.isEmpty() && (written.isEmpty() || isAnchor);
+    return written.isEmpty() || (written.startsWith(u'&') && !written.contains(u' '));
 }
 
 bool LineShape::opensText() const

@@ -20,8 +20,10 @@ struct LineShape
     int indent() const { return dashes.isEmpty() ? content : dashes.first(); }
     /// `rest` without its comment and the spaces around it.
     QStringView value() const;
+    /// Whether its value is empty, apart from an anchor.
+    bool awaitsValue() const;
     /// Whether it is a key whose value is on the next lines.
-    bool opensBlock() const;
+    bool opensBlock() const { return !key.isEmpty() && awaitsValue(); }
     /// Whether its value is `|` or `>`.
     bool opensText() const;
     /// The quotes and brackets that would close its value, in their order.
