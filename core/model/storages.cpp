@@ -14,7 +14,7 @@ namespace csis::model {
 namespace {
 
 const QStringList storageTypes{u"tf-aws-ebs"_s, u"tf-aws-efs"_s, u"tf-aws-s3"_s};
-const QStringList volumeTypes{u"gp3"_s, u"gp2"_s, u"io1"_s, u"io2"_s, u"st1"_s, u"sc1"_s, u"standard"_s, u"gp3a"_s, u"io2a"_s};
+const QStringList volumeTypes{u"gp3"_s, u"gp2"_s, u"io1"_s, u"io2"_s, u"st1"_s, u"sc1"_s, u"standard"_s};
 
 template<class T> Describe<T> awsStorage(const QString &type, const QString &doc)
 {
