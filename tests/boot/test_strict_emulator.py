@@ -11,6 +11,7 @@ import time
 from refusals import Refusal
 from strictaws import ISSUE_KEY, StrictAccount
 from support import EMULATOR, SOURCE, STORAGES, TOFU, main
+from terminal import on_terminal
 
 BROAD, NARROW = "AmazonSSMManagedInstanceCore", "AmazonSSMManagedEC2InstanceDefaultPolicy"
 
@@ -22,6 +23,7 @@ class StrictEmulator(StrictAccount):
             self.ca_bundle,
             self.model,
             self.single_region,
+            self.questions,
             self.discovery,
             self.dns_settings,
             self.placeholder_bucket,
@@ -80,6 +82,11 @@ class StrictEmulator(StrictAccount):
         self.once("ec2:DescribeVpcs", Refusal("ec2:DescribeVpcs", 403, "UnauthorizedOperation", denial, "EC2's errors").reply())
         text = self.cli("init", "confined", "--from", "minimal", "--profile", "expiring", code=1).text
         self.assertRegex(text, "(?s)service control policy.*only one region: .*eu-north-1")
+
+    def questions(self):
+        screen = on_terminal(self, "init", "asked", answers=["misspelled", "expiring", "", "me", "none"])
+        self.assertIn("Enter one of these", screen)
+        self.assertRegex(self.read("asked/csis.yaml"), "(?s)(?=.*profile: expiring)(?=.*region: us-east-2)(?=.*123456789012)")
 
     def create_bucket(self, name):
         self.aws("s3").create_bucket(Bucket=name, CreateBucketConfiguration={"LocationConstraint": "us-east-2"})
