@@ -33,6 +33,11 @@
   </branding>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="0.6.0" date="2027-01-03" type="development">
+      <description>
+        <p>A review in one list, an editor that helps with YAML, one apply for the whole project, ports between instances, and adding people from a list.</p>
+      </description>
+    </release>
     <release version="0.5.0" date="2027-01-01" type="development">
       <description>
         <p>One list of pending changes in every view, an apply that orders its own steps, and keys for accounts that others manage.</p>
