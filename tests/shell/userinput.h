@@ -48,9 +48,15 @@ inline QAbstractButton *button(const QWidget &parent, const QString &text)
     return nullptr;
 }
 
+/// A new widget counts as visible before its layout has given it a size, and until then a click misses it.
+inline bool isClickable(const QWidget *widget)
+{
+    return widget && widget->isEnabled() && !widget->size().isEmpty();
+}
+
 inline void click(const QWidget &parent, const QString &text)
 {
-    QTRY_VERIFY2(button(parent, text) && button(parent, text)->isEnabled(), qPrintable(text));
+    QTRY_VERIFY2(isClickable(button(parent, text)), qPrintable(text));
     QTest::mouseClick(button(parent, text), Qt::LeftButton);
 }
 
@@ -136,7 +142,7 @@ template<class Control> Control *control(const QWidget &parent, const QString &k
 
 inline void tick(const QWidget &parent, const QString &key)
 {
-    QTRY_VERIFY2(control<QCheckBox>(parent, key), qPrintable(key));
+    QTRY_VERIFY2(isClickable(control<QCheckBox>(parent, key)), qPrintable(key));
     auto *box = control<QCheckBox>(parent, key);
     QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
 }
