@@ -306,6 +306,18 @@ private Q_SLOTS:
         const gate::Verdict verdict = judged(planOf(standing, R"("resource_drift":[{"address":"a.a","change":{"actions":["update"]}}],)"));
         QCOMPARE(verdict.notes, (QStringList{u"Changed outside: a.a"_s, u"Plan passes the apply gate."_s}));
     }
+    void driftOfTheAccountIsShownOnlyIfThePlanUndoesIt()
+    {
+        const auto isShown = [](const QByteArray &address, const QByteArray &actions) {
+            const QByteArray drift = R"("resource_drift":[{"address":"module.bootstrap.a.a","change":{"actions":["update"]}}],)";
+            return judged(planOf(changeOf(address, actions), drift), {}, std::nullopt, {u"module.bootstrap"_s})
+                .notes.contains(u"Changed outside: module.bootstrap.a.a"_s);
+        };
+        QVERIFY(isShown("module.bootstrap.a.a", R"(["update"])"));
+        QVERIFY(!isShown("module.bootstrap.a.b", R"(["update"])"));
+        QVERIFY(!isShown("module.bootstrap.a.a", R"(["no-op"])"));
+        QVERIFY(!isShown("module.bootstrap.a.a", R"(["delete"])"));
+    }
     void aMapThatBecomesEmptyIsNoDrift()
     {
         const auto isShown = [&](const QByteArray &after) {

@@ -119,6 +119,10 @@ private Q_SLOTS:
         row("instance", changeOf("module.instance_web[0].aws_instance.this", R"(["delete"])"), {u"To keep instance 'web'"_s, u"To terminate it"_s});
         row("instance replaced", changeOf("module.instance_web.aws_instance.this", R"(["delete","create"])", R"(,"replace_paths":[["ami"]])"),
             {u"because ami cannot"_s, u"`upgrade instance`"_s, u"'web'"_s});
+        row("a name in a command", changeOf("module.instance_web.aws_instance.this", R"(["delete"])"), {u"`cs-image-system remove instance web`"_s});
+        row("a label that may not be the name", changeOf("module.storage_raw_data", R"(["delete"])"), {u"`cs-image-system remove storage NAME`"_s});
+        row("a mount target", changeOf("module.storage_shared.aws_efs_mount_target.this", R"(["delete"])", {}, {}, "aws_efs_mount_target"),
+            {u"This part of storage 'shared' decides who can reach it"_s});
         row("instance tainted", changeOf("module.instance_web.aws_instance.this", R"(["delete","create"])"), {u"Revert the change to keep it"_s, u"`upgrade instance`"_s});
         row("attachment", changeOf("module.instance_web.aws_volume_attachment.this[\"data\"]", R"(["delete"])", {}, {}, "aws_volume_attachment"),
             {u"remove storage 'data' from the storages of instance 'web'"_s, u"To keep the volume attached"_s});

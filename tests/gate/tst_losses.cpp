@@ -66,6 +66,11 @@ private Q_SLOTS:
         QVERIFY(!passes(rules("true", R"("10.0.0.0/8")"), gate::internalPortsRule));
         QVERIFY(!passes(rules("true", "null"), gate::internalPortsRule));
         QVERIFY(!passes("{}", gate::internalPortsRule, R"({"ingress":true})"));
+
+        gate::Guards guards;
+        guards.sanctions = {{u"module.storage_a"_s, gate::internalPortsRule, u"why"_s}};
+        const gate::Verdict verdict = judged(planOf(updateOf("aws_security_group", R"({"ingress":[]})", rules("true", ""))), guards);
+        QVERIFY(verdict.plan.changes.first().losses.value(0).text.contains("between its instances"_L1));
     }
 
     void updates_data()
