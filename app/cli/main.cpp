@@ -10,6 +10,7 @@
 #include "workers/providers/applyhost.h"
 #include "workers/tools/cachelock.h"
 #include "workers/tools/installer.h"
+#include "workers/tools/variables.h"
 
 #include <QCoreApplication>
 #include <QTranslator>
@@ -75,6 +76,7 @@ int main(int argc, char **argv)
         QCoreApplication::installTranslator(&translator);
     csis::logging::startFromEnvironment();
     csis::tools::addInstalledToolsToPath();
+    csis::tools::replaceMissingCliConfiguration();
     QCoreApplication::setApplicationName(QStringLiteral("cs-image-system"));
     QCoreApplication::setApplicationVersion(QStringLiteral(CSIS_VERSION));
     // The words after it belong to a command line that is being typed, so they are not parsed.

@@ -7,6 +7,7 @@
 #include "widgets/look/look.h"
 #include "workers/logging/diagnosticlog.h"
 #include "workers/tools/installer.h"
+#include "workers/tools/variables.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -18,6 +19,7 @@ int main(int argc, char **argv)
     QApplication app(argc, argv);
     csis::logging::startFromEnvironment();
     csis::tools::addInstalledToolsToPath();
+    csis::tools::replaceMissingCliConfiguration();
     QApplication::setApplicationName(u"cs-image-studio"_s);
     QApplication::setApplicationDisplayName(u"CSIS Studio"_s);
     QApplication::setApplicationVersion(QStringLiteral(CSIS_VERSION));

@@ -82,6 +82,16 @@ class Variables(ProjectTest):
                     self.assertNotIn("hidden", result.text)
             del self.env[name]
 
+    def test_a_missing_cli_configuration_counts_as_empty(self):
+        for name in ("TF_CLI_CONFIG_FILE", "TERRAFORM_CONFIG"):
+            self.env[name] = str(self.home / "missing.tfrc")
+        (self.home / "bin/tofu").unlink()
+        self.cli("validate")  # the real OpenTofu 1.12 would print a warning ahead of its version
+        self.program("tofu", f"""env >{self.home}/seen; echo '{{"terraform_version": "1.11.0"}}'""")
+        self.cli("validate")
+        self.assertIn("TF_CLI_CONFIG_FILE=/dev/null", (self.home / "seen").read_text())
+        self.assertIn("TERRAFORM_CONFIG=/dev/null", (self.home / "seen").read_text())
+
     def test_harmless_ones_reach_opentofu(self):
         self.env |= {"TF_WORKSPACE": "default", "TF_CLI_ARGS_init": "-no-color -backend-config=password=x", "TF_DATA_DIR": "/shared"}
         self.program("tofu", f"""env >>{self.home}/seen; echo '{{"terraform_version": "1.11.0"}}'""")

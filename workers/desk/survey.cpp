@@ -60,7 +60,7 @@ Fact surveyMirror(const Preferences &preferences, const QProcessEnvironment &env
         return {Thing::Mirror, count > 0, QString::number(count), mirror, how, {}};
     }
     const QString file = environment.value(u"TF_CLI_CONFIG_FILE"_s);
-    if (!file.isEmpty() && QFile::exists(file))
+    if (QFileInfo(file).isFile())
         return {Thing::Mirror, true, {}, file, u"cli"_s, {}};
     return {Thing::Mirror, false, {}, {}, {}, {}};
 }

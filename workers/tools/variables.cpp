@@ -5,6 +5,7 @@
 #include "core/live/profiles.h"
 #include "workers/tools/say.h"
 
+#include <QFileInfo>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -67,6 +68,15 @@ void dropUnsafeToolVariables(QProcessEnvironment &environment)
     for (const QString &name : environment.keys()) {
         if (name == "TF_DATA_DIR"_L1 || !objectionTo(name, environment.value(name)).isEmpty())
             environment.remove(name);
+    }
+}
+
+void replaceMissingCliConfiguration()
+{
+    for (const char *name : {"TF_CLI_CONFIG_FILE", "TERRAFORM_CONFIG"}) {
+        // What a relative path names depends on where OpenTofu runs.
+        if (const QFileInfo file(qEnvironmentVariable(name)); file.isAbsolute() && !file.exists())
+            qputenv(name, "/dev/null");
     }
 }
 
