@@ -24504,10 +24504,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>die Fassung war nicht zu lesen (`%1`): %2</translation>
     </message>
     <message>
-        <source>%1 could not parse a version from `%2`</source>
-        <translation>%1 konnte aus `%2` keine Fassung lesen</translation>
-    </message>
-    <message>
         <source>--locked: another tofu-using command holds %1 (pid %2) -- one tofu process at a time fills a plugin cache; wait for it, or end it</source>
         <translation>--locked: ein anderer Befehl, der tofu benutzt, hält %1 (pid %2) -- nur ein tofu-Prozess zugleich füllt einen Cache; warten Sie auf ihn, oder beenden Sie ihn</translation>
     </message>
@@ -24530,6 +24526,14 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>it exited with code %1</source>
         <translation>es endete mit Exit-Code %1</translation>
+    </message>
+    <message>
+        <source>it printed nothing</source>
+        <translation>es gab nichts aus</translation>
+    </message>
+    <message>
+        <source>it printed &apos;%1&apos;</source>
+        <translation>es gab „%1“ aus</translation>
     </message>
     <message>
         <source>OpenTofu is not installed yet. The first run downloads it.</source>

@@ -140,7 +140,7 @@ private Q_SLOTS:
         QCOMPARE(found[0].message,
                  u"gone: binary '/nowhere/gone' not found (declared in cfg/executables.yml; an absolute path, or a name on PATH)"_s);
         QCOMPARE(found[0].severity, Severity::Warning);
-        QCOMPARE(found[1].message, u"odd: ExecutableVersionChecker could not parse a version from `odd --version`"_s);
+        QCOMPARE(found[1].message, u"odd: could not read its version (`odd --version`): it printed 'nothing to see'"_s);
         QCOMPARE(found[1].severity, Severity::Error);
         QCOMPARE(found[2].message, u"tofu 1.5.0 does not meet its requirement >=1.6,<2 (cfg/executables.yml)"_s);
         QCOMPARE(found[2].severity, Severity::Error);

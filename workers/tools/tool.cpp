@@ -43,10 +43,10 @@ Result<QString> versionFrom(const model::Executable &executable, const process::
     if (printed->exitCode != 0)
         return unreadable(tr("it exited with code %1").arg(printed->exitCode));
     const QString version = live::versionIn(executable, textOf(*printed));
-    if (version.isEmpty())
-        return failure(u"tool.version"_s,
-                       tr("%1 could not parse a version from `%2`").arg(live::versionChecker(executable).name, command.line()));
-    return version;
+    if (!version.isEmpty())
+        return version;
+    const QString line = QString::fromUtf8(textOf(*printed).trimmed()).section(u'\n', 0, 0).left(200);
+    return unreadable(line.isEmpty() ? tr("it printed nothing") : tr("it printed '%1'").arg(line));
 }
 
 model::Executable asTool()
