@@ -269,6 +269,10 @@ private Q_SLOTS:
 
     void stoppingOneCommandLeavesAnotherRunning()
     {
+        // OpenTofu 1.12 stops no provider while it configures one, so the first request must come later.
+        QVERIFY(m_fixture.write(u"main.tf"_s, "provider \"aws\" {\n  skip_credentials_validation = true\n"
+                                              "  skip_requesting_account_id = true\n}\n"
+                                              "data \"aws_vpcs\" \"all\" {}\n"));
         const Result<providers::Attachment> first = m_fixture.attach(plan());
         const Result<providers::Attachment> second = m_fixture.attach(plan());
         QVERIFY(first && second);
