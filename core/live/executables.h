@@ -8,7 +8,7 @@ namespace csis::live {
 
 /// What asks a program for its version, chosen by the name of its entry, else by its type.
 struct VersionChecker {
-    QString name;          ///< "TofuVersionChecker", as messages call it
+    QString name;          ///< identifies how the version is read, such as "TofuVersionChecker"
     QStringList arguments; ///< what the program is started with
 };
 VersionChecker versionChecker(const model::Executable &executable);
