@@ -350,7 +350,7 @@ MATTERS = {
     'losstable.h': ['losses'],
     'lossrules.cpp': ['losses', 'traffic', 'attacks', 'guards', 'sections'],
     'losstests.cpp': ['losses', 'attacks'],
-    'plan.cpp': ['plan', 'guards', 'sections', 'attacks', 'judge', 'fingerprint', 'losses', 'oracle'],
+    'plan.cpp': ['plan', 'detailedplan', 'guards', 'sections', 'attacks', 'judge', 'fingerprint', 'losses', 'oracle'],
     'planfile.cpp': ['planfile'],
     'plantargets.cpp': ['planfile'],
     'receipts.cpp': ['judge'],

@@ -207,6 +207,7 @@ private Q_SLOTS:
         row("aws_instance", "root-volume", R"({"root_block_device":[{"delete_on_termination":false}]})", R"({"root_block_device":{"delete_on_termination":true}})");
         row("aws_instance", "root-volume", R"({"root_block_device":{"delete_on_termination":false}})", R"({"root_block_device":[{"delete_on_termination":true}]})");
         row("aws_instance", "shutdown-terminates", R"({"instance_initiated_shutdown_behavior":"stop"})", R"({"instance_initiated_shutdown_behavior":["terminate"]})");
+        row("aws_instance", "public-address", R"({"tags":{}})", R"({"tags":{"csis_internet":["outbound"]}})");
         row("aws_s3_bucket_versioning", "versioning-off", R"({"versioning_configuration":[{"status":["Enabled"]}]})", R"({"versioning_configuration":[{"status":"Suspended"}]})");
         row("aws_instance", "security-groups", R"({"vpc_security_group_ids":["a"]})", R"({"vpc_security_group_ids":{"a":1,"b":2}})");
         row("aws_ebs_volume", "volume-size", R"({"size":"20"})", R"({"size":"19"})");

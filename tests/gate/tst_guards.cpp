@@ -99,6 +99,18 @@ private Q_SLOTS:
         QVERIFY(!judged(plan, guards, stateAt(7)).passed());
     }
 
+    void onlyOurOwnVanishedParametersAreCreatedAgain()
+    {
+        const auto passes = [](const QByteArray &address) {
+            const auto parameter = [&](const QByteArray &actions) { return changeOf(address, actions, {}, {}, "aws_ssm_parameter"); };
+            const QByteArray drift = R"("resource_drift":[)" + parameter(R"(["delete"])") + "],";
+            return judged(planOf(standing + ',' + parameter(R"(["create"])"), drift), recorded(2), stateAt(7)).passed();
+        };
+        QVERIFY(passes("aws_ssm_parameter.csis_reconciler[0]"));
+        QVERIFY(passes("module.instance_a.aws_ssm_parameter.accounts[0]"));
+        QVERIFY(!passes("aws_ssm_parameter.password[0]"));
+    }
+
     void anEphemeralResourceIsOnlyRead()
     {
         const gate::Verdict verdict = judged(planOf(changeOf("ephemeral.a.a", R"(["open"])").replace("managed", "ephemeral")));

@@ -48,6 +48,14 @@ private Q_SLOTS:
         QFETCH(QString, address);
         QTEST(gate::sanctions(entry, address), "covered");
     }
+    void anOutdatedPartOfTheReconcilerMayBeDeleted()
+    {
+        const auto deleting = [](const QByteArray &address) { return planOf(changeOf(address, R"(["delete"])", {}, {}, "aws_ssm_parameter")); };
+        const QByteArray part = deleting("aws_ssm_parameter.csis_reconciler[0]");
+        QCOMPARE(judged(part, {}).plan.changes[0].sanctionedBy, u"aws_ssm_parameter.csis_reconciler"_s);
+        QCOMPARE(judged(part, {u"aws_ssm_parameter"_s}).plan.changes[0].sanctionedBy, u"aws_ssm_parameter"_s);
+        QVERIFY(!judged(deleting("aws_ssm_parameter.csis_reconciler_keys[0]"), {}).passed());
+    }
     void destroysNeedASanction_data()
     {
         QTest::addColumn<QByteArray>("actions");

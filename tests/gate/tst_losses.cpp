@@ -99,6 +99,7 @@ private Q_SLOTS:
         row("aws_instance", "security-groups", exposure, R"({})", R"({})", R"({"vpc_security_group_ids":true})");
         row("aws_instance", "instance-profile", exposure, R"({"iam_instance_profile":"a"})", R"({"iam_instance_profile":"b"})");
         row("aws_instance", "instance-profile", exposure, R"({"iam_instance_profile":null})", R"({"iam_instance_profile":"b"})");
+        row("aws_instance", "public-address", exposure, R"({"tags":{}})", R"({"tags":{"csis_internet":"outbound"}})");
         row("aws_instance", "source-dest-check", exposure, R"({"source_dest_check":true})", R"({"source_dest_check":false})");
         row("aws_volume_attachment", "force-detach", loss, R"({"force_detach":null})", R"({"force_detach":true})");
         row("aws_volume_attachment", "stop-before-detach", loss, R"({"stop_instance_before_detaching":true})", R"({"stop_instance_before_detaching":false})");
@@ -232,6 +233,7 @@ private Q_SLOTS:
         row("root volume as bad as before, or not known yet", updateOf("aws_instance", R"({"root_block_device":[{"delete_on_termination":true}]})", R"({"root_block_device":[{}]})",
                                                                        R"({"root_block_device":[{"delete_on_termination":true}]})"));
         row("root volume better", updateOf("aws_instance", R"({"root_block_device":[{"delete_on_termination":true}]})", R"({"root_block_device":[{"delete_on_termination":false}]})"));
+        row("keeps its public address", updateOf("aws_instance", R"({"tags":{"csis_internet":"outbound"}})", R"({"tags":{"csis_internet":"outbound","a":"b"}})"));
         row("protection on", updateOf("aws_instance", R"({"disable_api_termination":false})", R"({"disable_api_termination":true})"));
         row("fewer hops", updateOf("aws_instance", R"({"metadata_options":[{"http_put_response_hop_limit":2}]})", R"({"metadata_options":[{"http_put_response_hop_limit":1}]})"));
         row("same hops", updateOf("aws_instance", R"({"metadata_options":[{"http_put_response_hop_limit":2}]})", R"({"metadata_options":[{"http_put_response_hop_limit":2.0}]})"));
@@ -414,6 +416,15 @@ private Q_SLOTS:
             const auto plan = gate::readPlan(planOf(changeOf("aws_instance.a", R"(["delete","create"])", values)), {true, false});
             QVERIFY(plan->changes[0].losses.isEmpty());
         }
+    }
+    void anUnknownPeriodIsShorterOnlyInAnUpdate()
+    {
+        const QByteArray values = R"(,"before":{"backup_retention_period":7},"after":{},"after_unknown":{"backup_retention_period":true})";
+        const auto lossesAfter = [&](const QByteArray &actions) {
+            return gate::readPlan(planOf(changeOf("aws_db_instance.a", actions, values, {}, "aws_db_instance")), {true, false})->changes[0].losses.size();
+        };
+        QCOMPARE(lossesAfter(R"(["update"])"), 1);
+        QCOMPARE(lossesAfter(R"(["delete","create"])"), 0);
     }
     void replacementsAreClassedByWhatIsKnown()
     {
