@@ -350,7 +350,7 @@ MATTERS = {
     'losstable.h': ['losses'],
     'lossrules.cpp': ['losses', 'traffic', 'attacks', 'guards', 'sections'],
     'losstests.cpp': ['losses', 'attacks'],
-    'plan.cpp': ['plan', 'detailedplan', 'guards', 'sections', 'attacks', 'judge', 'fingerprint', 'losses', 'oracle'],
+    'plan.cpp': ['plan', 'detailedplan', 'guards', 'sections', 'attacks', 'judge', 'fingerprint', 'losses', 'drift', 'oracle'],
     'planfile.cpp': ['planfile'],
     'plantargets.cpp': ['planfile'],
     'receipts.cpp': ['judge'],
@@ -359,6 +359,7 @@ MATTERS = {
     'sections.cpp': ['sections', 'guards', 'attacks', 'plan', 'drift'],
     'storedvalue.cpp': ['storedvalue'],
     'traffic.cpp': ['traffic', 'losses'],
+    'valuediff.cpp': ['review'],
 }
 
 

@@ -77,6 +77,8 @@ private Q_SLOTS:
         row("grown", instance("i-1", ours), instance("i-1", grown), false);
         row("detached by the last apply", instance("i-1", other), instance("i-1", ""), false);
         row("attached by someone else", instance("i-1", ""), instance("i-1", ours + ',' + other), true);
+        row("someone else's was there before", instance("i-1", other), instance("i-1", ours + ',' + other),
+            false);
         row("moved to another instance", instance("i-2", ""), instance("i-2", ours), true);
         row("its own disk is gone", instance("i-1", ownDisk), instance("i-1", ""), true);
         row("attached and stopped", instance("i-1", ""), instance("i-1", ours, "stopped"), false);

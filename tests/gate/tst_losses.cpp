@@ -426,6 +426,12 @@ private Q_SLOTS:
         QCOMPARE(lossesAfter(R"(["update"])"), 1);
         QCOMPARE(lossesAfter(R"(["delete","create"])"), 0);
     }
+    void aKnownPeriodIsShorterInAReplacementToo()
+    {
+        const QByteArray values = R"(,"before":{"backup_retention_period":7},"after":{"backup_retention_period":1})";
+        const QByteArray plan = planOf(changeOf("aws_db_instance.a", R"(["delete","create"])", values, {}, "aws_db_instance"));
+        QCOMPARE(gate::readPlan(plan, {true, false})->changes[0].losses.size(), 1);
+    }
     void replacementsAreClassedByWhatIsKnown()
     {
         const QByteArray values = R"(,"before":{"metadata_options":[{"http_put_response_hop_limit":1}],"iam_instance_profile":"a"},"after":{"iam_instance_profile":"a"},"after_unknown":{"metadata_options":true})";

@@ -3,6 +3,7 @@
 #include "core/gate/block.h"
 #include "core/gate/datalesstypes.h"
 #include "core/gate/reviewedplans.h"
+#include "core/gate/valuediff.h"
 #include "tests/gate/plans.h"
 #include "tests/support/testmain.h"
 
@@ -38,12 +39,99 @@ class TestReview : public QObject
 private Q_SLOTS:
     void onlyTheReviewedPlanPasses()
     {
-        const gate::ReviewedPlans saved{{{u"storage"_s, termsOf("2")}}};
+        const gate::ReviewedPlans saved{{{u"storage"_s, termsOf("2")}}, {{u"instances"_s, u"digest"_s}}};
         const gate::ReviewedPlans reviewed = gate::ReviewedPlans::decode(saved.encode()).value();
+        QCOMPARE(reviewed.forecasts, saved.forecasts);
         QVERIFY(!reviewed.check(u"storage"_s, termsOf("2")));
         QVERIFY(
             reviewed.check(u"storage"_s, termsOf("3")).value_or(gate::Block()).message.contains("size"_L1));
         QVERIFY(reviewed.check(u"instances"_s, {}).value_or(gate::Block()).message.contains("no plan"_L1));
+    }
+
+    void aLaterPlanMayOnlyDoLess_data()
+    {
+        QTest::addColumn<QByteArray>("approved");
+        QTest::addColumn<QByteArray>("now");
+        QTest::addColumn<bool>("isWithin");
+        const auto update = [](const char *before, const char *after, const char *unknown = "{}") {
+            return test::updateOf("aws_ebs_volume", before, after, unknown);
+        };
+        const auto create = [](const char *address, const QByteArray &after) {
+            return test::changeOf(address, R"(["create"])", R"(,"after":)" + after);
+        };
+        const auto destroy = [](const char *actions, const QByteArray &before) {
+            return test::changeOf("a.a", actions, R"(,"before":)" + before);
+        };
+        const auto row = [](const char *name, QByteArray approved, QByteArray now, bool isWithin) {
+            QTest::newRow(name) << test::planOf(approved.replace('\'', '"'))
+                                << test::planOf(now.replace('\'', '"')) << isWithin;
+        };
+        const QByteArray grow = update("{'size':1}", "{'size':2}");
+        row("the same", grow, grow, true);
+        row("fewer resources", grow + ',' + create("a.a", "{}"), grow, true);
+        row("more resources", grow, grow + ',' + create("a.a", "{}"), false);
+        row("another value", grow, update("{'size':1}", "{'size':3}"), false);
+        row("another attribute", grow, update("{'size':1}", "{'size':2,'iops':9}"), false);
+        row("an attribute is removed", grow, update("{'size':1,'iops':9}", "{'size':2}"), false);
+        row("an attribute changed outside and stays", update("{'size':1,'iops':8}", "{'size':2,'iops':8}"),
+            update("{'size':1,'iops':9}", "{'size':2,'iops':9}"), true);
+        row("a value becomes known", update("{'size':1}", "{}", "{'size':true}"), grow, true);
+        row("a new resource's value becomes known", create("a.a", "{}"), create("a.a", "{'size':1}"), true);
+        row("a new resource has another value", create("a.a", "{'size':1}"), create("a.a", "{'size':2}"),
+            false);
+        const QByteArray first = destroy("['delete']", "{'id':'vol-1'}");
+        row("the same destroy", first, first, true);
+        row("another object at that address", first, destroy("['delete']", "{'id':'vol-2'}"), false);
+        row("another action", destroy("['forget']", "{'id':'vol-1'}"), first, false);
+    }
+
+    void aLaterPlanMayOnlyDoLess()
+    {
+        QFETCH(const QByteArray, approved);
+        QFETCH(const QByteArray, now);
+        QTEST(gate::isWithin(gate::readTerms(now).value(), gate::readTerms(approved).value()), "isWithin");
+    }
+
+    void outputsNeedNoApprovalOfTheirOwn()
+    {
+        const QByteArray outputs = R"("output_changes":{"a":{"actions":["create"],"after":1}},)";
+        const gate::PlanTerms terms = gate::readTerms(test::planOf({}, outputs)).value();
+        QVERIFY(!terms.isEmpty());
+        QVERIFY(gate::isWithin(terms, {}));
+    }
+
+    void aLongValueShowsItsChangedLines_data()
+    {
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::addColumn<QString>("shown");
+        // Each letter is a line, and "|" separates the lines that are shown.
+        const auto row = [](const char *name, const QString &before, const QString &after,
+                            const QString &shown) {
+            const auto lines = [](const QString &letters) {
+                return letters.split(QString(), Qt::SkipEmptyParts).join(u'\n');
+            };
+            QTest::newRow(name) << lines(before) << lines(after) << shown;
+        };
+        row("one line", u"a"_s, u"b"_s, {});
+        row("added", {}, u"ab"_s, {});
+        row("removed", u"ab"_s, {}, {});
+        row("unchanged", u"ab"_s, u"ab"_s, {});
+        row("a second line", u"a"_s, u"ab"_s, u" a|+b"_s);
+        row("a changed line", u"abc"_s, u"aXc"_s, u" a|-b|+X| c"_s);
+        row("one line is never left out", u"abcdefg1"_s, u"abcdefg2"_s, u" a| b| c| d| e| f| g|-1|+2"_s);
+        row("a long start", u"abcdefgh1"_s, u"abcdefgh2"_s, u" …| c| d| e| f| g| h|-1|+2"_s);
+        row("a long end", u"1abcdefgh"_s, u"2abcdefgh"_s, u"-1|+2| a| b| c| d| e| f| …"_s);
+        row("a long middle", u"1abcdefghijklmn3"_s, u"2abcdefghijklmn4"_s,
+            u"-1|+2| a| b| c| d| e| f| …| i| j| k| l| m| n|-3|+4"_s);
+    }
+
+    void aLongValueShowsItsChangedLines()
+    {
+        QFETCH(const QString, before);
+        QFETCH(const QString, after);
+        QTEST(gate::changedLines({.path = u"policy"_s, .before = before, .after = after}).join(u'|'),
+              "shown");
     }
 
     void otherFilesAreNoReview()

@@ -54,7 +54,8 @@ private Q_SLOTS:
     void anUnreadableStateIsNotRewritten()
     {
         for (const char *state :
-             {"<html>", R"({"version":3,"lineage":"l"})", R"({"version":4,"lineage":"l","resources":{}})"})
+             {"<html>", R"({"version":3,"lineage":"l"})", R"({"version":4,"lineage":"l","resources":{}})",
+              R"({"version":4,"lineage":"l","resources":null})"})
             QVERIFY2(!gate::withStoredValue(state, "a"_L1, "text", {}), state);
     }
 };
