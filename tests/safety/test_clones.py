@@ -5,6 +5,8 @@
 import json
 import re
 import subprocess
+import tempfile
+from unittest import mock
 
 from readonly import ReadOnly
 from team import GROUPS, OnS3, OnStateServer, Team, kill_with_children, wait_for
@@ -45,7 +47,9 @@ class Volumes(OnS3, Team):
         self.apply()
         stale = self.colleague
         reader = type("Reader", (ReadOnly,), {"root": stale.root, "target": "cloud", "environment": self.environment})()
-        self.assertRegex(" ".join(reader.deployment()["applied_elsewhere"]), "storage 'ledger' was protected")
+        # Reading a backend must not install the providers that its state names.
+        with tempfile.TemporaryDirectory() as empty, mock.patch.dict(self.environment, TF_CLI_ARGS_init=f"-plugin-dir={empty}"):
+            self.assertRegex(" ".join(reader.deployment()["applied_elsewhere"]), "storage 'ledger' was protected")
         self.assertEqual(reader.speculate(code=1).blocks(), ["behind"])
         reader = type("Reader", (type(reader),), {"root": self.root})()
         self.s3.put_object(Bucket="team-state", Key="team/disks.tfstate.tflock", Body=b'{"ID": "held"}')

@@ -5,11 +5,14 @@
 #include "core/gate/storedvalue.h"
 #include "workers/cloud/awsconnection.h"
 #include "workers/files/atomic.h"
+#include "workers/providers/providerprocess.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
+#include <QDir>
 #include <QFile>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -42,12 +45,22 @@ Result<void> BackendClient::initialize(const QString &backendFile, const QByteAr
                                        const std::stop_token &stop) const
 {
     const QString stampFile = m_tool.folder + u"/.terraform/csis-init"_s;
+    // Every command would compute the checksums of the providers in a lock file, and none of them is needed.
+    const auto removeProviders = qScopeGuard([this] {
+        if (QFile::remove(m_tool.folder + u"/.terraform.lock.hcl"_s))
+            QDir(m_tool.folder + u"/.terraform/providers"_s).removeRecursively();
+    });
     if (contentsOf(stampFile) == stamp)
         return {};
     QFile::remove(stampFile);
-    return run({u"init"_s, u"-no-color"_s, u"-input=false"_s, u"-reconfigure"_s,
-                u"-backend-config="_s + backendFile},
-               0, stop)
+    // `init` installs the providers that the state names, except those that it believes to be running.
+    BackendClient client = *this;
+    client.m_tool.environment.insert(providers::reattachVariable,
+                                     uR"({"hashicorp/aws":{"Addr":{"Network":"unix","String":"unused"}}})"_s);
+    return client
+        .run({u"init"_s, u"-no-color"_s, u"-input=false"_s, u"-reconfigure"_s,
+              u"-backend-config="_s + backendFile},
+             0, stop)
         .and_then([&](const QByteArray &) { return files::replaceFile(stampFile, stamp); });
 }
 

@@ -28,7 +28,7 @@ public:
     /// `tool.arguments` come before those of each command, and `appended` after them.
     explicit BackendClient(process::Command tool, QStringList appended = {});
 
-    /// Does nothing if the folder was last initialized with the same `stamp`.
+    /// Runs `init` unless the folder was last initialized with the same `stamp`. It leaves no provider there.
     Result<void> initialize(const QString &backendFile, const QByteArray &stamp,
                             const std::stop_token &stop) const;
     Result<QByteArray> pull(const std::stop_token &stop = {}) const;
