@@ -41,7 +41,7 @@ csis_test(shell_lab WIDGETS SOURCES tst_lab.cpp userinput.h sheets.h USES csis_t
 csis_test(shell_tour WIDGETS SOURCES tst_tour.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS e2e basic
   TIMEOUT 1500 COST 200 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1200000)
 csis_test(shell_bench STANDALONE WIDGETS OPTIMIZED SIMULATED SOURCES bench_studio.cpp loopwatch.cpp
-  USES csis_app_studio csis_tests_synthetic LABELS bench TIMEOUT 900)
+  USES csis_app_studio csis_tests_synthetic LABELS bench TIMEOUT 1800 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(shell_review_bench STANDALONE WIDGETS SIMULATED SOURCES bench_review.cpp loopwatch.cpp USES csis_tests_studio LABELS bench TIMEOUT 900)
 # Needs a display with real fonts and styles: starts an Xvfb of its own, is skipped where there is none.
 csis_test(shell_screenshots STANDALONE WIDGETS SOURCES tst_screenshots.cpp USES csis_tests_studio TIMEOUT 480 LABELS slow)

@@ -75,7 +75,7 @@ private:
         QEventLoop loop;
         const auto check = [&] {
             if (session.verdict() && session.isCurrent() && !m_window.tabs()->isUntold() &&
-                workspace.verdict() == session.verdict() && workspace.refresher()->isShownDone())
+                workspace.latest() == session.verdict() && workspace.refresher()->isShownDone())
                 loop.quit();
         };
         QObject::connect(workspace.refresher(), &shell::Refresher::shown, &loop, check);
