@@ -58,7 +58,9 @@ function(csis_set_test_environment directory)
     if(labels MATCHES "e2e|long" AND test MATCHES "${finished_parts}" AND NOT test IN_LIST broadest)
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY LABELS extended)
     endif()
-    if(NOT labels MATCHES "e2e|long|modules")
+    if(test MATCHES "^boot_qemu") # with half a core, an emulated guest does not boot in time
+      set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 4)
+    elseif(NOT labels MATCHES "e2e|long|modules")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 2)
     elseif(NOT cost)
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY COST 100) # the short tests fill the end of the run
