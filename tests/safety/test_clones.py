@@ -37,7 +37,15 @@ class Volumes(OnS3, Team):
         self.apply()
         self.push()
         self.cli("config-drift")
+        # Version 0.5 left the AWS provider and a lock file where it read a root module's state.
+        source, copy = (self.root / top / "backends/disks/state" for top in (".csis", "_private"))
+        lock = ".terraform.lock.hcl"
+        leftovers = [source / lock, copy / lock, copy / f"{lock}.synced", copy / ".terraform/providers/aws"]
+        for path in leftovers:
+            path.parent.mkdir(exist_ok=True)
+            path.write_text('provider "registry.opentofu.org/hashicorp/aws" {\n  version = "6.46.0"\n}\n')
         self.plan()
+        self.assertEqual([path for path in leftovers if path.exists()], [])
         self.assertEqual(self.changed_files(), [])
         type(self).colleague = self.clone()
 

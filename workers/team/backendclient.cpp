@@ -47,8 +47,8 @@ Result<void> BackendClient::initialize(const QString &backendFile, const QByteAr
     const QString stampFile = m_tool.folder + u"/.terraform/csis-init"_s;
     // Every command would compute the checksums of the providers in a lock file, and none of them is needed.
     const auto removeProviders = qScopeGuard([this] {
-        if (QFile::remove(m_tool.folder + u"/.terraform.lock.hcl"_s))
-            QDir(m_tool.folder + u"/.terraform/providers"_s).removeRecursively();
+        QFile::remove(m_tool.folder + u"/.terraform.lock.hcl"_s);
+        QDir(m_tool.folder + u"/.terraform/providers"_s).removeRecursively();
     });
     if (contentsOf(stampFile) == stamp)
         return {};

@@ -107,6 +107,8 @@ Result<BackendClient> SharedBackend::connect(const QString &workspace, const QSt
         if (const Result<void> written = files::replaceFile(source + u'/' + name, bytes); !written)
             return std::unexpected(written.error());
     }
+    // Version 0.5 kept a lock file here. Its copy would make the commands ask for a provider.
+    QFile::remove(source + u"/.terraform.lock.hcl"_s);
     const Result<QString> copy = files::materialize(source, project.path(), u".csis"_s);
     if (!copy)
         return std::unexpected(copy.error());
