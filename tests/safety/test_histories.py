@@ -96,6 +96,7 @@ ADVICE = [
     (r"Instance '(\S+)' is already launched.*replace the instance", "replace {}"),
     (r"run `cs-image-system (start [\w-]+)[^`]*` and apply", "{}"),
     (r"Delete it: cs-image-system (remove \S+ \S+)", "{}"),
+    (r"To restore it, run `cs-image-system (undelete storage [\w-]+)", "{}"),
     (r"again with `?--allow-change '?([^' ]+=[\w-]+)", "--allow-change '{}'"),
     (r"Run `cs-image-system (start [\w-]+)[^`]*`, and apply", "{}"),
     (r"again with (--(?:release-lock|adopt|discard) [\w-]+)", "{}"),
@@ -145,7 +146,11 @@ class User:
         self.test.addCleanup(self.cli, "sandbox stop")
 
     def final_project(self):
-        return self.read()
+        project = self.read()
+        for storage in project["storages"]:  # another account does not have the snapshot
+            storage.pop("snapshot_id", None)
+            storage.pop("replaces_volume", None)
+        return project
 
     def view(self, renamed):
         return AccountView(self.endpoint, renamed).facts
@@ -266,13 +271,6 @@ class UnluckyUser(User):
     def cli(self, line):
         print(" ", line, file=sys.stderr)
         return self.lab.cli(*shlex.split(line), code=None, answers="yes\n" * 8)
-
-    def final_project(self):
-        project = self.read()
-        for storage in project["storages"]:  # another account does not have the snapshot
-            storage.pop("snapshot_id", None)
-            storage.pop("replaces_volume", None)
-        return project
 
     def change(self, kind, number):
         project = self.read()

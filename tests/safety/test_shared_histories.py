@@ -43,6 +43,7 @@ PROJECT_KEYS = {
     "permissions_boundary": [POLICY + "boundary", None],
     "instance_profile": ["institute"],
     "security_groups": [["{group}"]],
+    "internal_ports": [[5432], [5432, "8000-8010"], None, [6379]],
     "access": [GRANT | {"policies": [POLICY + "registry"]}, {"read": ["s3://lab-archive"]}, None],
     "generation_directory": ["out"],
     "dateformat": ["%Y"],
@@ -140,14 +141,10 @@ class Member(User):
         super().write(json.loads(text))
 
     def final_project(self):
-        text = json.dumps(self.read())
+        text = json.dumps(super().final_project())
         for word, value in self.ids.items():
             text = text.replace(value, word)
-        project = json.loads(text)
-        for storage in project["storages"]:  # another account does not have the snapshot
-            storage.pop("snapshot_id", None)
-            storage.pop("replaces_volume", None)
-        return project
+        return json.loads(text)
 
     def view(self, renamed):
         return AccountView(self.endpoint, renamed).read_everything().facts
@@ -304,6 +301,9 @@ class SharedHistory(HistoryTest):
 
 
 class Short(SharedHistory):
+    def test_the_long_histories_know_every_key(self):
+        self.assertTrue(project_edits())
+
     def test_a_tag_and_a_budget_from_ci(self):
         user = Member(self, team_project(), random.Random(1))
         user.checks_predictions, user.ci_share = True, 1
