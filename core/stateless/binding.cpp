@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/binding.h"
 
+#include "core/stateless/numerickeys.h"
 #include "core/stateless/say.h"
 
 using namespace Qt::StringLiterals;
@@ -79,7 +80,7 @@ private:
         if (declared != m_declared.constEnd())
             return *declared;
         const std::optional<Address> address = unescaped(marker);
-        return address ? address : parseAddress(marker);
+        return address ? withNumericKeys(*address, m_scope.numericKeys) : parseAddress(marker);
     }
 
     void refuse(const LiveObject &object, const QString &why)

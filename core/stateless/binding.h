@@ -43,6 +43,7 @@ struct BindingScope {
     QSet<QString> sets;       ///< declarations of `count` whose instances are alike
     QList<Address> declared;  ///< every instance, once a plan told them; empty before
     QHash<QString, QString> renames = {}; ///< see Inspection::renames
+    QSet<QString> numericKeys = {};       ///< see Inspection::numericKeys
 };
 
 /// Binds by tags alone: never by resemblance, and never one of two. Foreign objects and other estates' are passed over.

@@ -8,6 +8,7 @@
 #include "core/stateless/declaredsettings.h"
 #include "core/stateless/destroyorder.h"
 #include "core/stateless/estatemembers.h"
+#include "core/stateless/numerickeys.h"
 #include "core/stateless/originalvalues.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/readback.h"
@@ -82,7 +83,7 @@ bool Convergence::isMarkedAs(const Marker &marker, const PlannedInstance &instan
     const std::optional<Address> previous = parseAddress(instance.previousAddress);
     const std::optional<Address> read = unescaped(marker.address);
     return marker.address.isEmpty() || spellings(instance.address).contains(marker.address)
-        || (previous && spellings(*previous).contains(marker.address)) || (read && m_policy.moved(*read) == instance.address);
+        || (previous && spellings(*previous).contains(marker.address)) || (read && asTagged(m_policy.moved(*read).text()) == asTagged(instance.address.text()));
 }
 
 // An object goes by the address that it has in the source now; the next apply writes that into its tags.
@@ -627,33 +628,45 @@ void Convergence::findTwins()
 
 // OpenTofu does not move a module or block to an address that has resources already, and resources are sought by name under the
 // new address. In that case the move is made here.
-void Convergence::followMoves(const PlanView &view)
+void Convergence::followMoves(const PlanView &view, const QMap<QString, Address> &movedKeys)
 {
-    const auto isBlocked = [this](const PlannedInstance &instance) {
-        const Address from = parseAddress(instance.previousAddress).value_or(instance.address);
-        const bool movesModule = !from.module.isEmpty() && from.module != instance.address.module;
-        const QString call = instance.address.declaration().section(u'.', 0, 1) + u'.';
-        return from.block() != instance.address.block() && std::ranges::any_of(std::as_const(m_entries), [&](const Entry &entry) {
-            return movesModule ? entry.seed.address.declaration().startsWith(call) : entry.seed.address.block() == instance.address.block();
+    QList<std::pair<Address, Address>> moves;
+    for (const PlannedInstance &instance : view.instances + view.deposed) {
+        if (const std::optional<Address> from = parseAddress(instance.previousAddress))
+            moves.append({*from, instance.address});
+    }
+    for (const auto &[to, from] : movedKeys.asKeyValueRange())
+        moves.append({from, parseAddress(to).value_or(from)});
+    const auto isBlocked = [this](const std::pair<Address, Address> &move) {
+        const auto &[from, to] = move;
+        const bool movesModule = !from.module.isEmpty() && from.module != to.module;
+        const QString call = to.declaration().section(u'.', 0, 1) + u'.';
+        return from.block() != to.block() && std::ranges::any_of(std::as_const(m_entries), [&](const Entry &entry) {
+            return movesModule ? entry.seed.address.declaration().startsWith(call) : entry.seed.address.block() == to.block();
         });
     };
-    if (std::ranges::none_of(view.instances, isBlocked))
+    if (std::ranges::none_of(moves, isBlocked))
         return;
-    for (const PlannedInstance &instance : view.instances) {
-        if (!m_entries.contains(instance.previousAddress))
+    for (const auto &[from, to] : std::as_const(moves)) {
+        m_deposed.move(from, to);
+        if (!m_entries.contains(from.text()))
             continue;
-        Entry entry = m_entries.take(instance.previousAddress);
-        entry.seed.address = instance.address;
+        Entry entry = m_entries.take(from.text());
+        entry.seed.address = to;
         add(entry);
-        m_policy.moves.append({instance.previousAddress, instance.address.text()});
+        m_policy.moves.append({from.text(), to.text()});
     }
     for (LiveObject &object : m_inventory.owned)
         rename(object);
+    // A listed deposed object takes its address from the binding of its successor.
+    if (m_problems.isEmpty())
+        bind();
 }
 
 bool Convergence::learn(const PlanView &view)
 {
     const QMap<QString, Entry> entriesBefore = m_entries;
+    const QList<Seed> deposedBefore = m_deposed.seeds(m_binding);
     const QMap<QString, Tags> markersBefore = m_tagging.tags();
     m_scope.declared.clear();
     for (const PlannedInstance &instance : view.instances) {
@@ -662,7 +675,8 @@ bool Convergence::learn(const PlanView &view)
     }
     const QMap<QString, Address> movedKeys = movedNumericKeys(view, m_scope.declared);
     m_scope.declared += movedKeys.values();
-    bool leftOut = m_deposed.dropReleased(view, m_scope.estate);
+    m_deposed.dropReleased(view, m_scope.estate);
+    bool leftOut = false;
     for (auto one = m_entries.begin(); one != m_entries.end();) {
         const PlannedInstance *instance = view.find(one.key());
         if (keeps(*one, instance)) {
@@ -684,11 +698,12 @@ bool Convergence::learn(const PlanView &view)
     }
     mark(view);
     orderDestroys(view);
-    followMoves(view);
+    followMoves(view, movedKeys);
     findTwins();
     // A resource that turned out not to exist does not change the plan.
     const auto isNew = [&entriesBefore](const Entry &entry) { return entriesBefore.value(entry.seed.address.text()).seed != entry.seed; };
-    return leftOut || m_tagging.tags() != markersBefore || std::ranges::any_of(std::as_const(m_entries), isNew);
+    return leftOut || m_tagging.tags() != markersBefore || m_deposed.seeds(m_binding) != deposedBefore
+        || std::ranges::any_of(std::as_const(m_entries), isNew);
 }
 
 } // namespace csis::stateless

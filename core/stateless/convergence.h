@@ -89,7 +89,7 @@ private:
     bool isMarkedAs(const Marker &marker, const PlannedInstance &instance) const;
     void rename(LiveObject &object) const;
     void complete(Entry &entry, const PlannedInstance &instance);
-    void followMoves(const PlanView &view);
+    void followMoves(const PlanView &view, const QMap<QString, Address> &movedKeys);
     void lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed, bool wasDeclared);
     void removeUndeclared(const Seed &child, bool mustStay);
     QString existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const;

@@ -59,24 +59,30 @@ void DeposedObjects::separate(QList<LiveObject> &owned, const QString &estate)
     });
 }
 
-bool DeposedObjects::dropReleased(const PlanView &view, const QString &estate)
+void DeposedObjects::dropReleased(const PlanView &view, const QString &estate)
 {
-    qsizetype dropped = 0;
     for (const PlannedInstance &instance : view.deposed) {
         const Marker::Kind owner = readMarker(tagsIn(instance.before), estate).kind;
         if (owner == Marker::Kind::Mine)
             continue;
         const std::pair found(instance.address.type, instance.entry.priorId());
-        dropped += m_listed.removeIf(
+        m_listed.removeIf(
             [&](const Listed &one) { return std::pair(one.object.type, one.object.id) == found; });
         // A resource that never had the tags is the estate's by its record alone.
-        dropped += m_recorded.removeIf([&](const Seed &seed) {
+        m_recorded.removeIf([&](const Seed &seed) {
             return std::pair(seed.address.type, seed.id) == found &&
                    (owner == Marker::Kind::OtherEstate ||
                     tagsIn(attributesOf(seed.record)).contains(QLatin1StringView(estateTag)));
         });
     }
-    return dropped > 0;
+}
+
+void DeposedObjects::move(const Address &from, const Address &to)
+{
+    for (Seed &seed : m_recorded) {
+        if (seed.address == from)
+            seed.address = to;
+    }
 }
 
 QList<Seed> DeposedObjects::seeds(const Binding &binding) const

@@ -22,8 +22,10 @@ public:
     void addRecorded(const Seed &seed) { m_recorded.append(seed); }
     /// Takes the deposed objects out of `owned`. Objects of one generation stay, as duplicates.
     void separate(QList<LiveObject> &owned, const QString &estate);
-    /// Forgets the objects that no longer have the estate's tags. Returns true if there were any.
-    bool dropReleased(const PlanView &view, const QString &estate);
+    /// Forgets the objects that no longer have the estate's tags.
+    void dropReleased(const PlanView &view, const QString &estate);
+    /// Moves the recorded objects. One that stayed behind would be destroyed while it is still in use.
+    void move(const Address &from, const Address &to);
     QList<Seed> seeds(const Binding &binding) const;
 
 private:

@@ -5,6 +5,7 @@
 #include "core/stateless/blocks.h"
 #include "core/stateless/clusterkinds.h"
 #include "core/stateless/identity.h"
+#include "core/stateless/numerickeys.h"
 #include "core/stateless/originalvalues.h"
 #include "core/stateless/ownercheck.h"
 #include "core/stateless/readback.h"
@@ -160,10 +161,11 @@ private:
     {
         const auto read = [&](const char *name) {
             const NodeId argument = argumentOf(*m_file, block.body, name);
-            return parseAddress(argument ? QString::fromUtf8(m_file->textOf(argument)) : QString()).value_or(Address());
+            return argument ? QString::fromUtf8(m_file->textOf(argument)) : QString();
         };
-        const Address from = read("from");
-        const Address to = read("to");
+        m_run.result.numericKeys += numericKeysOf(m_prefix + read("from"));
+        const Address from = parseAddress(read("from")).value_or(Address());
+        const Address to = parseAddress(read("to")).value_or(Address());
         if (from.type.isEmpty() || from != Address{{}, to.type, from.name, {}} || to != Address{{}, from.type, to.name, {}})
             return;
         QHash<QString, QString> &renames = m_run.result.renames;

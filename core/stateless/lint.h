@@ -35,6 +35,7 @@ struct Inspection
     QSet<QString> triggers = {};       ///< "type.name" of the resources in any `replace_triggered_by`
     /// The last name that moved blocks give to a whole resource block, by its earlier declaration.
     QHash<QString, QString> renames = {};
+    QSet<QString> numericKeys = {}; ///< in the `from` of the moved blocks; see numericKeysOf()
     BlockGraph graph = {};
     bool hasEphemeralVariables = false; ///< in the root module
 };

@@ -3,6 +3,7 @@
 #include "core/stateless/policy.h"
 
 #include "core/gate/judge.h"
+#include "core/stateless/numerickeys.h"
 #include "core/stateless/say.h"
 
 #include <algorithm>
@@ -31,8 +32,10 @@ Address Policy::moved(const Address &address) const
 {
     const QString text = address.text();
     for (const auto &[from, to] : moves) {
-        if (gate::sanctions(from, text))
-            return parseAddress(to + text.sliced(from.size())).value_or(address);
+        for (const QString &spelling : {from, asTagged(from)}) {
+            if (gate::sanctions(spelling, text))
+                return parseAddress(to + text.sliced(spelling.size())).value_or(address);
+        }
     }
     return address;
 }

@@ -69,20 +69,4 @@ QList<std::pair<QString, QString>> unfinishedRenames(const QList<LiveObject> &ow
     return moves;
 }
 
-QMap<QString, Address> movedNumericKeys(const PlanView &view, const QList<Address> &declared)
-{
-    QMap<QString, Address> earlier;
-    for (const PlannedInstance &instance : view.instances) {
-        Address to = instance.address;
-        Address from = parseAddress(instance.previousAddress).value_or(to);
-        const QString key = keyText(to.key).remove(u'"').mid(1).section(u']', 0, 0);
-        if (from.block() == to.block() || from.key != to.key || QString::number(key.toLongLong()) != key)
-            continue;
-        from.key = to.key = key;
-        if (declared.contains(to))
-            earlier.insert(to.text(), from);
-    }
-    return earlier;
-}
-
 } // namespace csis::stateless

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "core/stateless/binding.h"
-#include "core/stateless/planview.h"
 #include "core/stateless/records.h"
 
 namespace csis::stateless {
@@ -13,9 +12,5 @@ namespace csis::stateless {
 /// resource is left out, as OpenTofu leaves it.
 QList<std::pair<QString, QString>> unfinishedRenames(const QList<LiveObject> &owned, const Records &records,
                                                      const BindingScope &scope);
-
-/// A tag does not tell the key "0" from the index 0. For each such key of a block that the plan moves: its
-/// earlier address, by the one that is `declared` now.
-QMap<QString, Address> movedNumericKeys(const PlanView &view, const QList<Address> &declared);
 
 } // namespace csis::stateless

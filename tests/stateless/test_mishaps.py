@@ -31,6 +31,10 @@ def consumer(value):
     """
 
 
+def moved(moves):
+    return "".join(f"moved {{\nfrom = {old}\nto = {new}\n}}\n" for old, new in moves)
+
+
 class Check(RootTest):
     def ids(self, *arguments, code=1):
         return [one["id"] for one in self.report("check", *arguments, code=code)["findings"]]
@@ -264,6 +268,104 @@ class Mishaps(CaseTest):
         self.assertRegex(applied, r'\n +- +"Resource": "arn:aws:s3:::brochures/\*"\n +\+ +"Resource": "arn:aws:s3:::payroll/\*"\n')
         self.write(root.replace("aws_vpc.main.tags", "[aws_vpc.main][0].tags"))
         self.assertIn("[stateless.copied-tags]", self.stateless("apply", "--yes", "--var=bucket=payroll", code=1).stderr)
+
+
+class Renames(CaseTest):
+    """The new log group is sought by its name at the new address. OpenTofu then ignores its moved block, so the run makes all moves."""
+
+    def declare(self, name, logs):
+        self.write(
+            f"""{PROVIDER}{HEALTHY}{consumer(f"aws_security_group.{name}.id")}
+            resource "aws_security_group" "{name}" {{
+              name_prefix = "web-${{var.generation}}-"
+              lifecycle {{ create_before_destroy = true }}
+            }}
+            resource "aws_eip" "{name}" {{ for_each = toset(["443", "web"]) }}
+            resource "aws_cloudwatch_log_group" "{name}" {{
+              for_each = toset({json.dumps(logs)})
+              name     = each.key
+            }}
+            """
+        )
+
+    def rename_after_a_failed_replacement(self, *first_options):
+        self.declare("old", ["first"])
+        self.stateless("apply", "--yes", *first_options)
+        self.stateless("apply", "--yes", "--var=generation=2", "--var=healthy=false", "--allow-destroy=aws_security_group.old", code=1)
+        self.declare("new", ["first", "second"])
+        kinds = ("aws_security_group", "aws_eip", "aws_cloudwatch_log_group")
+        self.write(moved((f"{kind}.old", f"{kind}.new") for kind in kinds), "moved.tf")
+        changes = self.report("plan", "--var=generation=2", code=3)["changes"]
+        self.assertEqual(
+            {one["address"]: one["action"] for one in changes if one["action"] != "update"},
+            {"aws_security_group.new": "destroy", 'aws_cloudwatch_log_group.new["second"]': "create"},
+        )
+        earlier = len(self.emulator.calls())
+        self.stateless("apply", "--yes", "--var=generation=2", "--allow-destroy=aws_security_group.new")
+        chain = ["PutParameter", "DeleteSecurityGroup"]
+        self.assertEqual([call["Action"] for call in self.emulator.calls()[earlier:] if call["Action"] in chain], chain)
+        self.assert_converged("--var=generation=2")
+
+    def test_without_records(self):
+        self.rename_after_a_failed_replacement()
+
+    def test_with_records(self):
+        self.rename_after_a_failed_replacement("--init-records")
+
+
+class NumericKeys(CaseTest):
+    """A tag does not tell the key "80" from the index 80, and no kind of move may replace a resource because of that."""
+
+    def declare(self, name, key, *, logs=(), last="22", moves=()):
+        self.write(f'resource "aws_eip" "{name}" {{ count = 1 }}\n', "inner/main.tf")
+        self.write(f'resource "aws_eip" "port" {{ for_each = toset(["{key}"]) }}\n', "inner/port.tf")
+        self.write('resource "aws_eip" "this" { for_each = toset(["0"]) }\n', "site/main.tf")
+        self.write(
+            f"""{PROVIDER}
+            resource "aws_eip" "port" {{ for_each = toset(["{key}", "{last}"]) }}
+            module "{name}" {{
+              source   = "./site"
+              for_each = toset(["2024"])
+            }}
+            module "keyed" {{
+              source   = "./site"
+              for_each = toset(["{key}"])
+            }}
+            module "inner" {{
+              source   = "./inner"
+              for_each = toset(["0"])
+            }}
+            resource "aws_cloudwatch_log_group" "{name}" {{
+              for_each = toset({json.dumps(["1", *logs])})
+              name     = each.key
+            }}
+            """
+            + moved(moves)
+        )
+
+    def move(self, *first_options):
+        self.declare("old", "80")
+        self.stateless("apply", "--yes", *first_options)
+        addresses = "sorted(one['AllocationId'] for one in client('ec2').describe_addresses()['Addresses'])"
+        before = self.aws(addresses)
+        self.write(moved([("aws_eip.old", "aws_eip.new"), ('aws_eip.port["80"]', 'aws_eip.port["http"]')]), "inner/moved.tf")
+        moves = [(f"{kind}.old", f"{kind}.new") for kind in ("module", "aws_cloudwatch_log_group")]
+        moves += [(f'{block}["80"]', f'{block}["http"]') for block in ("aws_eip.port", "module.keyed")]
+        self.declare("new", "http", moves=moves)
+        self.assertEqual(list(self.changes("plan").values()), ["update"] * 6)
+        # With a new log group, the run makes the moves instead of OpenTofu.
+        self.declare("new", "http", logs=["2"], moves=moves)
+        self.assertEqual(sorted(self.changes("apply", "--yes").values()), ["create"] + ["update"] * 6)
+        self.declare("new", "http", logs=["2"], last="ssh", moves=moves)
+        self.stateless("mv", 'aws_eip.port["22"]', 'aws_eip.port["ssh"]', "--yes")
+        self.assert_converged()
+        self.assertEqual(self.aws(addresses), before)
+
+    def test_without_records(self):
+        self.move()
+
+    def test_with_records(self):
+        self.move("--init-records")
 
 
 class Upgrade(CaseTest):

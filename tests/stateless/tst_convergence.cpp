@@ -29,6 +29,8 @@ QJsonObject change(const QString &address, const QStringList &actions, const QJs
                       {u"change"_s, QJsonObject{{u"actions"_s, QJsonArray::fromStringList(actions)},
                                                 {u"before"_s, before.isEmpty() ? QJsonValue() : QJsonValue(before)},
                                                 {u"after"_s, after.isEmpty() ? QJsonValue() : QJsonValue(after)}}}};
+    if (!parsed.module.isEmpty())
+        entry.insert(u"module_address"_s, parsed.module);
     if (const auto *index = std::get_if<qint64>(&parsed.key))
         entry.insert(u"index"_s, *index);
     if (const auto *key = std::get_if<QString>(&parsed.key))
@@ -312,6 +314,29 @@ private Q_SLOTS:
         QCOMPARE(renamesWith(u"aws_eip.new:0"_s, {{u"tofu-generation"_s, u"1"_s}}), 1);
         QCOMPARE(renamesWith(u"aws_eip.old:1"_s), 0);
         QCOMPARE(renamesWith(u"aws_eip.new:0"_s), 0);
+    }
+
+    void aDeposedObjectMovesWithItsSuccessor()
+    {
+        Tags newer = marked(u"aws_iam_user.old:a"_s);
+        newer.insert(u"tofu-generation"_s, u"1"_s);
+        Convergence one = begun({{u"aws_iam_user"_s, u"first"_s, {}, {}, marked(u"aws_iam_user.old:a"_s)}, {u"aws_iam_user"_s, u"second"_s, {}, {}, newer}});
+        const QJsonObject user = object(R"({"id":"second","name":"second"})");
+        QJsonObject moved = change(u"aws_iam_user.new[\"a\"]"_s, same, user, user);
+        moved.insert(u"previous_address"_s, u"aws_iam_user.old[\"a\"]"_s);
+        // Seeking the new user at the destination would make OpenTofu ignore the moved block.
+        QVERIFY(one.learn(planned({moved, change(u"aws_iam_user.new[\"b\"]"_s, create, {}, object(R"({"name":"other"})"))})));
+        QCOMPARE(seedsOf(one), (QStringList{u"aws_iam_user.new[\"a\"] = first"_s, u"aws_iam_user.new[\"a\"] = second"_s, u"aws_iam_user.new[\"b\"] = other"_s}));
+    }
+
+    void aMovedModuleKeepsItsNumericKey()
+    {
+        Convergence one = begun({{u"aws_eip"_s, u"a"_s, {}, {}, marked(u"module.old:0.aws_eip.this:0"_s)}});
+        const QJsonObject address = object(R"({"id":"a"})");
+        QJsonObject moved = change(u"module.new[0].aws_eip.this[0]"_s, destroy, address, {});
+        moved.insert(u"previous_address"_s, u"module.old[0].aws_eip.this[0]"_s);
+        QVERIFY(one.learn(planned({moved, change(u"module.new[\"0\"].aws_eip.this[0]"_s, create, {}, object(R"({"domain":"vpc"})"))})));
+        QCOMPARE(seedsOf(one), QStringList{u"module.old[\"0\"].aws_eip.this[0] = a"_s});
     }
 
     void aSetKeepsItsIndices()

@@ -197,9 +197,9 @@ Result<Convergence> EstatePlanner::discover()
     if (!records)
         return std::unexpected(records.error());
     const Inspection &inspection = m_workspace->inspection();
-    Convergence convergence({m_request.estate, inspection.sets, {}, inspection.renames}, m_request.policy,
-                            m_access.reader().access(m_workspace->folder()), inspection.blocks,
-                            inspection.graph);
+    Convergence convergence(
+        {m_request.estate, inspection.sets, {}, inspection.renames, inspection.numericKeys}, m_request.policy,
+        m_access.reader().access(m_workspace->folder()), inspection.blocks, inspection.graph);
     if (m_request.known)
         convergence.remember(*m_request.known);
     convergence.start(*inventory, *records, m_plan.revision + 1);
