@@ -13,6 +13,8 @@ import sys
 import threading
 import time
 
+import login_keys
+
 AWS_CLI = os.environ.get("CSIS_AWS_CLI")
 SESSION = "arn:aws:iam::123456789012:user/test"
 # It approves at once, by calling the CLI back. The code is the region of the page that it should open.
@@ -37,7 +39,8 @@ class SignInService:
         subprocess.run(["openssl", *options, "-keyout", pem, "-out", pem], check=True, capture_output=True)
         proxy = self.serve(test, pem)
         variables = f"AWS_IGNORE_CONFIGURED_ENDPOINT_URLS=true HTTPS_PROXY={proxy} AWS_CA_BUNDLE={pem}"
-        test.program("aws", f'{variables} exec {shlex.quote(AWS_CLI)} "$@"')
+        aws, pad_keys = f'{shlex.quote(AWS_CLI)} "$@"', shlex.join([sys.executable, login_keys.__file__])
+        test.program("aws", f'export {variables}\n[ "$1" = login ] || exec {aws}\n{aws} && {pad_keys}')
         test.program("browser", f'{sys.executable} -c {shlex.quote(BROWSER)} "$1" >/dev/null &')
         test.env["BROWSER"] = str(test.home / "bin/browser")
 

@@ -6,6 +6,7 @@ import os
 import re
 import time
 
+from login_keys import KEY_SIZE, resize_keys
 from signin_service import AWS_CLI, SESSION, SignInService
 from strictaws import GRACE, StrictAccount
 from support import EMULATOR, IDENTITY, KEY, TOFU, ProjectTest, main
@@ -60,6 +61,8 @@ class Profiles(ProjectTest):
         self.service.denial = "TOKEN_EXPIRED"
         self.assertIn("cs-image-system sign-in lab", self.cli("validate", "--account", "--refresh", code=None).text)
         self.service.denial = ""
+        resize_keys(self.home, KEY_SIZE - 1)
+        self.assertRegex(self.cli("validate", "--account", "--refresh", code=None).text, "(?s)sign-in lab.*UNSUPPORTED_KEY_FORMAT")
         self.cli("sign-in", "lab")
         self.service.renewals.clear()
         self.assertNotIn("sign-in lab", self.cli("validate", "--account", "--refresh", code=None).text)
