@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/stateless/markers.h"
+#include "core/stateless/movedblock.h"
 #include "core/stateless/slots.h"
 
 #include <QHash>
@@ -42,8 +43,8 @@ struct BindingScope {
     QString estate;
     QSet<QString> sets;       ///< declarations of `count` whose instances are alike
     QList<Address> declared;  ///< every instance, once a plan told them; empty before
-    QHash<QString, QString> renames = {}; ///< see Inspection::renames
-    QSet<QString> numericKeys = {};       ///< see Inspection::numericKeys
+    QList<MovedBlock> movedBlocks = {};
+    QSet<QString> numericKeys = {}; ///< see Inspection::numericKeys
 };
 
 /// Binds by tags alone: never by resemblance, and never one of two. Foreign objects and other estates' are passed over.

@@ -164,18 +164,7 @@ private:
             return argument ? QString::fromUtf8(m_file->textOf(argument)) : QString();
         };
         m_run.result.numericKeys += numericKeysOf(m_prefix + read("from"));
-        const Address from = parseAddress(read("from")).value_or(Address());
-        const Address to = parseAddress(read("to")).value_or(Address());
-        if (from.type.isEmpty() || from != Address{{}, to.type, from.name, {}} || to != Address{{}, from.type, to.name, {}})
-            return;
-        QHash<QString, QString> &renames = m_run.result.renames;
-        const QString type = m_prefix + from.type + u'.';
-        const QString last = renames.value(type + to.name, to.name);
-        for (const auto &[earlier, name] : renames.asKeyValueRange()) {
-            if (earlier.startsWith(type) && name == from.name)
-                name = last;
-        }
-        renames.insert(type + from.name, last);
+        m_run.result.movedBlocks.append({m_prefix, read("from"), read("to")});
     }
 
     void readSettings(const Block &block)

@@ -5,6 +5,7 @@
 #include "core/base/diagnostic.h"
 #include "core/hcl/evaluate.h"
 #include "core/stateless/blockgraph.h"
+#include "core/stateless/movedblock.h"
 #include "core/stateless/origins.h"
 #include "core/stateless/policy.h"
 
@@ -33,8 +34,7 @@ struct Inspection
     QSet<QString> sets;                ///< declarations of `count` whose instances are interchangeable
     QSet<QString> types;               ///< that have instances, or may have
     QSet<QString> triggers = {};       ///< "type.name" of the resources in any `replace_triggered_by`
-    /// The last name that moved blocks give to a whole resource block, by its earlier declaration.
-    QHash<QString, QString> renames = {};
+    QList<MovedBlock> movedBlocks = {};
     QSet<QString> numericKeys = {}; ///< in the `from` of the moved blocks; see numericKeysOf()
     BlockGraph graph = {};
     bool hasEphemeralVariables = false; ///< in the root module

@@ -2,9 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/renames.h"
 
+#include "core/gate/judge.h"
 #include "core/stateless/deposedobjects.h"
+#include "core/stateless/numerickeys.h"
 
 #include <algorithm>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
 namespace {
@@ -36,11 +41,79 @@ QList<Placed> placesOf(const QList<LiveObject> &owned, const Records &records, c
     return places;
 }
 
-// A successor at the new address is no obstacle: it deposes the object that moves there.
-bool collides(const Placed &moving, const Placed &other)
+/// Where the moved blocks take a resource.
+struct Route
 {
-    return moving.address.key == other.address.key && moving.address.name != other.address.name &&
-           moving.id != other.id && moving.generation >= other.generation;
+    Placed start;
+    QStringList addresses; ///< from the first to the last
+    QStringList targets;   ///< the `to` of each moved block on the way, as an absolute address
+};
+
+// Captures the module instance, and matches up to the end of `from`.
+QRegularExpression patternOf(const MovedBlock &block)
+{
+    QString module;
+    const QStringList names = block.module.split(u'.', Qt::SkipEmptyParts);
+    for (const QString &name : names)
+        module += QRegularExpression::escape(name) + uR"((?:\[(?:\d+|"(?:[^"\\]|\\.)*")\])?\.)"_s;
+    // With a key on either side, the block moves one instance instead of all.
+    const bool movesOne = block.from.endsWith(u']') || block.to.endsWith(u']');
+    return QRegularExpression(u"^(%1)(?:%2|%3)(?=$|[.%4])"_s.arg(
+        module, QRegularExpression::escape(block.from), QRegularExpression::escape(asTagged(block.from)),
+        movesOne ? QString() : u"["_s));
+}
+
+// The most specific block goes first, as in OpenTofu. None applies twice, so a cycle ends.
+Route routeOf(const Placed &start, QList<std::pair<QRegularExpression, QString>> blocks)
+{
+    Route route{start, {start.address.text()}, {}};
+    for (;;) {
+        const QString address = route.addresses.last();
+        const auto next = std::ranges::max_element(blocks, {}, [&address](const auto &block) {
+            return block.first.match(address).capturedLength();
+        });
+        const QRegularExpressionMatch match =
+            next == blocks.end() ? QRegularExpressionMatch() : next->first.match(address);
+        if (!match.hasMatch())
+            return route;
+        route.targets.append(match.captured(1) + next->second);
+        route.addresses.append(route.targets.last() + address.sliced(match.capturedLength()));
+        blocks.erase(next);
+    }
+}
+
+// Whether the resource gets to `target` by another way than the block that names it.
+bool occupies(const Route &route, const QString &target)
+{
+    return !route.targets.contains(target) &&
+           std::ranges::any_of(route.addresses, [&](const QString &address) {
+               return gate::sanctions(target, address) || gate::sanctions(asTagged(target), address);
+           });
+}
+
+// A successor is newer and further along the way. It deposes the other object, and both go to one address.
+bool collides(const Route &moving, const Route &other)
+{
+    const qint64 newer = moving.start.generation - other.start.generation;
+    return moving.start.address != other.start.address && moving.start.id != other.start.id &&
+           (newer == 0 || (newer > 0 && moving.targets.size() >= other.targets.size()));
+}
+
+// The targets of the blocks that OpenTofu would ignore, and of the others that move the same resources.
+QSet<QString> unfinishedTargets(const QList<Route> &routes)
+{
+    QHash<QString, bool> isOccupied;
+    QSet<QString> unfinished;
+    for (const Route &route : routes) {
+        for (const QString &target : route.targets) {
+            if (!isOccupied.contains(target))
+                isOccupied[target] =
+                    std::ranges::any_of(routes, [&](const Route &other) { return occupies(other, target); });
+            if (isOccupied[target])
+                unfinished += QSet<QString>(route.targets.begin(), route.targets.end());
+        }
+    }
+    return unfinished;
 }
 
 } // namespace
@@ -48,23 +121,28 @@ bool collides(const Placed &moving, const Placed &other)
 QList<std::pair<QString, QString>> unfinishedRenames(const QList<LiveObject> &owned, const Records &records,
                                                      const BindingScope &scope)
 {
-    QMap<QString, QList<Placed>> byDestination;
-    for (const Placed &one :
-         scope.renames.isEmpty() ? QList<Placed>() : placesOf(owned, records, scope.estate)) {
-        Address moved = one.address;
-        moved.name = scope.renames.value(one.address.declaration(), one.address.name);
-        byDestination[moved.block()].append(one);
+    QList<std::pair<QRegularExpression, QString>> blocks;
+    for (const MovedBlock &block : scope.movedBlocks)
+        blocks.append({patternOf(block), block.to});
+    QList<Route> routes;
+    QMultiHash<QString, Route> byDestination;
+    for (const Placed &one : blocks.isEmpty() ? QList<Placed>() : placesOf(owned, records, scope.estate)) {
+        const Route &route = routes.emplace_back(routeOf(one, blocks));
+        byDestination.insert(asTagged(route.addresses.last()), route);
     }
+    QSet<QString> staying; // blocks
+    for (const Route &route : std::as_const(routes)) {
+        const QList<Route> rivals = byDestination.values(asTagged(route.addresses.last()));
+        if (parseAddress(route.addresses.last()).value_or(Address()).type != route.start.address.type ||
+            std::ranges::any_of(rivals, [&route](const Route &other) { return collides(route, other); }))
+            staying.insert(route.start.address.block());
+    }
+    const QSet<QString> unfinished = unfinishedTargets(routes);
     QList<std::pair<QString, QString>> moves;
-    for (const auto &[to, places] : byDestination.asKeyValueRange()) {
-        QMap<QString, bool> isBlocked; // by block
-        for (const Placed &one : std::as_const(places))
-            isBlocked[one.address.block()] |=
-                std::ranges::any_of(places, [&one](const Placed &other) { return collides(one, other); });
-        for (const QString &from : isBlocked.keys(false)) {
-            if (from != to && isBlocked.size() > 1)
-                moves.append({from, to});
-        }
+    for (const Route &route : std::as_const(routes)) {
+        if (!staying.contains(route.start.address.block()) &&
+            std::ranges::any_of(route.targets, [&](const QString &one) { return unfinished.contains(one); }))
+            moves.append({route.addresses.first(), route.addresses.last()});
     }
     return moves;
 }

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """After a failure or a change from outside, a run gets OpenTofu's plan or stops before it changes anything."""
 
+import itertools
 import json
 import re
 import shutil
@@ -311,6 +312,45 @@ class Renames(CaseTest):
 
     def test_with_records(self):
         self.rename_after_a_failed_replacement("--init-records")
+
+
+class ModuleRenames(CaseTest):
+    """The failed apply retags only a part of the module, so OpenTofu would ignore the moved block from then on."""
+
+    def declare(self, *names):
+        arguments = 'source = "./site"\nhealthy = var.healthy\ngeneration = var.generation'
+        moves = moved(itertools.pairwise(f"module.{name}" for name in names))
+        self.write(f'{PROVIDER}{HEALTHY}module "{names[-1]}" {{\n{arguments}\n}}\n{moves}')
+
+    def rename_during_a_failed_replacement(self, *first_options):
+        self.write(
+            f"""{HEALTHY}{consumer("aws_security_group.web.id")}
+            resource "aws_security_group" "web" {{
+              name_prefix = "web-${{var.generation}}-"
+              lifecycle {{ create_before_destroy = true }}
+            }}
+            """,
+            "site/main.tf",
+        )
+        self.declare("first")
+        self.stateless("apply", "--yes", *first_options)
+        self.declare("first", "second")
+        self.stateless("apply", "--yes", "--var=generation=2", "--var=healthy=false", "--allow-destroy=module.second", code=1)
+        for names in (("first", "second"), ("first", "second", "third")):
+            self.declare(*names)
+            changes = self.report("plan", "--var=generation=2", code=3)["changes"]
+            self.assertEqual(
+                [(one["address"], one["action"], one.get("deposed")) for one in changes if one["action"] != "update"],
+                [(f"module.{names[-1]}.aws_security_group.web", "destroy", True)],
+            )
+        self.stateless("apply", "--yes", "--var=generation=2", "--allow-destroy=module.third.aws_security_group.web")
+        self.assert_converged("--var=generation=2")
+
+    def test_without_records(self):
+        self.rename_during_a_failed_replacement()
+
+    def test_with_records(self):
+        self.rename_during_a_failed_replacement("--init-records")
 
 
 class NumericKeys(CaseTest):

@@ -304,7 +304,7 @@ private Q_SLOTS:
 
     void onlyAPartlyAppliedRenameIsFinished()
     {
-        const BindingScope scope{u"lab"_s, {}, {}, {{u"aws_eip.old"_s, u"new"_s}}};
+        const BindingScope scope{u"lab"_s, {}, {}, {{{}, u"aws_eip.old"_s, u"aws_eip.new"_s}}};
         const auto renamesWith = [&scope](const QString &address, const Tags &more = {}) {
             Tags tags = marked(address);
             tags.insert(more);
@@ -314,6 +314,41 @@ private Q_SLOTS:
         QCOMPARE(renamesWith(u"aws_eip.new:0"_s, {{u"tofu-generation"_s, u"1"_s}}), 1);
         QCOMPARE(renamesWith(u"aws_eip.old:1"_s), 0);
         QCOMPARE(renamesWith(u"aws_eip.new:0"_s), 0);
+    }
+
+    void everyKindOfMoveIsFinished()
+    {
+        // An address with a star belongs to a successor.
+        const auto finished = [](const QList<MovedBlock> &blocks, const QStringList &addresses) {
+            QList<LiveObject> owned;
+            for (const QString &address : addresses) {
+                Tags tags = marked(QString(address).remove(u'*'));
+                if (address.endsWith(u'*'))
+                    tags.insert(u"tofu-generation"_s, u"1"_s);
+                owned.append({u"aws_eip"_s, address, {}, {}, tags});
+            }
+            QStringList moves;
+            for (const auto &[from, to] : unfinishedRenames(owned, {}, {u"lab"_s, {}, {}, blocks}))
+                moves.append(from + u" > "_s + to);
+            return moves.join(u", "_s);
+        };
+        const QList<MovedBlock> chain{{{}, u"aws_eip.b"_s, u"aws_eip.c"_s}, {{}, u"aws_eip.a"_s, u"aws_eip.b"_s}};
+        QCOMPARE(finished(chain, {u"aws_eip.a"_s, u"aws_eip.b*"_s}), u"aws_eip.a > aws_eip.c, aws_eip.b > aws_eip.c"_s);
+        QCOMPARE(finished(chain, {u"aws_eip.a*"_s, u"aws_eip.b"_s}), u"aws_eip.b > aws_eip.c"_s);
+        QCOMPARE(finished(chain, {u"aws_eip.a"_s, u"aws_eip.b"_s}), QString());
+        QCOMPARE(finished(chain, {u"aws_eip.a"_s, u"aws_eip.bb"_s}), QString());
+
+        const QList<MovedBlock> nested{{{}, u"module.a"_s, u"module.b"_s}, {u"module.b."_s, u"aws_eip.x"_s, u"aws_eip.y"_s},
+                                       {{}, u"module.a.aws_eip.out"_s, u"aws_eip.out"_s}};
+        QCOMPARE(finished(nested, {u"module.a:k.aws_eip.x"_s, u"module.b:k.aws_eip.z"_s, u"module.a.aws_eip.out"_s}),
+                 uR"(module.a["k"].aws_eip.x > module.b["k"].aws_eip.y)"_s);
+        QCOMPARE(finished(nested, {u"module.a.aws_eip.x"_s, u"module.a.aws_eip.z"_s}), QString());
+        QCOMPARE(finished({{{}, u"module.a"_s, u"module.a[0]"_s}}, {u"module.a.aws_eip.x"_s, u"module.a:0.aws_eip.y"_s, u"module.a:1.aws_eip.x"_s}),
+                 u"module.a.aws_eip.x > module.a[0].aws_eip.x"_s);
+        QCOMPARE(finished({{{}, u"aws_eip.a"_s, u"module.m.aws_eip.a"_s}}, {u"aws_eip.a:0"_s, u"module.m.aws_eip.a:1"_s}),
+                 u"aws_eip.a[0] > module.m.aws_eip.a[0]"_s);
+        QCOMPARE(finished({{{}, uR"(aws_eip.a["80"])"_s, uR"(aws_eip.a["web"])"_s}}, {u"aws_eip.a:80"_s, u"aws_eip.a:web*"_s}),
+                 uR"(aws_eip.a[80] > aws_eip.a["web"])"_s);
     }
 
     void aDeposedObjectMovesWithItsSuccessor()

@@ -198,8 +198,9 @@ Result<Convergence> EstatePlanner::discover()
         return std::unexpected(records.error());
     const Inspection &inspection = m_workspace->inspection();
     Convergence convergence(
-        {m_request.estate, inspection.sets, {}, inspection.renames, inspection.numericKeys}, m_request.policy,
-        m_access.reader().access(m_workspace->folder()), inspection.blocks, inspection.graph);
+        {m_request.estate, inspection.sets, {}, inspection.movedBlocks, inspection.numericKeys},
+        m_request.policy, m_access.reader().access(m_workspace->folder()), inspection.blocks,
+        inspection.graph);
     if (m_request.known)
         convergence.remember(*m_request.known);
     convergence.start(*inventory, *records, m_plan.revision + 1);
