@@ -150,8 +150,8 @@ class History:
 
 
 def add(actions, address, verbs):
-    """A replacement counts as its two halves, under the resource's first name. A tag does not tell the key "0" from the index 0."""
-    history, name = re.search(r"\.(h\d+)_r\d+_(.+)", address.replace('"', "")).groups()
+    """A replacement counts as its two halves. A tag does not tell the key "0" from the index 0."""
+    history, name = re.search(r"\.(h\d+)_(.+)", address.replace('"', "")).groups()
     actions[history].update(f"{verb} {name}" for verb in verbs if verb != "no-op")
 
 
@@ -176,12 +176,7 @@ class Histories(EstateTest):
         return actions, subprocess.run(command, cwd=self.folder / "twin", env=environment, capture_output=True, check=False).returncode
 
     def apply_without_state(self, histories, code, options):
-        allowed = [
-            f"--allow-destroy={kind}.{one.id}_r{rename}_{name}"
-            for one in histories
-            for rename in range(one.renames + 1)
-            for kind, name in BLOCKS
-        ]
+        allowed = [f"--allow-destroy={kind}.{one.id}_r{one.renames}_{name}" for one in histories for kind, name in BLOCKS]
         actions = collections.defaultdict(collections.Counter)
         done = self.stateless("apply", "--yes", "--json", "--parallelism=60", "--var=password=given", *allowed, *options, code=code)
         self.assertTrue(done.stdout, done.stderr)
