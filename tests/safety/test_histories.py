@@ -101,7 +101,9 @@ ADVICE = [
     (r"Run `cs-image-system (start [\w-]+)[^`]*`, and apply", "{}"),
     (r"again with (--(?:release-lock|adopt|discard) [\w-]+)", "{}"),
 ]
-UNDO = re.compile(r"Undo the edit|Revert th|Change it back|back to |is protected|Validation failed|Restore the entry")
+UNDO = re.compile(
+    r"Undo the edit|Revert th|Change it back|back to |is protected|Validation failed|Restore the entry|To leave it where it is"
+)
 
 
 def all_edits():
