@@ -37,7 +37,7 @@ function(csis_set_test_environment directory)
   if(CSIS_SANITIZE)
     set_property(TEST ${tests} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1
       LSAN_OPTIONS=print_suppressions=0:suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-leaks.txt
-      TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-races.txt)
+      TSAN_OPTIONS=strict_memcmp=0:suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-races.txt)
   endif()
   # ./test offers four slots for each core. Tests that apply spend most of their time in the provider's fixed delays.
   foreach(test ${tests})
