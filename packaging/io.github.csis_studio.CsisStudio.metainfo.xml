@@ -33,7 +33,7 @@
   </branding>
   <content_rating type="oars-1.1"/>
   <releases>
-    <release version="0.6.0" date="2027-01-03" type="development">
+    <release version="0.6.0" date="2027-01-04" type="development">
       <description>
         <p>A review in one list, an editor that helps with YAML, one apply for the whole project, ports between instances, and adding people from a list.</p>
       </description>
