@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/remedies.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/look/look.h"
@@ -144,6 +145,64 @@ private Q_SLOTS:
         report(studio, status);
         run->childEnded(0, false);
         QTRY_COMPARE(deployedCell(studio, u"analysis"_s, Column::Status), u"stopped"_s);
+    }
+
+    void connectIgnoresWhatWasKnownBeforeARun_data()
+    {
+        QTest::addColumn<QString>("state");
+        QTest::newRow("stopped") << u"stopped"_s;
+        QTest::newRow("only declared") << u"not-launched"_s;
+    }
+
+    void connectIgnoresWhatWasKnownBeforeARun()
+    {
+        QFETCH(const QString, state);
+        Studio studio;
+        open(studio);
+        shell::Workspace *workspace = studio.window().workspace();
+        const QByteArray launched = studio.read(u"meta-state/launch-params.yaml"_s);
+        if (state == "not-launched"_L1) {
+            studio.write(u"meta-state/launch-params.yaml"_s, "instances: {analysis: {launched: true}}\n");
+            Q_EMIT workspace->rescanAsked();
+            QTRY_COMPARE(deployedCell(studio, u"notebook"_s, Column::NextStep), u"Apply to create it"_s);
+        }
+        operations::DeploymentStatus status = usualStatus();
+        status.instances.last().state = state;
+        report(studio, status);
+        click(studio.window(), u"Refresh"_s);
+        QTRY_COMPARE(workspace->live()->stateOf({u"instances"_s, u"notebook"_s}), state);
+        press(studio.window(), Qt::Key_3, Qt::ControlModifier);
+        Q_EMIT workspace->remedyAsked(Remedies::connect(u"notebook"_s));
+        CSIS_SHOWS(studio.window(), u"notebook is not running now."_s);
+        QVERIFY(!dialog(studio));
+
+        run::RunFollower *run = studio.window().runsPage()->current();
+        run->begin({.target = run::Target::Cloud});
+        studio.write(u"meta-state/launch-params.yaml"_s, launched);
+        report(studio, usualStatus());
+        run->childEnded(0, false);
+        Q_EMIT workspace->remedyAsked(Remedies::connect(u"notebook"_s));
+        QVERIFY(dialog(studio));
+        CSIS_SHOWS(*dialog(studio), u"Open terminal"_s);
+    }
+
+    void anInstanceThatWasStoppedFromAnotherPageCanBeStarted()
+    {
+        Studio studio;
+        open(studio);
+        press(studio.window(), Qt::Key_1, Qt::ControlModifier);
+        const auto offers = [&](const QString &id) {
+            return std::ranges::contains(
+                studio.window().workspace()->itemActions({u"instances"_s, u"notebook"_s}), id,
+                &shell::PaletteEntry::id);
+        };
+        QVERIFY(!offers(u"row.Start"_s));
+        choose(studio, {u"instances"_s, u"notebook"_s});
+        runFromPalette(studio, u"Stop notebook"_s);
+        QTRY_VERIFY(dialog(studio));
+        click(*dialog(studio), u"Stop"_s);
+        QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes notebook --target cloud --json\n");
+        QTRY_VERIFY(offers(u"row.Start"_s));
     }
 
     void severalInstancesStopAfterOneConfirmation()

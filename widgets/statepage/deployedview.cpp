@@ -84,6 +84,7 @@ DeployedView::DeployedView(Workspace *workspace) : m_workspace(workspace)
     m_expiry.setSingleShot(true);
     m_expiry.setInterval(std::chrono::minutes(2));
     connect(&m_expiry, &QTimer::timeout, this, [this] {
+        m_workspace->live()->setCurrent(false);
         m_due = true;
         m_awaitsBackend = false;
         readIfDue();
@@ -225,6 +226,7 @@ void DeployedView::invalidate()
 {
     // A read that is under way may have missed the change.
     cancel();
+    m_workspace->live()->setCurrent(false);
     m_due = m_awaitsBackend = true;
     readIfDue();
 }
@@ -249,9 +251,9 @@ void DeployedView::connectTo(const QString &instance)
     DeployedRow row;
     row.item = {u"instances"_s, instance};
     row.type = u"instance"_s;
-    if (const auto known = std::ranges::find(m_model->rows(), row.item, &DeployedRow::item);
-        known != m_model->rows().end())
-        row = *known;
+    // The table's rows can be older than the run that created the instance.
+    row.state = m_workspace->live()->stateOf(row.item);
+    row.isDeployed = row.state != "not-launched"_L1 || !m_workspace->live()->isCurrent();
     if (const Result<CommandRequest> request = RowCommands(m_workspace, {row}).connect())
         Q_EMIT m_workspace->commandAsked(*request);
     else
@@ -305,6 +307,7 @@ void DeployedView::setReading(bool reading)
 void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
 {
     using enum look::MessageBar::Kind;
+    m_workspace->live()->setCurrent(status.has_value());
     m_workspace->live()->setStatus(status.value_or(m_workspace->live()->status()));
     setReading(false);
     m_expiry.start();

@@ -98,7 +98,7 @@ QStringList RowCommands::instancesExcept(const QString &state) const
 {
     QStringList names;
     for (const DeployedRow &row : m_rows) {
-        if (row.isInstance() && row.state != state && !isBusy(row))
+        if (row.isInstance() && (row.state != state || !m_workspace->live()->isCurrent()) && !isBusy(row))
             names.append(row.item.name);
     }
     return names;

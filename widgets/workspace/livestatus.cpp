@@ -15,6 +15,7 @@ void LiveStatus::setStatus(const operations::DeploymentStatus &status)
 void LiveStatus::clear()
 {
     m_status = {};
+    m_isCurrent = false;
     m_activities.clear();
     Q_EMIT changed();
 }

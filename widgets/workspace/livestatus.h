@@ -31,6 +31,10 @@ public:
     const operations::DeploymentStatus &status() const { return m_status; }
     void setStatus(const operations::DeploymentStatus &status);
     void clear();
+    /// False once AWS may have changed. The status is then still shown, but rules out no command, because it
+    /// may not be read again until a page shows it.
+    bool isCurrent() const { return m_isCurrent; }
+    void setCurrent(bool current) { m_isCurrent = current; }
 
     std::optional<Activity> activity(const model::ItemRef &item) const;
     void setActivity(const QList<model::ItemRef> &items, const Activity &activity);
@@ -50,6 +54,7 @@ Q_SIGNALS:
 private:
     operations::DeploymentStatus m_status;
     QHash<model::ItemRef, Activity> m_activities;
+    bool m_isCurrent = false;
 };
 
 } // namespace csis::shell
