@@ -380,6 +380,8 @@ private Q_SLOTS:
                 QJsonObject tags =
                     SimulatedAccount().find(u"aws_instance"_s, instanceId(name)).value(attribute).toObject();
                 tags.insert(u"by."_s + QLatin1StringView(name), u"0047 #x"_s);
+                if (QLatin1StringView(name) == "web"_L1)
+                    tags.insert(u"team"_s, u"ops"_s);
                 SimulatedAccount().set(u"aws_instance"_s, instanceId(name), attribute, tags);
             }
         }
@@ -389,13 +391,20 @@ private Q_SLOTS:
         edit("610 GiB", "615 GiB");
         review();
         SCREEN_HAS("Someone changed tags.by.gpu in AWS.");
-        push("Keep tags.by.web: 0047 #x");
+        QAbstractButton *second = findButton("Keep tags.by.web: 0047 #x");
+        QVERIFY(second);
+        push("Keep tags.team: ops");
+        // The second click comes while the first edit is being validated.
+        QVERIFY(!window().workspace()->validated());
+        second->click();
+        QTRY_VERIFY(m_studio->session().bytes(u"csis.yaml"_s).contains("by.web"));
         push("Plan again");
         QTRY_VERIFY_WITH_TIMEOUT(fileBytes(m_project->path()).contains("by.web"), patience);
         await(Status::AwaitingApproval);
         approve();
         QCOMPARE(SimulatedAccount().named(u"aws_instance"_s, u"web"_s).value(u"tags")[u"by.web"],
                  u"0047 #x"_s);
+        QCOMPARE(SimulatedAccount().named(u"aws_instance"_s, u"web"_s).value(u"tags")[u"team"], u"ops"_s);
         QVERIFY(
             SimulatedAccount().named(u"aws_instance"_s, u"gpu"_s).value(u"tags")[u"by.gpu"].isUndefined());
     }

@@ -520,7 +520,7 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         m_resources->confirmUnmount(remedy.item.name, remedy.storage);
         break;
     case EditItem:
-        editItem(remedy);
+        m_workspace->whenValidated([this, remedy] { editItem(remedy); });
         break;
     }
 }
