@@ -11,6 +11,7 @@
 #include "core/lifecycle/removals.h"
 #include "core/live/refusals.h"
 #include "workers/pipeline/accountrecord.h"
+#include "workers/pipeline/grantreview.h"
 #include "workers/pipeline/preflight.h"
 #include "workers/process/hints.h"
 #include "workers/runs/say.h"
@@ -174,6 +175,11 @@ Result<void> AccountReview::prepareOne(Account &account)
         if (m_run.stopped())
             return read;
         giveUp(account, read.error());
+        return {};
+    }
+    if (const auto blocks = unprovenGrantBlocks(m_run, *account.survey); !blocks.isEmpty()) {
+        std::ranges::for_each(blocks, std::bind_front(&RunContext::blockFor, &m_run));
+        m_holdsUpRun = true;
         return {};
     }
     const aws::BootstrapInputs &planned = account.survey->planned();

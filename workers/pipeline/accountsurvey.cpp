@@ -141,13 +141,15 @@ bool AccountSurvey::adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapR
     return false;
 }
 
-Result<aws::BootstrapInputs> AccountSurvey::withBoundaries(aws::BootstrapInputs planned) const
+Result<aws::BootstrapInputs> AccountSurvey::withBoundaries(aws::BootstrapInputs planned)
 {
     const QString &declared = m_runtime.permissionsBoundary;
     for (const QString &name : planned.instanceProfiles.keys() + planned.serviceRoles.keys()) {
         const Result<cloud::Role> role = cloud::findRole(*m_client, name);
         if (!role)
             return std::unexpected(role.error());
+        if (role->exists)
+            m_existingRoles.append(name);
         const aws::Boundary boundary = planned.boundaries[name] = role->boundaryFor(declared);
         if (!declared.isEmpty() && boundary.arn != declared)
             planned.notes.append(tr("The role %1 keeps the boundary %2, which this project did not set.")
@@ -301,6 +303,26 @@ meta::PreparedAccount AccountSurvey::recordAfter(const meta::PreparedAccount &be
     if (m_keepsEndpointsForNow)
         after.settings.insert(u"internet"_s, listValue(m_planned.interfaceEndpoints));
     return after;
+}
+
+// A role whose policies could not be read counts as having no access.
+QList<meta::Grant> AccountSurvey::lackingGrants() const
+{
+    meta::PreparedAccount inAws;
+    for (const auto &[role, access] : m_roles.access.asKeyValueRange())
+        aws::takeAccess(inAws, role, access);
+    QList<meta::Grant> grants = aws::roleGrants(recordAfter({}));
+    grants.removeIf([this, granted = aws::roleGrants(inAws)](const meta::Grant &grant) {
+        return !m_existingRoles.contains(grant.group) || aws::coversGrant(granted, grant);
+    });
+    return grants;
+}
+
+QStringList AccountSurvey::newServiceRoles() const
+{
+    QStringList roles = m_planned.serviceRoles.keys();
+    roles.removeIf([this](const QString &role) { return m_existingRoles.contains(role); });
+    return roles;
 }
 
 meta::PreparedAccount AccountSurvey::settingsInAws(const meta::PreparedAccount &recorded) const

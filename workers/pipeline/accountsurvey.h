@@ -40,6 +40,11 @@ public:
     /// The record, or what AWS shows in its place. `access` is always as AWS has it.
     meta::PreparedAccount settingsInAws(const meta::PreparedAccount &recorded) const;
 
+    /// The entries of `access` that the plan would add to a role that exists.
+    QList<meta::Grant> lackingGrants() const;
+    /// The roles of backups and schedules that the plan creates.
+    QStringList newServiceRoles() const;
+
     const model::AwsRuntime &runtime() const { return m_runtime; }
     const Options &options() const { return m_options; }
     const cloud::AwsClient &client() const { return *m_client; }
@@ -58,7 +63,7 @@ private:
     Result<void> readState();
     Result<void> adoptTagged(aws::BootstrapInputs &all);
     bool adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapResource> &found);
-    Result<aws::BootstrapInputs> withBoundaries(aws::BootstrapInputs planned) const;
+    Result<aws::BootstrapInputs> withBoundaries(aws::BootstrapInputs planned);
     Result<aws::BootstrapInputs> survey();
     Result<aws::BootstrapInputs> surveyRemoval();
     Result<void> dropUnusedEndpoints(aws::BootstrapInputs &planned);
@@ -77,6 +82,7 @@ private:
     aws::BootstrapInputs m_planned;
     aws::BootstrapInputs m_managed; ///< what a removal starts from
     live::RoleFacts m_roles;
+    QStringList m_existingRoles; ///< among those that are planned
     QStringList m_remarks;
     QString m_removedGroup;
     bool m_isEncrypted = false;

@@ -16,6 +16,7 @@
 #include "workers/files/system.h"
 #include "workers/pipeline/accountrecord.h"
 #include "workers/pipeline/accountroot.h"
+#include "workers/pipeline/grantreview.h"
 #include "workers/pipeline/removalreview.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/process/aside.h"
@@ -151,7 +152,8 @@ Result<void> BootstrapRun::checkTeam()
         lifecycle::RunOptions options = m_run.options();
         options.redeploy = true; // that needs the account first
         for (const lifecycle::Block &block :
-             lifecycle::reviewIntent(*m_run.emitted, m_run.tree.meta, options).blocks) {
+             lifecycle::reviewIntent(*m_run.emitted, m_run.tree.meta, options).blocks +
+                 unprovenGrantBlocks(m_run, *m_survey)) {
             if (block.items.contains(aws::accountItem(*m_run.emitted, m_survey->runtime().name)))
                 m_run.blockFor(block);
         }

@@ -36,19 +36,30 @@ bool isCommitId(const QString &text)
     return commitId.match(text).hasMatch();
 }
 
-bool GitHistory::contains(const lifecycle::SharedRecords &records)
+bool GitHistory::contains(const lifecycle::SharedRecords &records, const QString &commit)
 {
     return deepenUntil([&] {
         if (isCommitId(records.commit) &&
-            m_git.call({u"merge-base"_s, u"--is-ancestor"_s, records.commit, u"HEAD"_s}))
+            m_git.call({u"merge-base"_s, u"--is-ancestor"_s, records.commit, commit}))
             return true;
         return !records.run.isEmpty() &&
                !m_git
                     .call({u"log"_s, u"-1"_s, u"--full-history"_s, u"--format=%H"_s, u"-S"_s + records.run,
-                           u"HEAD"_s, u"--"_s, u"meta-state/runs.yaml"_s})
+                           commit, u"--"_s, u"meta-state/runs.yaml"_s})
                     .value_or(QByteArray())
                     .isEmpty();
     });
+}
+
+bool GitHistory::isShallow() const
+{
+    return m_git.call({u"rev-parse"_s, u"--is-shallow-repository"_s}) == "true\n"_ba;
+}
+
+QString GitHistory::mergeBaseOf(const QStringList &commits) const
+{
+    const Result<QByteArray> base = m_git.call(QStringList{u"merge-base"_s, u"--octopus"_s} + commits);
+    return QString::fromLatin1(base.value_or(QByteArray()).trimmed());
 }
 
 bool GitHistory::deepenUntil(const std::function<bool()> &isEnough)
@@ -57,7 +68,7 @@ bool GitHistory::deepenUntil(const std::function<bool()> &isEnough)
     for (const QString &depth : {u"--deepen=100"_s, u"--unshallow"_s}) {
         if (isEnough())
             return true;
-        if (m_git.call({u"rev-parse"_s, u"--is-shallow-repository"_s}) != "true\n"_ba)
+        if (!isShallow())
             return false;
         process::Git git = m_git;
         git.timeoutMs = fetchTimeoutMs;

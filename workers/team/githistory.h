@@ -25,9 +25,12 @@ public:
     }
 
     const process::Git &git() const { return m_git; }
-    /// Whether HEAD descends from the configuration that wrote `records`: from its commit, or from one that
-    /// has its run in meta-state/runs.yaml.
-    bool contains(const lifecycle::SharedRecords &records);
+    /// Whether `commit` descends from the configuration that wrote `records`: from its commit, or from one
+    /// that has its run in meta-state/runs.yaml.
+    bool contains(const lifecycle::SharedRecords &records, const QString &commit = QStringLiteral("HEAD"));
+    bool isShallow() const;
+    /// The newest common ancestor; empty if there is none.
+    QString mergeBaseOf(const QStringList &commits) const;
     /// Fetches more of a shallow clone's history until `isEnough` holds, and returns whether it does.
     bool deepenUntil(const std::function<bool()> &isEnough);
     /// What to tell the user if history was needed and is still missing; otherwise empty.
