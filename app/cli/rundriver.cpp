@@ -30,6 +30,7 @@ RunDriver::RunDriver(RunConsole &console, const GlobalOptions &global, const Opt
 int RunDriver::run(runs::RunRequest request, runs::LoadedTree tree, Clock::Instant started)
 {
     constexpr int exitWithChanges = 2;
+    request.hasPipedAnswers = !Streams::current().isTyped && !process::hints().isForStudio;
     m_review.addNames(*tree.configuration, tree.meta);
     m_console.onStop([this] {
         m_stop.request_stop();

@@ -204,6 +204,7 @@ Result<void> AccountReview::prepareOne(Account &account)
     }
     return account.survey->write().transform([&] {
         account.root = std::make_unique<AccountRoot>(m_run, *account.survey, account.name);
+        account.isLate = options.followsInstances;
         if (leavesRoles)
             account.root->withholdRecord();
         announce(account);
@@ -234,7 +235,7 @@ void AccountReview::announce(const Account &account)
     using enum events::PendingItem::Action;
     account.root->announce();
     m_run.plannedRoots.append(account.name);
-    m_run.rolesToCreate += account.survey->planned().serviceRoles.keys();
+    m_run.rolesToCreate += account.survey->newServiceRoles();
     events::PendingItem item{account.name, aws::accountsKind, account.name,
                              account.survey->managesNothing() ? Create : Update};
     item.settings = plannedChanges(m_run, *account.survey);
@@ -261,25 +262,78 @@ void AccountReview::plan()
         if (!m_run.request.applies() || account.root->status() != RootRun::Status::Ok ||
             !account.root->hasChanges())
             conclude(account);
+        else if (account.root->isUnreviewed())
+            leave(account, tr("The reviewed run has no plan for the account."));
     }
 }
 
-void AccountReview::finish(bool isLate)
+bool AccountReview::isNeeded(const Account &account) const
+{
+    return std::ranges::any_of(account.repairs, [&](const live::Shortfall &shortfall) {
+        return shortfall.stopsEveryPlan() || (account.launches && !shortfall.isWarning);
+    });
+}
+
+bool AccountReview::asksScript() const
+{
+    return m_run.request.hasPipedAnswers && m_run.request.asks() && m_run.answers && !m_holdsUpRun &&
+           !m_run.stopped();
+}
+
+void AccountReview::apply(qsizetype questions)
 {
     for (Account &account : m_accounts) {
-        if (!account.root || account.survey->options().followsInstances != isLate)
+        if (!account.root || account.isLate)
             continue;
-        m_holdsUpRun || m_run.stopped() ? account.root->skipApply() : account.root->runRest();
-        conclude(account);
+        const qsizetype ahead = asksScript() ? m_run.answers->countAhead(questions + 1) : 0;
+        m_hadAnswersAhead |= ahead > 0;
+        const bool isContested = asksScript() && questions > 0 && ahead <= questions;
+        if (isContested && !isNeeded(account) && m_run.rolesToCreate.isEmpty())
+            account.isLate = true;
+        else if (isContested && ahead > 0)
+            leave(account, tr("The input has no answer for the account."));
+        else
+            finish(account);
     }
     if (m_run.request.applies() && !m_holdsUpRun)
         m_run.lacksStateBucket = false;
 }
 
+void AccountReview::finish(Account &account)
+{
+    const bool isOptional = asksScript() && !isNeeded(account) && !m_run.needsNewRole;
+    if (isOptional && m_run.answers->countAhead(1) == 0 && (m_hadAnswersAhead || m_run.answers->hasEnded()))
+        return leave(account, tr("The input has no answer for the account."));
+    m_holdsUpRun || m_run.stopped() ? account.root->skipApply() : account.root->runRest();
+    if (isOptional && account.root->status() == RootRun::Status::Declined && !m_run.stopped() &&
+        (account.isLate || m_run.answers->hasEnded())) {
+        m_run.declined = false;
+        return leave(account, tr("The change of the account was not approved."));
+    }
+    conclude(account);
+}
+
+// Nobody has approved the account's plan.
+void AccountReview::leave(Account &account, const QString &cause)
+{
+    const std::unique_ptr<AccountRoot> root = std::move(account.root);
+    root->skipApply(cause);
+    root->close();
+    m_run.rolesToCreate.clear();
+    giveUp(account,
+           {u"account.unapproved"_s,
+            cause + u' ' +
+                tr("To apply only its changes, run `%1`.").arg(process::mention(Remedies::prepareAccount())),
+            {},
+            {cause, {Remedies::prepareAccount()}}});
+}
+
 void AccountReview::close(bool areInstancesApplied)
 {
-    if (areInstancesApplied)
-        finish(true);
+    for (Account &account : m_accounts) {
+        if (account.root && account.isLate && areInstancesApplied)
+            finish(account);
+    }
     for (Account &account : m_accounts) {
         if (account.root) {
             account.root->skipApply();
@@ -330,15 +384,12 @@ void AccountReview::giveUp(Account &account, const Error &cause, bool isOnlyBudg
     m_run.progress.failures.insert(aws::moduleAddress({aws::accountsKind, account.name}), why);
 
     QStringList lacking;
-    bool isNeeded = m_run.needsNewRole && !isOnlyBudget;
-    for (const live::Shortfall &shortfall : std::as_const(account.repairs)) {
+    for (const live::Shortfall &shortfall : std::as_const(account.repairs))
         lacking.append(m_run.conceal(shortfall.advice.sentenceOr(shortfall.message)));
-        isNeeded |= shortfall.stopsEveryPlan() || (account.launches && !shortfall.isWarning);
-    }
     QString message = (lacking + QStringList{why.message}).join(u'\n');
     Advice advice{(lacking + QStringList{why.advice.sentenceOr(why.message)}).join(u'\n'),
                   why.advice.remedies};
-    if (!isNeeded) {
+    if (!isNeeded(account) && (!m_run.needsNewRole || isOnlyBudget)) {
         if (why.id != "account.denied"_L1) {
             for (QString *text : {&message, &advice.sentence})
                 text->prepend(tr("The roles, endpoints and budget of the account stay as they are.") + u'\n');

@@ -24,10 +24,15 @@ public:
 
     void plan();
 
-    /// Applies the plans that the other root modules rely on.
-    void apply() { finish(false); }
+    /// Applies the plans that the other root modules rely on. `questions` is the number of those root modules
+    /// that may still ask for approval.
+    ///
+    /// A script's `yes` names no root module, and scripts that are older than the account's question have one
+    /// for each of the others. So the account only takes an answer that the others leave over.
+    void apply(qsizetype questions);
 
-    /// Applies the plans that take endpoints away, unless the instances may still need those.
+    /// Applies the plans that had to wait: those that take endpoints away, and those that get a script's last
+    /// answer.
     void close(bool areInstancesApplied);
 
     /// Whether the other root modules must not be applied.
@@ -48,6 +53,7 @@ private:
         std::optional<live::RoleFacts> roles = {};
         std::unique_ptr<AccountSurvey> survey = {};
         std::unique_ptr<AccountRoot> root = {}; ///< null once it is closed
+        bool isLate = false;                    ///< it is applied after the other root modules
     };
 
     const model::AwsRuntime &runtimeOf(const Account &account) const;
@@ -56,7 +62,10 @@ private:
     Result<void> prepareOne(Account &account);
     Result<void> recordUnchanged(const Account &account);
     void announce(const Account &account);
-    void finish(bool isLate);
+    bool isNeeded(const Account &account) const;
+    bool asksScript() const;
+    void finish(Account &account);
+    void leave(Account &account, const QString &cause);
     void conclude(Account &account);
     void giveUp(Account &account, const Error &cause, bool isOnlyBudget = false);
     void report(const Account &account, const live::Shortfall &shortfall);
@@ -65,6 +74,7 @@ private:
     std::list<Account> m_accounts;
     QList<live::Shortfall> m_blocking;
     bool m_holdsUpRun = false;
+    bool m_hadAnswersAhead = false; ///< the script does not wait for its questions, so no more will come
 };
 
 } // namespace csis::runs

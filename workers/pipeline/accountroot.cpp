@@ -112,10 +112,17 @@ QList<gate::Block> AccountRoot::reviewPlan()
     if (hasChanges()) {
         const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
         m_run.plannedTerms.roots.insert(reviewKey(m_run, m_steps.parent.id), terms);
-        blocks += unreviewedBlocks(m_run, {.lifecycle = m_steps.parent.lifecycle, .name = name()}, terms,
-                                   m_gate, runFile(u".plan.json"_s));
+        if (!isUnreviewed())
+            blocks += unreviewedBlocks(m_run, {.lifecycle = m_steps.parent.lifecycle, .name = name()}, terms,
+                                       m_gate, runFile(u".plan.json"_s));
     }
     return blocks;
+}
+
+bool AccountRoot::isUnreviewed() const
+{
+    const std::optional<gate::ReviewedPlans> &approved = m_run.request.approved;
+    return approved && !approved->roots.contains(reviewKey(m_run, m_steps.parent.id));
 }
 
 // Only the backends know whether a colleague has withdrawn that access.

@@ -22,6 +22,9 @@ public:
     /// What a failed step printed.
     const QString &failureLog() const { return m_failureLog; }
 
+    /// Whether the run has an approval file, and that has no plan for this account.
+    bool isUnreviewed() const;
+
     /// Call if the plan leaves something undone that the record would claim.
     void withholdRecord() { m_isRecorded = false; }
 

@@ -56,10 +56,18 @@ void RootScheduler::run()
 {
     m_accounts.plan();
     if (m_context.lacksStateBucket) // nothing else can be planned without it
-        m_accounts.apply();
+        m_accounts.apply(questionsOf({}, rootsOf("storage"_L1) + rootsOf("instance-image"_L1)));
     finish(plan(rootsOf("identity"_L1)), true);
     m_context.request.applies() ? applyAll() : planAll();
     m_accounts.close(!mustStop() && !m_context.stepFailed && !m_context.declined);
+}
+
+// A root module that has no plan yet is expected to ask.
+qsizetype RootScheduler::questionsOf(const Runs &planned, const Batch &waiting)
+{
+    return std::ranges::count_if(
+               planned, [](const ProjectRoot *run) { return run->root().mayApply && run->hasChanges(); }) +
+           std::ranges::count_if(waiting, [](const PlannedRoot *one) { return one->root->mayApply; });
 }
 
 void RootScheduler::planAll()
@@ -85,7 +93,7 @@ void RootScheduler::applyAll()
     Runs instances = planBeside(storages, waiting);
     instances += plan(takeIndependent(waiting, storages));
     if (!mustStop())
-        m_accounts.apply();
+        m_accounts.apply(questionsOf(storages + instances, waiting));
     const Runs deletions = applyStorages(storages);
     applyInstances(instances + plan(waiting));
     finish(deletions, !m_context.stepFailed && !m_context.declined);

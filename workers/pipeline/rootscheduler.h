@@ -30,6 +30,7 @@ private:
     using Outcomes = QHash<const RootRun *, process::Outcome>;
 
     Batch rootsOf(QLatin1StringView lifecycle) const;
+    static qsizetype questionsOf(const Runs &planned, const Batch &waiting);
     void planAll();
     void applyAll();
     Runs applyStorages(const Runs &storages);

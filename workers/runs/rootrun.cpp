@@ -126,8 +126,9 @@ bool RootRun::isWithinApproval() const
     return m_pass > 1 && m_approvedTerms && m_terms && gate::isWithin(*approvalTerms(), *m_approvedTerms);
 }
 
-void RootRun::skipApply()
+void RootRun::skipApply(const QString &reason)
 {
+    m_skipReason = reason;
     if (m_status == Status::Ok)
         setStatus(Status::Skipped);
 }
@@ -229,7 +230,7 @@ void RootRun::close()
         setStatus(Status::Failed);
     }
     if (m_status == Status::Skipped)
-        m_session.runner->skip(m_steps.parent, tr("not applied, because another root module did not succeed"));
+        m_session.runner->skip(m_steps.parent, m_skipReason.isEmpty() ? tr("not applied, because another root module did not succeed") : m_skipReason);
     else
         m_session.runner->end(m_steps.parent,
                               m_status == Status::Ok        ? 0

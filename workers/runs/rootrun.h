@@ -53,8 +53,8 @@ public:
     void runRest();
     /// The same, but stops where another pass begins.
     void runPass();
-    /// Leaves a gated plan unapplied.
-    void skipApply();
+    /// Leaves a gated plan unapplied. The default reason is that another root module did not succeed.
+    void skipApply(const QString &reason = {});
     /// Records the result and reports the end of the root module.
     void close();
     /// All of the above, for a root module that runs by itself.
@@ -117,6 +117,7 @@ private:
     QElapsedTimer m_clock;
     QString m_folder;
     QString m_digest; ///< of the plan file that the gate evaluated
+    QString m_skipReason;
     qsizetype m_next = 0;
     int m_pass = 1;
     std::optional<gate::PlanTerms> m_approvedTerms;
