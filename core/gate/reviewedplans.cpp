@@ -40,6 +40,23 @@ bool isWithin(const PlanTerms &now, const PlanTerms &approved)
     });
 }
 
+bool startsFromSameValues(const PlanTerms &now, const PlanTerms &approved)
+{
+    return std::ranges::all_of(now.asKeyValueRange(), [&](const auto &entry) {
+        const auto &[object, term] = entry;
+        if (object.startsWith("output."_L1) || !term.actions.contains("update"_L1))
+            return true;
+        const PlanTerm reviewed = approved.value(object);
+        return std::ranges::all_of(term.values.keys(), [&](const QString &key) {
+            const QString path = key.sliced(key.startsWith("after"_L1) ? 5 : 6);
+            const QString before = u"before"_s + path;
+            const QString after = u"after"_s + path;
+            return term.values.value(before) == term.values.value(after) ||
+                   term.values.value(before) == reviewed.values.value(before);
+        });
+    });
+}
+
 QByteArray ReviewedPlans::encode() const
 {
     QJsonObject plans;

@@ -25,5 +25,7 @@ struct ReviewedPlans
 
 /// Whether `now` does only some of what `approved` would have done, to the same resources.
 bool isWithin(const PlanTerms &now, const PlanTerms &approved);
+/// Whether each value that `now` updates is still the one that `approved` found.
+bool startsFromSameValues(const PlanTerms &now, const PlanTerms &approved);
 
 } // namespace csis::gate

@@ -204,6 +204,7 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
         m_outcome = outcome.ok() ? Applied : Partial;
     if (step.kind == StepKind::Apply)
         m_registrations.retire(outcome.ok());
+    m_context.hasApplied |= step.kind == StepKind::Apply;
     m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
     m_hasSentUpdates |= RootPass::carriesOut(step, events::EffectKind::UpdateInstances);
     goOnAfter(step, outcome.ok());

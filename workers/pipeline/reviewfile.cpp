@@ -58,9 +58,14 @@ QList<gate::Block> unreviewedBlocks(const RunContext &context, const lifecycle::
     const std::optional<gate::ReviewedPlans> &approved = context.request.approved;
     const QString key = reviewKey(context, root.lifecycle + u'.' + root.name);
     std::optional<gate::Block> block = approved ? approved->check(key, terms) : std::nullopt;
+    if (!block)
+        return {};
+    const gate::PlanTerms reviewed = approved->roots.value(key);
     // The run has done some of the reviewed work already, or has had to leave some out.
     const bool isRest = context.hasRevoked || !context.changedOutsidePlans.isEmpty() || context.stepFailed;
-    if (!block || (isRest && gate::isWithin(terms, approved->roots.value(key))))
+    // An instance lists the size and the tags of its volumes, which another root module has just changed.
+    const bool followsApply = context.hasApplied && gate::startsFromSameValues(terms, reviewed);
+    if ((isRest || followsApply) && gate::isWithin(terms, reviewed))
         return {};
     if (!approved->forecasts.contains(key))
         return {*block};

@@ -61,6 +61,7 @@ struct RunContext : RunSession
     QMap<model::ItemRef, aws::Leftover> leftovers; ///< those that it takes over
     bool followsKilledApply = false;
     bool hasRevoked = false;
+    bool hasApplied = false; ///< a plan, so that later plans read what it has changed
     bool isBehind = false; ///< that is why the run was blocked; then no tracked file is changed, so that the
                            ///< user can pull
 
