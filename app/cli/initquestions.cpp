@@ -29,22 +29,31 @@ std::optional<QString> readTypedLine()
     return std::nullopt;
 }
 
-// `fault` says what is wrong with an answer. Returns false at the end of the input.
-bool askFor(QString &answer, const QString &question, const QString &proposal,
-            const std::function<QString(const QString &)> &fault)
+/// Asks questions until the input ends.
+struct Interview
 {
-    while (true) {
-        complainRaw(u"%1 [%2]: "_s.arg(question, proposal));
-        const std::optional<QString> line = readTypedLine();
-        if (!line)
-            return false;
-        answer = desk::withHomeExpanded(line->isEmpty() ? proposal : *line);
-        const QString problem = fault(answer);
-        if (problem.isEmpty())
-            return true;
-        complain(problem);
+    bool hasAnswer = false;
+
+    /// `fault` says what is wrong with an answer. Returns false at the end of the input.
+    bool ask(QString &answer, const QString &question, const QString &proposal,
+             const std::function<QString(const QString &)> &fault)
+    {
+        while (true) {
+            complainRaw(u"%1 [%2]: "_s.arg(question, proposal));
+            const std::optional<QString> line = readTypedLine();
+            if (!line) {
+                complainRaw(u"\n"_s);
+                return false;
+            }
+            hasAnswer = true;
+            answer = desk::withHomeExpanded(line->isEmpty() ? proposal : *line);
+            const QString problem = fault(answer);
+            if (problem.isEmpty())
+                return true;
+            complain(problem);
+        }
     }
-}
+};
 
 QString directoryFault(const QString &directory)
 {
@@ -69,7 +78,7 @@ QString keyFileFault(const QString &file)
     return key ? QString() : key.error().message;
 }
 
-bool askForAccount(InitAnswers &answers)
+bool askForAccount(Interview &interview, InitAnswers &answers)
 {
     const QStringList profiles = desk::awsProfileNames().value_or(QStringList());
     const auto profileFault = [&](const QString &name) {
@@ -78,14 +87,16 @@ bool askForAccount(InitAnswers &answers)
                    : tr("Enter one of these, or none to try the project in the sandbox.");
     };
     if (!profiles.isEmpty() &&
-        !askFor(answers.profile, tr("AWS profile (%1)").arg(profiles.join(u", "_s)), declined, profileFault))
+        !interview.ask(answers.profile, tr("AWS profile (%1)").arg(profiles.join(u", "_s)), declined,
+                       profileFault))
         return false;
     if (answers.profile == declined)
         answers.profile.clear();
 
     const QString proposal = answers.profile.isEmpty() ? u"us-east-1"_s : tr("the profile's");
-    if (!askFor(answers.region, tr("Region"), proposal,
-                [&](const QString &region) { return region == proposal ? QString() : regionFault(region); }))
+    if (!interview.ask(answers.region, tr("Region"), proposal, [&](const QString &region) {
+            return region == proposal ? QString() : regionFault(region);
+        }))
         return false;
     if (!answers.profile.isEmpty() && answers.region == proposal)
         answers.region.clear();
@@ -94,10 +105,11 @@ bool askForAccount(InitAnswers &answers)
 
 } // namespace
 
-std::optional<InitAnswers> askForProject(const QString &directory)
+std::expected<InitAnswers, InputEnded> askForProject(const QString &directory)
 {
     const desk::Proposals found = desk::findProposals(QDir::currentPath());
     InitAnswers answers{directory};
+    Interview interview;
     complain(
         tr("This creates a project in one file, and nothing in AWS. Enter accepts the value in brackets."));
     if (const QString fault = directoryFault(directory); !directory.isEmpty() && !fault.isEmpty()) {
@@ -106,15 +118,17 @@ std::optional<InitAnswers> askForProject(const QString &directory)
     }
     const bool isAnswered =
         (!answers.directory.isEmpty() ||
-         askFor(answers.directory, tr("Directory"), found.directory, directoryFault)) &&
-        askForAccount(answers) &&
-        askFor(answers.user, tr("Your login name on the instances"),
-               found.user.isEmpty() ? u"owner"_s : found.user, operations::loginNameFault) &&
-        askFor(answers.keyFile, tr("Your SSH public key file, or none"),
-               found.keyFile.isEmpty() ? declined : found.keyFile, keyFileFault);
+         interview.ask(answers.directory, tr("Directory"), found.directory, directoryFault)) &&
+        askForAccount(interview, answers) &&
+        interview.ask(answers.user, tr("Your login name on the instances"),
+                      found.user.isEmpty() ? u"owner"_s : found.user, operations::loginNameFault) &&
+        interview.ask(answers.keyFile, tr("Your SSH public key file, or none"),
+                      found.keyFile.isEmpty() ? declined : found.keyFile, keyFileFault);
     if (answers.keyFile == declined)
         answers.keyFile.clear();
-    return isAnswered ? std::optional(answers) : std::nullopt;
+    if (isAnswered)
+        return answers;
+    return std::unexpected(interview.hasAnswer ? InputEnded::Later : InputEnded::BeforeFirstAnswer);
 }
 
 } // namespace csis::cli

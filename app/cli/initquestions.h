@@ -4,7 +4,7 @@
 
 #include <QString>
 
-#include <optional>
+#include <expected>
 
 namespace csis::cli {
 
@@ -18,8 +18,10 @@ struct InitAnswers
     QString keyFile = {};
 };
 
+enum class InputEnded { BeforeFirstAnswer, Later };
+
 /// Repeats a question until its answer is valid. It asks for the directory only if that is empty. Returns
 /// nothing if the input ends first.
-std::optional<InitAnswers> askForProject(const QString &directory);
+std::expected<InitAnswers, InputEnded> askForProject(const QString &directory);
 
 } // namespace csis::cli

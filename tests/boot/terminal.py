@@ -3,6 +3,7 @@
 """Runs the CLI on a terminal, as a person would."""
 
 import contextlib
+import fcntl
 import os
 import pty
 import re
@@ -19,13 +20,20 @@ def rows_of(screen):
     return sum(max(1, -(-len(line) // COLUMNS)) for line in screen.splitlines())
 
 
-def on_terminal(test, *arguments, answers=(), code=0):
+def take_terminal():
+    """Makes the process the terminal's foreground job, as a shell does."""
+    os.setsid()
+    fcntl.ioctl(0, termios.TIOCSCTTY, 0)
+
+
+def on_terminal(test, *arguments, answers=(), code=0, in_script=False):
     """Types each answer when its question appears. Returns what stays on the screen."""
+    command = ["sh", "-c", '"$@"; exit $?', "sh"] * in_script + [PROGRAM, *arguments]
     ours, theirs = pty.openpty()
     termios.tcsetwinsize(theirs, (50, COLUMNS))
     streams = dict.fromkeys(["stdin", "stdout", "stderr"], theirs)
     shown, answers = b"", list(answers)
-    with subprocess.Popen([PROGRAM, *arguments], cwd=test.project, env=test.env | {"TERM": "xterm"}, **streams) as process:
+    with subprocess.Popen(command, cwd=test.project, env=test.env | {"TERM": "xterm"}, preexec_fn=take_terminal, **streams) as process:
         os.close(theirs)
         with contextlib.suppress(OSError):
             while chunk := os.read(ours, 4096):

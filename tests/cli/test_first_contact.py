@@ -43,9 +43,18 @@ class Init(Newcomer):
         self.assertIn("lab has a project already", on_terminal(self, "init", "lab", answers=["", "", "", "", "none"]))
         self.assertEqual(yaml.safe_load(self.read("csis-project/csis.yaml"))["users"][0]["public_keys"], [])
 
-    def test_the_end_of_the_input_creates_nothing(self):
-        on_terminal(self, "init", "lab", answers=["\x04"], code=1)
+    def test_input_that_ends_halfway_creates_nothing(self):
+        on_terminal(self, "init", "lab", answers=["", "\x04"], code=1)
+        on_terminal(self, "init", answers=["\x04"], code=1)
         self.assertFalse((self.home / "lab").exists())
+
+    def test_input_that_ends_at_once_gets_the_quickstart(self):
+        on_terminal(self, "init", "lab", answers=["\x04"])
+        self.assertTrue((self.home / "lab/cfg").is_dir())
+
+    def test_a_script_on_a_terminal_is_not_asked(self):
+        self.assertNotIn("]: ", on_terminal(self, "init", "lab", in_script=True))
+        self.assertTrue((self.home / "lab/cfg").is_dir())
 
     def test_an_option_asks_nothing(self):
         on_terminal(self, "init", "lab", "--from", "quickstart")

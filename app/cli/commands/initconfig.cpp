@@ -101,14 +101,15 @@ private:
     bool asksQuestions(const GlobalOptions &global) const
     {
         return Streams::current().isTyped && Streams::current().isTerminal && !global.json && !m_force
-            && (m_template + m_profile + m_region + m_user + m_keyFile).isEmpty();
+            && (m_template + m_profile + m_region + m_user + m_keyFile).isEmpty()
+            && (m_destination.isNull() || Streams::current().leadsForeground);
     }
 
     bool takeAnswers()
     {
-        const std::optional<InitAnswers> answers = askForProject(m_destination);
-        if (!answers)
-            return false;
+        const std::expected<InitAnswers, InputEnded> answers = askForProject(m_destination);
+        if (!answers) // without any answer, `init DEST` does what it does in a script
+            return answers.error() == InputEnded::BeforeFirstAnswer && !m_destination.isNull();
         m_destination = answers->directory;
         m_template = u"minimal"_s;
         m_profile = answers->profile;
