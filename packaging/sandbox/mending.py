@@ -93,6 +93,7 @@ YES = re.compile(r"&& echo ((?:'[^']*'|\\.|[^\s'\\])+)")
 def machines_answer():
     """No machine runs here. Asked over Systems Manager, it answers as one on which everything is as it should be."""
     from moto.ssm.models import Command
+    from moto.ssm.responses import SimpleSystemManagerResponse
 
     original = Command.invocation_response
 
@@ -104,6 +105,11 @@ def machines_answer():
         return answer
 
     Command.invocation_response = answered
+
+    def connection_status(response):
+        return json.dumps({"Target": response._get_param("Target"), "Status": "connected"})
+
+    SimpleSystemManagerResponse.get_connection_status = connection_status
 
 
 def steady_backends():

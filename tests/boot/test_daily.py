@@ -12,6 +12,7 @@ import subprocess
 import urllib.request
 
 from support import EMULATOR, INSTANCES, ProjectTest, main
+from terminal import on_terminal
 
 
 class LaunchedInstance(ProjectTest):
@@ -165,10 +166,33 @@ class Ssh(LaunchedInstance):
         self.cli(*command, "--user", "carol", code=1)
         self.assertEqual(self.read("lab.conf"), written)
 
-    def test_forwarding(self):
+    def print_ssh_settings(self):
         for program in ("aws", "session-manager-plugin"):
             self.program(program, "exit 1")
         self.program("ssh", f'exec {shutil.which("ssh")} -G -F /dev/null "$@"')
+
+    def test_a_command_gets_a_terminal_if_there_is_one(self):
+        self.print_ssh_settings()
+        command = ["connect", "analysis", "--user", "bob", "--command", "jupyter-lab"]
+        self.assertIn("requesttty true", on_terminal(self, *command))
+        self.assertIn("requesttty auto", self.cli(*command).stdout)
+
+    def test_connect_waits_for_a_starting_agent(self):
+        self.print_ssh_settings()
+        absent = [(400, {"__type": "InvalidInstanceId"})] * 2
+        self.intercept(lambda request: "RunShellScript" in request and absent and absent.pop())
+        self.assertIn("Waiting for analysis", self.cli("connect", "analysis", "--user", "bob").stderr)
+        self.assertEqual(absent, [])
+        self.assertNotIn("Waiting", self.cli("connect", "analysis", "--user", "bob").stderr)
+
+        # A member may send no command, but may ask whether the agent is connected.
+        denied, absent = (400, {"__type": "AccessDeniedException"}), [(200, {"Status": "notconnected"})] * 2
+        self.intercept(lambda request: denied if "RunShellScript" in request else '"Target"' in request and absent and absent.pop())
+        self.assertIn("Waiting for analysis", self.cli("connect", "analysis", "--user", "bob").stderr)
+        self.assertEqual(absent, [])
+
+    def test_forwarding(self):
+        self.print_ssh_settings()
         printed = self.cli("connect", "analysis", "--user", "bob", "--forward", "8888", "--forward", "9000:80").stdout.splitlines()
         for line in ("[127.0.0.1]:8888 [localhost]:8888", "[127.0.0.1]:9000 [localhost]:80"):
             self.assertIn("localforward " + line, printed)

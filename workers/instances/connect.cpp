@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/connect.h"
 
+#include "workers/cloud/agentwait.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
@@ -44,6 +45,8 @@ process::Command sessionCommand(const ConnectRequest &request, const model::AwsR
     // Otherwise a port that is in use would lead to another program, with only a warning.
     if (!request.forwards.isEmpty())
         command.arguments << u"-o"_s << u"ExitOnForwardFailure=yes"_s;
+    if (request.hasTerminal && !request.command.isEmpty())
+        command.arguments << u"-t"_s;
     command.arguments << u"--"_s << id << request.command;
     return command;
 }
@@ -69,7 +72,7 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
     const auto found = InstanceFinder(u"connect"_s, *tree, SessionUse::Required).find(request.instance);
     if (!found)
         return refusal(found.error());
-    if (found->machine.state != "running"_L1)
+    if (found->machine.state != "running"_L1 && found->machine.state != "pending"_L1)
         return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `%4`")
                            .arg(request.instance, found->machine.id, found->machine.state,
                                 process::mention(Remedies::start(request.instance))));
@@ -81,6 +84,15 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
             return refusal(
                 tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
                     .arg(program));
+    }
+    const Result<void> reached = cloud::awaitStartingAgent(found->access.client, found->machine.id, [&] {
+        request.progress(tr("Waiting for %1 to accept connections.").arg(request.instance));
+    });
+    if (!reached) {
+        const Remedy messages = Remedies::bootMessages(request.instance);
+        return refusal(
+            tr("connect: %1. To see why, run `%2`.").arg(reached.error().message, process::mention(messages)),
+            {reached.error().message + u'.', {messages}});
     }
     // By itself, the AWS CLI would renew a login in the region of the session.
     const Result<int> code = cloud::withCliProfiles(command.environment, found->access.runtime->region)

@@ -22,6 +22,8 @@ struct ConnectRequest
     QStringList command;         ///< requires `user`
     QList<PortForward> forwards; ///< require `user`
     bool printOnly = false;
+    bool hasTerminal = false; ///< `command` then gets one too, so that Ctrl+C reaches it
+    std::function<void(const QString &)> progress = [](const QString &) {};
 };
 
 /// The value of ssh's ProxyCommand that reaches an instance through SSM.

@@ -3,6 +3,7 @@
 #include "workers/instances/connect.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/streams.h"
 
 #include <QRegularExpression>
 
@@ -69,6 +70,11 @@ public:
         }
         m_request.tree = deployedTreeOptions(global, runs::DeployedProject::Scope::Instances);
         m_request.printOnly = m_request.printOnly || global.dryRun;
+        m_request.progress = complain;
+        // A background job that took the terminal would be suspended.
+        const pid_t foreground = ::tcgetpgrp(STDIN_FILENO);
+        m_request.hasTerminal = Streams::current().isTyped && Streams::current().isTerminal &&
+                                (foreground < 0 || foreground == ::getpgrp());
         if (!m_command.isEmpty())
             m_request.command = {m_command};
         return tell(global, runs::connectToInstance(m_request));
