@@ -154,7 +154,11 @@ Result<void> BootstrapRun::checkTeam()
         for (const lifecycle::Block &block :
              lifecycle::reviewIntent(*m_run.emitted, m_run.tree.meta, options).blocks +
                  unprovenGrantBlocks(m_run, *m_survey)) {
-            if (block.items.contains(aws::accountItem(*m_run.emitted, m_survey->runtime().name)))
+            if (!block.items.contains(aws::accountItem(*m_run.emitted, m_survey->runtime().name)))
+                continue;
+            if (m_request.planOnly)
+                m_run.warn(Notice::WouldBlock, block.message, {.advice = {block.sentence, block.remedies}});
+            else
                 m_run.blockFor(block);
         }
     }

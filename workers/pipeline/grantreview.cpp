@@ -32,7 +32,7 @@ QList<lifecycle::Block> unprovenGrantBlocks(const RunContext &run, const Account
             tr("This configuration gives %1, which the role %2 does not have in AWS. That entry is not newer "
                "than the last apply, so a colleague may have withdrawn it.")
                 .arg(lifecycle::describeGrants({grant}), grant.group));
-        if (run.request.asksForNames &&
+        if (run.request.asksForNames && run.request.applies() &&
             run.askForName(
                 u"restore."_s + run.conceal(grant.user),
                 cause + u'\n' +

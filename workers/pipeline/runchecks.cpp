@@ -142,11 +142,11 @@ StageResult checkBackends(RunContext &context)
         update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
                                 "`%1`, which changes no resource.")
                                  .arg(process::mention(Remedies::sync())));
+        const Advice advice{sentence, {Remedy::runAgain(tr("Update meta-state"), {u"--sync"_s})}};
         context.isBehind = true;
-        return context.block({u"behind"_s,
-                              update.blocks.join(u'\n'),
-                              {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}},
-                              sentence});
+        if (!context.request.isReadOnly)
+            return context.block({u"behind"_s, update.blocks.join(u'\n'), advice.remedies, sentence});
+        context.warn(Notice::WouldBlock, update.blocks.join(u'\n'), {.advice = advice});
     }
     if (context.request.isReadOnly) {
         context.tree.meta = update.meta();
