@@ -362,7 +362,8 @@ private:
         const auto check = [this](NodeId one) {
             const QByteArrayView text = m_file->textOf(one);
             if (text == "all" || text == "tag" || text == "tags" || text == "tags_all" || (text.startsWith("tags") && text.contains("tofu-")))
-                reject(u"ignore-changes"_s, one, tr("This would ignore changes to the ownership tags; list single keys, such as tags[\"Owner\"]"));
+                reject(u"ignore-changes"_s, one, tr("This would ignore changes to the ownership tags; list single keys, such as tags[\"Owner\"], "
+                                                    "or name the resource or its module in a markers \"record\" block of your settings"));
         };
         for (const NodeId one : m_file->children(list))
             check(one);

@@ -95,9 +95,10 @@ class Check(RootTest):
     def test_record_only_markers_may_ignore_tags(self):
         self.write(PROVIDER + 'resource "aws_vpc" "a" {\nlifecycle { ignore_changes = [tags] }\n}\n')
         self.assertEqual(self.rejected("--records=."), ["stateless.ignore-changes"])
+        self.assertIn('markers "record"', self.stateless("check", "--records=.", code=1).stderr)
         self.write('strict {\nmarker_repair = "never"\nmarkers "record" { addresses = ["aws_vpc.a"] }\n}\n', SETTINGS)
         self.stateless("check", "--records=.")
-        self.assertIn("requires a record store", self.stateless("check", code=1).stderr)
+        self.assertIn("--init-records", self.stateless("check", code=1).stderr)
 
 
 class CaseTest(EstateTest):

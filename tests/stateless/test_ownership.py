@@ -99,6 +99,18 @@ class Policies(OwnershipTest):
         self.stateless(*untag)
         self.assertEqual([self.vpcs()[vpc] for vpc in vpcs], [{}, {}])
 
+    def test_destroy_does_not_claim_to_have_kept_a_removed_resource(self):
+        vpc = self.create_vpc(2, self.owned("aws_vpc.b"))
+        self.write(PROVIDER + VPC % ("a", 1) + "removed {\nfrom = aws_vpc.b\nlifecycle { destroy = false }\n}\n")
+        output = self.stateless("destroy", "--yes", "--allow-destroy=aws_vpc.b").stderr
+        self.assertEqual("ownership tags removed" in output, vpc in self.vpcs())
+
+    def test_record_only_markers_can_start_their_store(self):
+        self.write(PROVIDER + 'resource "aws_vpc" "a" {\ncidr_block = "10.1.0.0/16"\nlifecycle { ignore_changes = [tags] }\n}\n')
+        self.write('strict {\nmarkers "record" { addresses = ["aws_vpc.a"] }\n}\n', SETTINGS)
+        self.stateless("apply", "--yes", "--init-records")
+        self.stateless("plan", "--detailed-exitcode")
+
     def test_a_renamed_module_gets_a_hint_and_a_foreign_policy_is_ignored(self):
         self.create_vpc(1, self.owned("module.old.aws_vpc.a"))
         tags = [{"Key": key, "Value": value} for key, value in self.owned("aws_iam_user.a").items()]

@@ -73,6 +73,10 @@ PendingApply::PendingApply(DiscoveryScope scope, const Inventory &inventory, con
             m_created.insert(escaped(instance.address).value_or(QString()), instance.address.text());
     }
     for (const Seed &seed : released) {
+        // `destroy` ignores `removed` blocks.
+        if (const PlannedInstance *instance = view.find(seed.address.text());
+            instance && instance->destroys())
+            continue;
         // Terraform does not refresh a resource that a `removed` block names, so the plan may not show its
         // tags.
         QStringList keys = ownershipKeys(seed.attributes);

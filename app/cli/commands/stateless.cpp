@@ -145,8 +145,8 @@ Result<stateless::EstateSettings> withOptions(stateless::EstateSettings settings
         return failure(u"stateless.usage"_s, tr("--lease requires --records, because the lease is kept in the record store"));
     if (settings.records.isEmpty() && arguments.acceptOutdated)
         return failure(u"stateless.usage"_s, tr("--accept-outdated-records requires --records"));
-    if (settings.records.isEmpty() && !settings.policy.recordOnly.isEmpty())
-        return failure(u"stateless.usage"_s, tr("markers \"record\" requires a record store. Set `records` in %1, or pass --records.").arg(stateless::settingsFile));
+    if (settings.records.isEmpty() && !settings.policy.recordOnly.isEmpty() && !arguments.initRecords)
+        return failure(u"stateless.usage"_s, tr("markers \"record\" requires a record store. Set `records` in %1, pass --records, or create one with --init-records.").arg(stateless::settingsFile));
     settings.policy.initsRecords = arguments.initRecords;
     settings.policy.acceptsOutdated = arguments.acceptOutdated;
     settings.policy.allowsUnrecorded = settings.policy.allowsUnrecorded || arguments.allowUnrecorded || arguments.action == "foreign"_L1;
