@@ -55,7 +55,8 @@ if(CSIS_QM_FILES)
 endif()
 install(TARGETS cs-image-studio RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT cs-image-studio)
 
-add_library(csis_app_serverpanel STATIC serverpanel/stateservercontroller.cpp serverpanel/stateservercontroller.h)
+add_library(csis_app_serverpanel STATIC serverpanel/stateservercontroller.cpp serverpanel/stateservercontroller.h
+  serverpanel/serverwindow.cpp serverpanel/serverwindow.h)
 target_link_libraries(csis_app_serverpanel PUBLIC csis_widgets_stateserver csis_workers_stateclient)
 
 set_target_properties(csis_app_studio csis_app_serverpanel PROPERTIES AUTOMOC ON)

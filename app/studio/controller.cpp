@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/controller.h"
 
+#include "app/serverpanel/serverwindow.h"
 #include "app/serverpanel/stateservercontroller.h"
 #include "app/studio/keycontroller.h"
 #include "app/studio/pricecontroller.h"
@@ -289,6 +290,8 @@ void Controller::addStateServerTab()
             tabs->setTabVisible(index, tabs->currentIndex() == index || std::ranges::any_of(configuration()->builders.value(config::BuilderClass::StateBackend), isServer));
     });
     connect(m_window.actions()->action(u"tools.state-server"_s), &QAction::triggered, tabs, [this, tabs, index] {
+        if (!m_session.isOpen())
+            return showServerWindow();
         m_window.actions()->action(u"view.state"_s)->trigger();
         tabs->setTabVisible(index, true);
         tabs->setCurrentIndex(index);
@@ -301,6 +304,17 @@ void Controller::addStateServerTab()
                 return panel->suggestServer(http->address, http->username);
         }
     });
+}
+
+void Controller::showServerWindow()
+{
+    if (!m_serverWindow) {
+        m_serverWindow = stateserver::makeServerWindow();
+        connect(&m_window, &shell::MainWindow::closing, m_serverWindow.get(), &QWidget::close);
+    }
+    m_serverWindow->showNormal();
+    m_serverWindow->raise();
+    m_serverWindow->activateWindow();
 }
 
 void Controller::showTerraformFolder()

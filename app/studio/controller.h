@@ -66,6 +66,7 @@ private:
     void connectDesk();
     void connectRunsPage();
     void addStateServerTab();
+    void showServerWindow();
     void showTerraformFolder();
     void connectWizard(shell::ProjectWizard *wizard);
     /// Calls `leave` once the user has saved or discarded the project's unsaved files.
@@ -104,6 +105,7 @@ private:
     SharingController m_sharing{&m_window, &m_saving};
     PriceController *m_prices = nullptr;
     std::unique_ptr<StatelessController> m_stateless; ///< created on first use
+    std::unique_ptr<QWidget> m_serverWindow;          ///< likewise
     QString m_commandLine;
     QString m_examples;
     QString m_treeRoot; ///< of the open tree, to know it when it is closed

@@ -149,7 +149,7 @@ void MainWindow::makeActions()
     actions->add(u"file.close-tree"_s, u"close"_s, tr("&Close project"), {}, {});
     actions->add(u"tools.validate"_s, u"check"_s, tr("&Validate again"),
                  {QKeySequence(Qt::CTRL | Qt::Key_F8)}, {});
-    actions->add(u"tools.state-server"_s, u"backend"_s, tr("State server"), {}, {});
+    always(actions->add(u"tools.state-server"_s, u"backend"_s, tr("State server"), {}, {}));
     actions->add(u"tools.account"_s, u"check"_s, tr("Check against the &account"), {}, {});
     actions->add(u"go.to"_s, u"jump"_s, tr("&Go to item or file…"), {QKeySequence(Qt::CTRL | Qt::Key_P)},
                  [this] { m_palette->open(tr("Item or file"), m_editPage->navigator()->destinations()); });
