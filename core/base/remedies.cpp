@@ -237,6 +237,12 @@ Remedy Remedies::listSnapshots(const QString &item)
     return list;
 }
 
+Remedy Remedies::retag(const QString &from, const QString &to)
+{
+    return forTask(task::retag,
+                   Remedy::command(tr("Rename %1 to %2").arg(from, to), {u"stateless"_s, u"mv"_s, from, to}));
+}
+
 bool lacksCredentials(const Error &error)
 {
     return error.id == "aws.session"_L1 || error.id == "aws.profile"_L1 || error.id == "aws.sign-in"_L1;

@@ -40,7 +40,8 @@ inline constexpr QLatin1StringView restoreSnapshot{"restore-snapshot"};
 inline constexpr QLatin1StringView deleteSnapshots{"delete-snapshots"};
 inline constexpr QLatin1StringView chooseInState{"choose-in-state"};
 inline constexpr QLatin1StringView getChanges{"get-changes"};
-inline constexpr QLatin1StringView show{"show"}; ///< it changes nothing, and its output is the point
+inline constexpr QLatin1StringView retag{"retag"}; ///< the last two arguments are the addresses
+inline constexpr QLatin1StringView show{"show"};   ///< it changes nothing, and its output is the point
 } // namespace task
 
 /// The remedies that several messages offer. A word in capitals is a value that the user must choose.
@@ -89,6 +90,8 @@ public:
     static Remedy rollBack();
     static Remedy memberPolicy(const QString &user);
     static Remedy listSnapshots(const QString &item = {});
+    /// In stateless mode, gives a resource's ownership tags its new address.
+    static Remedy retag(const QString &from, const QString &to);
 };
 
 /// Whether the error means that there are no usable AWS credentials.

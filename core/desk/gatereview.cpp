@@ -5,6 +5,7 @@
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/desk/gatetext.h"
 #include "core/gate/datalesstypes.h"
@@ -203,6 +204,9 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
             const QString key = remedy.title + remedy.arguments.join(u' ');
             if (one.kind != gate::Remedy::Kind::Move && !offered.contains(key))
                 shown.remedies.append(remedy);
+            else if (one.kind == gate::Remedy::Kind::Move && m_kind == events::RunKind::Stateless)
+                shown.remedies.append(
+                    {Remedies::retag(block.arguments[u"from"_s], block.arguments[u"to"_s])});
             offered.insert(key);
         }
     }

@@ -71,10 +71,11 @@ QStringList StatelessOptions::arguments(StatelessAction action) const
                                                       {Apply, u"apply"_s},
                                                       {Destroy, u"destroy"_s},
                                                       {ImportState, u"import-state"_s},
-                                                      {ExportState, u"export-state"_s}};
+                                                      {ExportState, u"export-state"_s},
+                                                      {Move, u"mv"_s}};
     list << u"stateless"_s << names.value(action);
-    if (action == ImportState || action == ExportState)
-        list << stateFile;
+    if (action == ImportState || action == ExportState || action == Move)
+        list << subjects;
     list << folder << (action == Check || action == ExportState ? u"--json"_s : u"--events=-"_s);
     add("--estate"_L1, estate);
     add("--records"_L1, records);
@@ -85,6 +86,7 @@ QStringList StatelessOptions::arguments(StatelessAction action) const
     if (action == Check)
         return list;
     add("--target"_L1, sandboxProject.isEmpty() ? u"cloud"_s : u"sandbox"_s);
+    list << remedyOptions;
     if (action == ExportState)
         return list;
     add("--undeclared"_L1, undeclared);

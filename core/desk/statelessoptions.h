@@ -10,7 +10,7 @@
 
 namespace csis::desk {
 
-enum class StatelessAction { Check, Plan, Apply, Destroy, ImportState, ExportState };
+enum class StatelessAction { Check, Plan, Apply, Destroy, ImportState, ExportState, Move };
 
 /// A choice that the user made about one resource of a plan.
 struct Decision
@@ -42,7 +42,8 @@ public:
     bool initRecords = false;
     bool reportForeign = true;
     QList<Decision> decisions;
-    QString stateFile = {}; ///< to import or export
+    QStringList subjects = {};      ///< the state file to import or export, or the two addresses of a move
+    QStringList remedyOptions = {}; ///< of the remedies that the user chose for this command
 
     Result<void> validate() const;
     /// The command line, to be run in `folder`. A check and an export print JSON, and the others print

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/convergence.h"
 
+#include "core/base/remedies.h"
 #include "core/stateless/argumentstag.h"
 #include "core/stateless/bucketdefaults.h"
 #include "core/stateless/children.h"
@@ -253,7 +254,9 @@ bool Convergence::isOurs(const Entry &entry, const PlannedInstance &instance)
         problem(u"stateless.malformed-marker"_s, tr("%1: %2: %3").arg(address, entry.seed.id, marker.problem));
     } else {
         problem(u"stateless.other-address"_s, tr("%1: %2 is tagged as %3. If you renamed the block, add a moved block or run `stateless mv`.")
-                                                  .arg(address, entry.seed.id, marker.address));
+                                                  .arg(address, entry.seed.id, marker.address),
+                {tr("%1: %2 is tagged as %3. If you renamed the block, rename the resource too.").arg(address, entry.seed.id, marker.address),
+                 {Remedies::retag(marker.address, address)}});
     }
     return false;
 }

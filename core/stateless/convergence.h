@@ -111,7 +111,7 @@ private:
     bool isRecordOnly(const Address &address) const { return m_policy.recordOnly.covers(address.type, address.text()); }
     void orderDestroys(const PlanView &view, bool destroysAll = false);
     void findTwins();
-    void problem(const QString &id, const QString &message) { m_problems.append({id, message}); }
+    void problem(const QString &id, const QString &message, const Advice &advice = {}) { m_problems.append({id, message, {}, advice}); }
 
     BindingScope m_scope;
     Policy m_policy;

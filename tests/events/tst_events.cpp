@@ -123,6 +123,7 @@ private Q_SLOTS:
             << events::RunKind::Stateless
             << QStringList{
                    destroy(u"module.storage_gone.aws_ebs_volume.this"_s),
+                   u"Rename module.storage_gone to module.storage_lost | stateless | mv | module.storage_gone | module.storage_lost"_s,
                    destroy(u"module.instance_web.aws_instance.this"_s),
                    destroy(uR"(aws_route.undeclared["r"])"_s),
                    uR"(Leave %1 to someone else | --foreign | %1)"_s.arg(uR"(aws_route.undeclared["r"])"_s),

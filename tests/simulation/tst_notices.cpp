@@ -833,9 +833,10 @@ echo '{"Version": 1, "AccessKeyId": "a", "SecretAccessKey": "b"}')");
 
     void everyRemedyWasPasted()
     {
-        // shell_screens clicks the first three, and project_flows the fourth. whole_project pastes the last.
-        const QStringList elsewhere{u"getChanges"_s, u"skipAccount"_s, u"undoPreparation"_s, u"connect"_s,
-                                    u"prepareAccount"_s};
+        // shell_screens clicks the first three, and project_flows the fourth. whole_project pastes the fifth,
+        // and folder_adopt clicks the last.
+        const QStringList elsewhere{u"getChanges"_s, u"skipAccount"_s,    u"undoPreparation"_s,
+                                    u"connect"_s,    u"prepareAccount"_s, u"retag"_s};
         const QString header = QString::fromUtf8(fileBytes(sourceDir() + u"/core/base/remedies.h"_s));
         QStringList declared;
         for (const QRegularExpressionMatch &match :

@@ -127,6 +127,14 @@ struct FolderUser
         expect(text);
     }
 
+    /// A remedy starts its run from the event loop.
+    void clickRemedy(const QString &title, const QString &result) const
+    {
+        click(*window, title);
+        QTRY_VERIFY(window->isBusy());
+        expect(result);
+    }
+
     void approve(const QString &result) const
     {
         click(*window, u"Apply"_s);

@@ -60,6 +60,23 @@ private Q_SLOTS:
         QVERIFY(!user.canApply());
         QCOMPARE(QDir(user.folder.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
                  QStringList({u".terraform.lock.hcl"_s, u"main.tf"_s}));
+
+        const QString source = user.folder.filePath(u"main.tf"_s);
+        QVERIFY(writeBytes(source, fileBytes(source).replace("\"data\"", "\"results\"")));
+        user.plan(u"Rename aws_ebs_volume.data to aws_ebs_volume.results"_s);
+        keepPictures(user.window, u"folder-remedy"_s);
+        user.clickRemedy(u"Rename aws_ebs_volume.data to aws_ebs_volume.results"_s, u"Ready to apply"_s);
+        user.approve(u"The resource has its new address"_s);
+        user.plan(u"No changes"_s);
+
+        const QString lockFile = user.folder.filePath(u".terraform.lock.hcl"_s);
+        QVERIFY(writeBytes(lockFile,
+                           "provider \"registry.opentofu.org/hashicorp/aws\" {\n  version = \"5.0.0\"\n}\n"));
+        QVERIFY(writeBytes(source, fileBytes(source) + "terraform {\nrequired_providers {\naws = { source = "
+                                                       "\"hashicorp/aws\", version = \">= 6\" }\n}\n}\n"));
+        user.plan(u"Upgrade the providers"_s);
+        keepPictures(user.window, u"folder-upgrade"_s);
+        user.clickRemedy(u"Upgrade the providers"_s, u"No changes"_s);
     }
 };
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/events/codec.h"
+#include "core/stateless/folderremedies.h"
 #include "core/stateless/planchecks.h"
 #include "tests/gate/plans.h"
 #include "tests/studio/folderuser.h"
@@ -35,6 +36,8 @@ private Q_SLOTS:
     void onlyAClickApproves();
     void blockedChangesAreAllowedOneByOne();
     void adoptionsExcludeEachOther();
+    void aRemedyRepeatsTheCommandOnce();
+    void theStateServerNeedsNoProject();
     void anIgnoredRouteStaysIgnored();
     void aPlanCanBeStopped();
     void closingWaitsForTheApply();
@@ -213,6 +216,47 @@ void TestFolderWindow::blockedChangesAreAllowedOneByOne()
     m_user->approve(u"Applied: app."_s);
     m_user->plan(u"Destroy 1"_s);
     QVERIFY(!argumentsOf(u"plan"_s).contains("--allow"_L1));
+}
+
+void TestFolderWindow::aRemedyRepeatsTheCommandOnce()
+{
+    using stateless::FolderRemedies;
+    const auto failsWith = [this](const QList<Remedy> &remedies) {
+        simulate(emitted({events::RunStarted{.kind = events::RunKind::Stateless},
+                          events::RunFinished{.verdict = events::RunVerdict::Failed,
+                                              .exit = 1,
+                                              .reason = u"--option"_s,
+                                              .advice = {u"The cause."_s, remedies}}}) +
+                 "exit 1\n");
+    };
+    m_user->write({}); // the dialog accepts only a file that exists
+    failsWith({FolderRemedies::acceptOutdatedRecords()});
+    m_user->chooseFromMore(u"Import"_s, m_user->folder.filePath(u"main.tf"_s));
+    m_user->expect(u"The cause."_s);
+    failsWith({FolderRemedies::preferState(), FolderRemedies::preferRecords()});
+    m_user->clickRemedy(u"Use the outdated records"_s, u"Keep the state's values"_s);
+    m_user->clickRemedy(u"Keep the record store's values"_s, u"The cause."_s);
+    QVERIFY(argumentsOf(u"import-state"_s).contains("--accept-outdated-records --prefer=records"_L1));
+    m_user->plan(u"The cause."_s);
+    QVERIFY(!argumentsOf(u"plan"_s).contains("--accept-outdated-records"_L1));
+
+    const Advice advice{u"Too old."_s, {FolderRemedies::acceptOutdatedRecords()}};
+    simulate("echo '" + QJsonDocument(QJsonObject{{u"advice"_s, events::toJson(advice)}}).toJson() +
+             "'; exit 1\n");
+    m_user->chooseFromMore(u"Export"_s, m_user->folder.filePath(u"exported.tfstate"_s));
+    m_user->expect(u"Too old."_s);
+    m_user->clickRemedy(u"Use the outdated records"_s, u"Too old."_s);
+    QVERIFY(argumentsOf(u"export-state"_s).contains("--accept-outdated-records"_L1));
+}
+
+void TestFolderWindow::theStateServerNeedsNoProject()
+{
+    runFromPalette(m_user->studio, u"State server"_s);
+    const QWidgetList windows = QApplication::topLevelWidgets();
+    const auto server = std::ranges::find(windows, u"State server"_s, &QWidget::windowTitle);
+    QVERIFY(server != windows.end() && (*server)->isVisible());
+    QVERIFY(button(**server, u"Connect"_s)->isEnabled());
+    keepPictures(*server, u"state-server-window"_s);
 }
 
 void TestFolderWindow::adoptionsExcludeEachOther()

@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/stateless/folderwindow.h"
 
+#include "core/base/remedies.h"
+#include "core/events/codec.h"
 #include "core/stateless/refusal.h"
 #include "widgets/look/icons.h"
 
 #include <QBoxLayout>
 #include <QCloseEvent>
 #include <QFileDialog>
+#include <QJsonDocument>
 #include <QMenu>
 #include <QMessageBox>
 #include <QScreen>
@@ -109,6 +112,12 @@ FolderWindow::FolderWindow()
     connect(m_follower, &run::RunFollower::finished, this, &FolderWindow::finishRun);
     connect(m_review->approval(), &run::ApprovalBar::approved, this, [this] { answer(true); });
     connect(m_review->approval(), &run::ApprovalBar::declined, this, [this] { answer(false); });
+    // Queued, because the next run deletes the button.
+    connect(m_review->cards(), &run::ReviewCards::remedyChosen, this, &FolderWindow::applyRemedy,
+            Qt::QueuedConnection);
+    connect(
+        m_exportRemedy, &QAction::triggered, this,
+        [this] { applyRemedy(m_exportRemedy->data().value<Remedy>()); }, Qt::QueuedConnection);
     addAction(tr("Close"), QKeySequence::Close, this, &QWidget::close);
     reset();
 }
@@ -145,8 +154,8 @@ void FolderWindow::makeMoreMenu()
     const auto add = [this, menu](const QString &text, Action action,
                                   const std::function<QString()> &chooseFile) {
         menu->addAction(text, this, [this, action, chooseFile] {
-            m_stateFile = chooseFile ? chooseFile() : QString();
-            if (!chooseFile || !m_stateFile.isEmpty())
+            m_subjects = {chooseFile ? chooseFile() : QString()};
+            if (!chooseFile || !m_subjects.first().isEmpty())
                 check(action);
         });
     };
@@ -197,12 +206,22 @@ desk::StatelessOptions FolderWindow::options() const
 {
     desk::StatelessOptions all = m_form->options();
     all.decisions = m_adoption->decisions()->checked() + m_blocked->checked();
-    all.stateFile = m_stateFile;
+    all.subjects = m_subjects;
+    all.remedyOptions = m_remedyOptions;
     return all;
 }
 
-void FolderWindow::check(Action then)
+void FolderWindow::applyRemedy(const Remedy &remedy)
 {
+    if (remedy.task != task::retag)
+        return check(m_afterCheck, m_remedyOptions + remedy.arguments);
+    m_subjects = remedy.arguments.last(2);
+    check(Action::Move, m_afterCheck == Action::ImportState ? QStringList() : m_remedyOptions);
+}
+
+void FolderWindow::check(Action then, const QStringList &remedyOptions)
+{
+    m_remedyOptions = remedyOptions;
     m_afterCheck = then;
     m_runOptions = options();
     m_problems->clear();
@@ -301,6 +320,8 @@ void FolderWindow::finishRun()
             if (m_action == Action::ImportState)
                 showResult(Kind::Ok, tr("The state is imported. Stop using it: an ordinary apply would "
                                         "remove the ownership tags."));
+            else if (m_action == Action::Move)
+                showResult(Kind::Ok, tr("The resource has its new address. Plan again."));
         }
     }
     refreshReview();
@@ -310,14 +331,24 @@ void FolderWindow::finishRun()
 
 void FolderWindow::finishExport()
 {
+    const Advice advice = events::adviceFrom(QJsonDocument::fromJson(m_checkOutput)["advice"_L1]);
     if (m_follower->state().exitCode == 0)
         showResult(Kind::Ok,
                    tr("Exported the state to %1. It can contain secrets. Load it with `tofu state push`.")
-                       .arg(m_stateFile));
+                       .arg(m_subjects.value(0)));
     else if (m_stopClicks.isStopping())
         showResult(Kind::Info, tr("Stopped. Nothing was changed."));
-    else
+    else if (advice.remedies.isEmpty())
         showResult(Kind::Error, m_follower->errorOutput());
+    else
+        offerExportRemedy(advice);
+}
+
+void FolderWindow::offerExportRemedy(const Advice &advice)
+{
+    m_exportRemedy->setText(advice.remedies.first().title);
+    m_exportRemedy->setData(QVariant::fromValue(advice.remedies.first()));
+    m_result->showMessage(Kind::Error, advice.sentence, {m_exportRemedy}, false);
 }
 
 void FolderWindow::offerRecords()
@@ -393,8 +424,11 @@ void FolderWindow::refreshReview()
     review.sandbox = !m_runOptions.sandboxProject.isEmpty();
     if (review.status == desk::Review::Status::None && isBusy() && hasReview)
         review.status = desk::Review::Status::Running;
-    for (desk::RunBlock &block : review.blocks)
-        block.remedies.clear(); // they are offered as decisions, so that several can be chosen for one plan
+    // The others are offered as decisions, so that several can be chosen for one plan.
+    for (desk::RunBlock &block : review.blocks) {
+        block.remedies.removeIf(
+            [](const Remedy &one) { return one.kind != Remedy::Kind::RunAgain && one.task != task::retag; });
+    }
     m_review->setReview(review, !isBusy());
     m_review->setProgress(isBusy() && !state.asked, state.done(), state.total());
     m_review->setNotice(m_isOutdated && !review.gates.isEmpty()

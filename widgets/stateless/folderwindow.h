@@ -50,7 +50,9 @@ private:
     void makeMoreMenu();
     void makeTabs();
     desk::StatelessOptions options() const;
-    void check(Action then);
+    /// `remedyOptions` apply to this one command.
+    void check(Action then, const QStringList &remedyOptions = {});
+    void applyRemedy(const Remedy &remedy);
     void start(Action action);
     void answer(bool yes);
     bool isApplying() const;
@@ -58,6 +60,7 @@ private:
     void finishRun();
     void finishCheck(const desk::StatelessCheck &result);
     void finishExport();
+    void offerExportRemedy(const Advice &advice);
     void offerRecords();
     void offerDecisions();
     void refreshReview();
@@ -92,7 +95,9 @@ private:
     bool m_isBusy = false;
     Action m_afterCheck = Action::Check;
     desk::StatelessOptions m_runOptions; ///< of the latest run
-    QString m_stateFile;                 ///< to import or export
+    QStringList m_subjects;              ///< see StatelessOptions
+    QStringList m_remedyOptions;
+    QAction *m_exportRemedy = new QAction(this);
     QByteArray m_checkOutput;
     bool m_hasRecords = false; ///< as of the latest check
     bool m_isOutdated = false; ///< an input changed after the latest run

@@ -26,7 +26,7 @@ process::Outcome StepRunner::run(const PlannedStep &step)
     begin(step);
     const Result<int> code = step.work();
     const process::Outcome outcome{.exitCode = code.value_or(1), .message = code ? QString() : code.error().message};
-    end(step, outcome.exitCode, clock.elapsed(), outcome.message);
+    end(step, outcome.exitCode, clock.elapsed(), outcome.message, code ? Advice() : code.error().advice);
     return outcome;
 }
 

@@ -3,6 +3,7 @@
 #include "workers/stateless/estateplanner.h"
 
 #include "core/base/jsonnumbers.h"
+#include "core/stateless/folderremedies.h"
 #include "core/stateless/otherregions.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/statefile.h"
@@ -120,8 +121,10 @@ Result<void> EstatePlanner::report(const QList<Diagnostic> &diagnostics) const
 Result<void> EstatePlanner::report(const QList<Error> &problems) const
 {
     QList<Diagnostic> diagnostics;
-    for (const Error &problem : problems)
-        m_reporter.diagnostic(diagnostics.emplace_back(problem.id, Severity::Error, problem.message));
+    for (const Error &problem : problems) {
+        diagnostics.emplace_back(problem.id, Severity::Error, problem.message).advice = problem.advice;
+        m_reporter.diagnostic(diagnostics.last());
+    }
     if (problems.isEmpty())
         return {};
     const QString advice =
@@ -240,11 +243,16 @@ Result<std::optional<Records>> EstatePlanner::loadRecords()
     const Records imported = recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
     if (const QStringList conflicts = conflictingRecords(imported, stored->records);
         !conflicts.isEmpty() && !m_request.prefersState.has_value())
-        return failure(u"stateless.import"_s,
-                       say("The state and the record store have different values for %1. Pass --prefer state "
-                           "if the state is newer, or --prefer records if the store is. The other values are "
-                           "not kept in the store.")
-                           .arg(conflicts.join(u", "_s)));
+        return failureWith(
+            u"stateless.import"_s,
+            say("The state and the record store have different values for %1. Pass --prefer state "
+                "if the state is newer, or --prefer records if the store is. The other values are "
+                "not kept in the store.")
+                .arg(conflicts.join(u", "_s)),
+            {say("The state and the record store have different values for %1. Keep those that are newer. "
+                 "The others are not kept in the store.")
+                 .arg(conflicts.join(u", "_s)),
+             {FolderRemedies::preferState(), FolderRemedies::preferRecords()}});
     return m_request.prefersState.value_or(true) ? mergeRecords({}, imported, stored->records)
                                                  : mergeRecords({}, stored->records, imported);
 }

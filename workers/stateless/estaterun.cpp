@@ -272,7 +272,7 @@ EstateResult runEstate(const EstateJob &job, runs::RunSession &session)
         QObject::connect(&planner.access(), &EstateAccess::leaseLost, &planner.access(),
                          [&session] { session.stop(); });
         if (const Result<void> inspected = planner.inspect(); !inspected) {
-            session.report(withRuleId(inspected.error()).message);
+            session.report(withRuleId(inspected.error()));
         } else {
             using enum runs::RootRun::Status;
             EstateRoot root(session, job, planner);

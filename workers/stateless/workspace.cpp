@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/workspace.h"
 
+#include "core/stateless/folderremedies.h"
 #include "core/stateless/identity.h"
 #include "core/stateless/originalvalues.h"
 #include "core/stateless/providerlock.h"
@@ -217,9 +218,9 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
         init.append(u"-upgrade"_s);
     const Tool::Ended ended = made.m_tool->ask(init);
     if (!ended.ok()) {
-        QString message = say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message));
+        const QString message = say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message));
         if (!upgradesProviders && !survey.options.isGenerated && ended.said.contains("-upgrade"_L1))
-            message += u'\n' + say("Run again with --upgrade-providers.");
+            return failureWith(u"stateless.tool"_s, message + u'\n' + say("Run again with --upgrade-providers."), {message, {FolderRemedies::upgradeProviders()}});
         return failure(u"stateless.tool"_s, message);
     }
     if (const auto read = made.readModules(survey); !read)

@@ -262,6 +262,8 @@ int readEstate(const stateless::EstateRequest &request, const StatelessOptions &
     RunConsole console;
     console.onStop([&planner] { planner.stop(); });
     const Result<stateless::EstatePlan> plan = planner.inspect().and_then([&] { return planner.plan(); });
+    if (!plan && arguments.json && !plan.error().advice.isEmpty())
+        printJson(QJsonObject{{u"exit"_s, exitFailed}, {u"text"_s, u"stateless: "_s + stateless::withRuleId(plan.error()).message}, {u"advice"_s, events::toJson(plan.error().advice)}});
     if (!plan)
         return giveUp(plan.error());
     const events::Estate &estate = plan->estate;
