@@ -24,6 +24,27 @@ class Size(ProjectTest):
         self.assertEqual(denied_by(parts, [Check("route53:AssociateVPCWithHostedZone", "*")]), [])
         self.assertIn("the last is --part 3", self.cli("iam-policy", "--bootstrap", "--part", "4", code=1).stderr)
 
+    def test_the_parts_stay_as_version_0_6_prints_them(self):
+        """Scripts attach them by number. Each is known by its first statement."""
+        account = "account_id: '123456789012'\n"
+        one = "defaults: 2\nid: one\nregion: us-east-2\ninstances: [{name: web}]\n"
+        files = {"instance": one, "bucket": one + account + "storages: [{name: files, type: s3}]\n", "readme": README_PROJECT + account}
+        for shape, everyday, bootstrap in (
+            ("instance", ["Read"], "BootstrapRoles"),
+            ("bucket", ["Read", "GrantVolumeKey"], "BootstrapRoles"),
+            ("readme", ["Read"], "BootstrapStateBucket"),
+            ("lab", ["Read"], "BootstrapRoles"),
+            ("class", ["Read"], "BootstrapRoles"),
+            ("quickstart", ["Read"], "BootstrapRoles"),
+            ("standard-aws", ["Read"], "BootstrapStateBucket"),
+            ("standard-aws-posix", ["Read", "GrantVolumeKey"], "BootstrapStateBucket"),
+        ):
+            self.write(f"{shape}/csis.yaml", files[shape]) if shape in files else self.cli("init", shape, "--from", shape)
+            for options, expected in (([], everyday), (["--bootstrap"], [*everyday, bootstrap])):
+                printed = self.policies(*options, "--root-dir", shape)
+                parts = printed if len(expected) > 1 else [printed]
+                self.assertEqual([part["Statement"][0]["Sid"] for part in parts], expected, shape)
+
     def test_no_statement_is_dropped_to_save_room(self):
         for edit in ("id: lab", "id: genomics-lab", "id: lab\nconfig: {monthly_budget: 5, budget_email: [a@example.org]}"):
             self.write("one/csis.yaml", README_PROJECT.replace("id: lab", edit + "\naccount_id: '123456789012'"))
