@@ -4,15 +4,18 @@
 
 import base64
 import contextlib
+import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
 import threading
 import time
 
-from project import PROGRAM
+import yaml
+from project import PROGRAM, Run
 from team import GIT, kill_with_children
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "boot"))
@@ -52,6 +55,38 @@ class Lab(StrictAccount):
             yield
         finally:
             self.project = origin
+
+    @contextlib.contextmanager
+    def working_in(self, name):
+        """Works in an existing clone, without a pull."""
+        origin, self.project = self.project, self.home / name
+        try:
+            yield
+        finally:
+            self.project = origin
+
+    @contextlib.contextmanager
+    def editing(self):
+        project = yaml.safe_load(self.read("csis.yaml"))
+        yield project
+        self.write("csis.yaml", yaml.safe_dump(project, sort_keys=False, width=200))
+
+    @contextlib.contextmanager
+    def denying(self, pattern):
+        def intercept(request):
+            message = f"User: test is not authorized to perform: {request.action}"
+            body = f"<ErrorResponse><Error><Code>AccessDenied</Code><Message>{message}</Message></Error></ErrorResponse>"
+            return (403, {}, body) if re.match(pattern, request.action) else None
+
+        earlier, self.intercept = self.intercept, intercept
+        yield
+        self.intercept = earlier
+
+    def apply(self, *arguments, code=0):
+        return Run(self.cli("apply", "--yes", *arguments, "--events", "-", code=code))
+
+    def status(self):
+        return json.loads(self.cli("status", "--json").stdout)
 
     def changed_files(self):
         return subprocess.check_output(["git", "status", "--porcelain"], cwd=self.project, text=True).splitlines()

@@ -2,13 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """One apply covers the account too, every clone sees what was applied, and nothing that is billed goes unmentioned."""
 
-import contextlib
-import json
-import re
-
 import yaml
 from lab import Lab, error
-from project import Run
 from terminal import on_terminal
 from test_histories import KEY, readme_project
 
@@ -17,29 +12,6 @@ SECOND_KEY = KEY.format("C" * 19)
 
 
 class WholeProject(Lab):
-    @contextlib.contextmanager
-    def editing(self):
-        project = yaml.safe_load(self.read("csis.yaml"))
-        yield project
-        self.write("csis.yaml", yaml.safe_dump(project, sort_keys=False, width=200))
-
-    @contextlib.contextmanager
-    def denying(self, pattern):
-        def intercept(request):
-            message = f"User: test is not authorized to perform: {request.action}"
-            body = f"<ErrorResponse><Error><Code>AccessDenied</Code><Message>{message}</Message></Error></ErrorResponse>"
-            return (403, {}, body) if re.match(pattern, request.action) else None
-
-        earlier, self.intercept = self.intercept, intercept
-        yield
-        self.intercept = earlier
-
-    def apply(self, *arguments, code=0):
-        return Run(self.cli("apply", "--yes", *arguments, "--events", "-", code=code))
-
-    def status(self):
-        return json.loads(self.cli("status", "--json").stdout)
-
     def pending(self):
         return {item["name"]: [one["key"] for one in item.get("settings", [])] for item in self.status()["changes"]["items"]}
 
