@@ -1,0 +1,22 @@
+# Module call for storage gpu-home, by cs-image-system (disks)
+# allowed groups: team (gids as declared); public_read=false; requested state: active
+module "storage_gpu_home" {
+  source            = "../../../../tfmodules/aws_storage_ebs"
+  providers         = { aws = aws.disks }
+  volume_type       = "gp3"
+  encrypted         = true
+  name              = "gpu-home"
+  size              = 20
+  availability_zone = "us-east-2a"
+  backup = {
+    "every_hours" = 24
+    "keep_days"   = 14
+    "role"        = "csis-lab-us-east-2-backups"
+  }
+  backup_tags = { "Department" = "physics" }
+  tags        = { "Department" = "physics", "csis_config" = "lab" }
+}
+output "storage_gpu_home" {
+  value       = module.storage_gpu_home
+  description = "Outputs of storage gpu-home for remote-state consumers"
+}

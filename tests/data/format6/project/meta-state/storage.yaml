@@ -1,0 +1,82 @@
+run: 2027_01_04t15_01_19_547919
+storages:
+  data:
+    allowed_groups:
+    - team
+    attachment_cardinality: single
+    attachments:
+    - gpu
+    builder: disks
+    current_state: active
+    generation: 1
+    lifecycle: {}
+    plugin: tf-aws-ebs
+    posix: true
+    public_read: false
+    requested_state: active
+    share_mode: '2770'
+    type: ebs
+  files:
+    allowed_groups:
+    - team
+    attachment_cardinality: many
+    attachments: []
+    builder: s3
+    current_state: active
+    generation: 1
+    lifecycle: {}
+    plugin: tf-aws-s3
+    posix: false
+    public_read: false
+    requested_state: active
+    share_mode: '2770'
+    type: s3
+  gpu-home:
+    allowed_groups:
+    - team
+    attachment_cardinality: single
+    attachments:
+    - gpu
+    builder: disks
+    current_state: active
+    generation: 1
+    lifecycle: {}
+    plugin: tf-aws-ebs
+    posix: true
+    public_read: false
+    requested_state: active
+    share_mode: '2770'
+    type: ebs
+  shared:
+    allowed_groups:
+    - team
+    attachment_cardinality: many
+    attachments:
+    - web
+    - gpu
+    builder: efs
+    current_state: active
+    generation: 1
+    lifecycle: {}
+    plugin: tf-aws-efs
+    posix: true
+    public_read: false
+    requested_state: active
+    share_mode: '2770'
+    type: efs
+  web-home:
+    allowed_groups:
+    - team
+    attachment_cardinality: single
+    attachments:
+    - web
+    builder: disks
+    current_state: active
+    generation: 1
+    lifecycle: {}
+    plugin: tf-aws-ebs
+    posix: true
+    public_read: false
+    requested_state: active
+    share_mode: '2770'
+    type: ebs
