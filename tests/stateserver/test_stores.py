@@ -417,6 +417,9 @@ class StoreContract:
     def test_data_and_backup_of_8ff8158(self):
         self.check_data_and_backup(self.old_node("8ff8158"))
 
+    def test_data_and_backup_of_d0dd0d0d(self):
+        self.check_data_and_backup(self.old_node("d0dd0d0d"))
+
     def check_data_and_backup(self, old):
         server = self.server(backup_recipients=[self.identity()[1]])
         shutil.copytree(old / "data", server.folder / "data")
