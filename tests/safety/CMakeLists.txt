@@ -72,6 +72,7 @@ csis_story(everyday_delivery test_live_delivery.Delivery long)
 csis_story(everyday_stateless test_everyday.StatelessSchedules long)
 csis_story(run_speed bench_unchanged.Unchanged bench)
 csis_story(review_speed bench_unchanged.OneEdit bench)
+csis_story(team_requests bench_requests.Requests bench)
 csis_story(team_speed bench_team.Team bench)
 set_tests_properties(safety_attached safety_snapshots safety_upgrade safety_upgrade_format2 team_volumes team_instances
   stateless_builder_attached stateless_builder_migration PROPERTIES COST 200)

@@ -42,9 +42,10 @@ class Volumes(OnS3, Team):
         lock = ".terraform.lock.hcl"
         leftovers = [source / lock, copy / lock, copy / f"{lock}.synced", copy / ".terraform/providers/aws"]
         for path in leftovers:
-            path.parent.mkdir(exist_ok=True)
+            path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text('provider "registry.opentofu.org/hashicorp/aws" {\n  version = "6.46.0"\n}\n')
-        self.plan()
+        with mock.patch.dict(self.environment, TF_CLI_ARGS_init="-no-color"):  # so that OpenTofu reads the backend
+            self.plan()
         self.assertEqual([path for path in leftovers if path.exists()], [])
         self.assertEqual(self.changed_files(), [])
         type(self).colleague = self.clone()

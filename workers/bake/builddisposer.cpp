@@ -114,7 +114,7 @@ Result<operations::BuildUses> BuildDisposer::readBackends(const std::stop_token 
         const QString builder = backend->root().name;
         if (backend->root().lifecycle != "instance-image"_L1)
             continue;
-        if (hasBackendErrors(m_tree, m_environment))
+        if (hasBackendErrors(m_tree))
             return unreadable(
                 builder,
                 tr("its settings are invalid; run `%1`").arg(process::mention(Remedies::validate())));

@@ -100,7 +100,7 @@ void openBackends(RunContext &context)
     const RunRequest &request = context.request;
     context.backends = SharedBackend::ofProject(
         context.tree, {context.target.environment, request.runtimeScope(), request.lockTimeoutSeconds});
-    if (!context.backends.isEmpty() && hasBackendErrors(context.tree, context.target.environment))
+    if (!context.backends.isEmpty() && hasBackendErrors(context.tree))
         context.backends.clear(); // validation ends the run
     if (!context.backends.isEmpty() && request.applies() && request.overlays.isEmpty() &&
         request.undeclare.isEmpty())

@@ -28,6 +28,8 @@ public:
     /// `lost` is called from another thread if the lease cannot be kept. Errors: "stateless.lease", those of
     /// the store.
     Result<void> acquire(const std::function<void()> &lost);
+    /// Whether acquire() would succeed. It writes a lease that has expired already.
+    Result<void> probe() { return write(-m_duration, true); }
     /// Extends the lease. Errors: "stateless.lease" if another run has taken it over, those of the store.
     Result<void> renew();
     /// Whether acquire() found that somebody with another token had held the lease last.

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/team/backendclient.h"
 
-#include "core/gate/storedvalue.h"
 #include "workers/cloud/awsconnection.h"
 #include "workers/files/atomic.h"
 #include "workers/providers/providerprocess.h"
@@ -13,11 +12,21 @@
 #include <QFile>
 #include <QRegularExpression>
 #include <QScopeGuard>
-#include <QUuid>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
+namespace {
+
+QString backendErrorCode(const QString &message)
+{
+    static const QRegularExpression denial(u"StatusCode: 403|AccessDenied|endpoint invalid auth"_s);
+    if (message.contains("NoSuchBucket"_L1))
+        return u"NoSuchBucket"_s;
+    return message.contains(denial) ? u"AccessDenied"_s : QString();
+}
+
+} // namespace
 
 BackendClient::BackendClient(process::Command tool, QStringList appended)
     : m_tool(std::move(tool)), m_appended(std::move(appended))
@@ -36,9 +45,10 @@ Result<QByteArray> BackendClient::run(const QStringList &arguments, int extraSec
         process::capture(command, (timeoutSeconds + extraSeconds) * 1000, stop, input);
     if (!done)
         return std::unexpected(done.error());
-    if (done->exitCode != 0)
-        return failure(u"state.command"_s, QString::fromUtf8(done->err).trimmed());
-    return done->out;
+    if (done->exitCode == 0)
+        return done->out;
+    const QString message = QString::fromUtf8(done->err).trimmed();
+    return failure(u"state.command"_s, message, backendErrorCode(message.simplified()));
 }
 
 Result<void> BackendClient::initialize(const QString &backendFile, const QByteArray &stamp,
@@ -118,54 +128,6 @@ std::optional<StateLock> StateLock::in(const QString &output)
         return std::nullopt;
     return StateLock{described,
                      u"%1, %2 UTC"_s.arg(find(uR"(Who: +(\S+))"_s), find(uR"(Created: +([\d-]+ [\d:]+))"_s))};
-}
-
-StateStore::StateStore(BackendClient client, QLatin1StringView resource, Sharing sharing,
-                       int lockTimeoutSeconds)
-    : m_client(std::move(client)), m_resource(resource), m_sharing(sharing),
-      m_lockTimeoutSeconds(lockTimeoutSeconds)
-{
-}
-
-Result<stateless::RecordStore::Value> StateStore::read(const std::stop_token &stop)
-{
-    const Result<QByteArray> state = m_client.pull(stop);
-    const Result<gate::StoredValue> stored =
-        state.and_then([this](const QByteArray &json) { return gate::readStoredValue(json, m_resource); });
-    if (!stored)
-        return std::unexpected(stored.error());
-    if (m_sharing == Sharing::Alone && stored->hasOtherResources)
-        return failure(u"state.command"_s, tr("its location holds a state with other resources"));
-    const std::scoped_lock lock(m_mutex);
-    m_state = *state;
-    const bool isEmpty = stored->text.isEmpty() && !stored->hasOtherResources;
-    m_version = isEmpty ? QString() : u"%1:%2"_s.arg(stored->lineage).arg(stored->serial);
-    return Value{stored->text, m_version};
-}
-
-QByteArray StateStore::state() const
-{
-    const std::scoped_lock lock(m_mutex);
-    return m_state;
-}
-
-Result<bool> StateStore::putIf(const QString &, const QByteArray &bytes, const QString &version)
-{
-    std::unique_lock lock(m_mutex);
-    if (version != m_version)
-        return false;
-    const Result<QByteArray> next =
-        gate::withStoredValue(m_state, m_resource, bytes, QUuid::createUuid().toString(QUuid::WithoutBraces));
-    lock.unlock();
-    const Result<void> pushed =
-        next.and_then([this](const QByteArray &state) { return m_client.push(state, m_lockTimeoutSeconds); });
-    if (pushed)
-        return true;
-    // The exit code is the same for a conflict, a denied write and a lost response.
-    const Result<Value> now = read({});
-    if (now && now->version != version)
-        return now->bytes == bytes;
-    return std::unexpected(pushed.error());
 }
 
 } // namespace csis::runs

@@ -3,9 +3,6 @@
 #pragma once
 
 #include "workers/process/command.h"
-#include "workers/store/recordstore.h"
-
-#include <mutex>
 
 namespace csis::runs {
 
@@ -20,8 +17,8 @@ struct StateLock
 };
 
 /// Reads and writes one state through OpenTofu, so that every backend, sign-in and encryption works as it
-/// does in a plan. A state holds secrets, so no output goes into a log. Errors: "state.command", those of
-/// process::capture.
+/// does in a plan. A state holds secrets, so no output goes into a log. Errors: "state.command", with the
+/// code "AccessDenied" or "NoSuchBucket" if OpenTofu says so, and those of process::capture.
 class BackendClient
 {
 public:
@@ -45,31 +42,6 @@ private:
 
     process::Command m_tool;
     QStringList m_appended;
-};
-
-/// A store with a single value, which is a resource in a state. Keys are ignored.
-class StateStore : public stateless::RecordStore
-{
-public:
-    enum class Sharing { WithResources, Alone };
-
-    StateStore(BackendClient client, QLatin1StringView resource, Sharing sharing, int lockTimeoutSeconds);
-
-    Result<Value> get(const QString &) override { return read({}); }
-    Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override;
-
-    Result<Value> read(const std::stop_token &stop);
-    /// The whole state, as last read.
-    QByteArray state() const;
-
-private:
-    BackendClient m_client;
-    QLatin1StringView m_resource;
-    Sharing m_sharing;
-    int m_lockTimeoutSeconds;
-    mutable std::mutex m_mutex;
-    QByteArray m_state;
-    QString m_version;
 };
 
 } // namespace csis::runs

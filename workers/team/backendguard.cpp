@@ -66,9 +66,9 @@ QString BackendGuard::leaseProblem()
                                                                     : QString();
     }
     const Result<void> usable = process::aside([this] {
-        return m_backend->leaseStore(m_session.stopSource.get_token()).and_then([this](const auto &store) {
+        return m_backend->leaseStore().and_then([this](const auto &store) {
             if (m_session.settings.applies() && !m_lease)
-                return stateless::Lease(store, m_backend->keyPrefix()).acquire([] {});
+                return stateless::Lease(store, m_backend->keyPrefix()).probe();
             return store->get(m_backend->keyPrefix() + u"/lease.json"_s).transform([](const auto &) {});
         });
     });
@@ -95,7 +95,7 @@ Result<void> BackendGuard::tryLease()
             },
             Qt::QueuedConnection);
     };
-    return m_backend->leaseStore(m_session.stopSource.get_token()).and_then([&](const auto &store) {
+    return m_backend->leaseStore().and_then([&](const auto &store) {
         auto lease = std::make_unique<stateless::Lease>(store, m_backend->keyPrefix(),
                                                         stateless::Lease::defaultDuration,
                                                         QString::fromLatin1(contentsOf(tokenFile())));

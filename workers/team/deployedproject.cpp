@@ -39,7 +39,7 @@ Result<MetaStateUpdate> readInCopy(const LoadedTree &tree, const TreeOptions &op
         [&](const LoadedTree &one) { return prepareTarget(copy->root(), options.target, one, false); });
     if (!target)
         return std::unexpected(target.error());
-    if (hasBackendErrors(*copied, target->environment))
+    if (hasBackendErrors(*copied))
         return failure(u"backend.invalid"_s, tr("The backend settings have errors. Run `%1` to see them.")
                                                  .arg(process::mention(Remedies::validate())));
 

@@ -7,6 +7,7 @@
 #include "core/lifecycle/rootname.h"
 #include "core/meta/applied.h"
 #include "core/meta/reread.h"
+#include "core/rules/rules.h"
 #include "workers/files/system.h"
 #include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
@@ -57,7 +58,7 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, Purpos
         const lifecycle::Root &root = m_backends[i]->root();
         const Result<void> updated =
             m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
-        lacksBucket |= !updated && updated.error().message.contains("NoSuchBucket"_L1);
+        lacksBucket |= !updated && updated.error().code == "NoSuchBucket"_L1;
         // Validation explains a missing program.
         if (!updated && (isRequested() || updated.error().id != "process.not-found"_L1))
             problems.append(
@@ -201,9 +202,11 @@ void MetaStateUpdate::take(const lifecycle::RecordFiles &changed)
         meta::withFiles(m_tree.meta, changed, opened ? opened->texts : QMap<QString, QString>()).state;
 }
 
-bool hasBackendErrors(const LoadedTree &tree, const QProcessEnvironment &environment)
+// Unlike validateTree(), this starts no program to ask for its version.
+bool hasBackendErrors(const LoadedTree &tree)
 {
-    return std::ranges::any_of(validateTree(tree, true, environment).found, [](const Diagnostic &problem) {
+    const rules::Subject subject{.configuration = *tree.configuration, .meta = tree.meta};
+    return std::ranges::any_of(tree.diagnostics + rules::validate(subject), [](const Diagnostic &problem) {
         return problem.severity == Severity::Error &&
                (problem.id.startsWith("backend."_L1) || problem.id == "state.collision"_L1);
     });
@@ -224,7 +227,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
         });
     if (!target)
         return refusal(target.error());
-    if (hasBackendErrors(*tree, target->environment))
+    if (hasBackendErrors(*tree))
         return refusal(tr("The backend settings have errors. Run `%1` to see them.")
                            .arg(process::mention(Remedies::validate())));
     const auto backends = SharedBackend::ofProject(*tree, {target->environment, {}, lockTimeoutSeconds});

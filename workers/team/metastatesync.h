@@ -60,6 +60,6 @@ private:
 CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun);
 
 /// Whether validation finds the backend settings wrong or unsafe. They must not be used then.
-bool hasBackendErrors(const LoadedTree &tree, const QProcessEnvironment &environment);
+bool hasBackendErrors(const LoadedTree &tree);
 
 } // namespace csis::runs

@@ -88,14 +88,19 @@ QString SharedBackend::keyPrefix() const
     return (isStateless() ? terraform::estateAt(m_root.location) : m_root.name) + u"/project"_s;
 }
 
-// A module with nothing but a backend needs no provider, so its commands take a fraction of a second.
-Result<BackendClient> SharedBackend::connect(const QString &workspace, const QString &folder,
-                                             const std::stop_token &stop) const
+QString SharedBackend::workspaceOf(Part part) const
 {
-    const QString path = u"backends/%1/%2"_s.arg(superSafeName(m_root.name), folder);
+    return part == Part::State ? m_root.name : m_root.name + u"_csis_lease"_s;
+}
+
+// A module with nothing but a backend needs no provider, so its commands take a fraction of a second.
+Result<BackendClient> SharedBackend::clientOf(Part part, const std::stop_token &stop) const
+{
+    const QString path =
+        u"backends/%1/%2"_s.arg(superSafeName(m_root.name), part == Part::State ? u"state"_s : u"lease"_s);
     const QDir project(m_configuration->root);
     const QString source = project.filePath(u".csis/"_s + path);
-    terraform::Workspace head(workspace, u"_private/"_s + path, true);
+    terraform::Workspace head(workspaceOf(part), u"_private/"_s + path, true);
     head.bind(m_binding);
     const QString backendFile = u"settings.tfbackend.hcl"_s;
     const QMap<QString, QByteArray> sources{
@@ -120,23 +125,33 @@ Result<BackendClient> SharedBackend::connect(const QString &workspace, const QSt
         .transform([&] { return client; });
 }
 
-Result<BackendClient> SharedBackend::clientOf(Part part, const std::stop_token &stop) const
+std::shared_ptr<StateStore> SharedBackend::storeOf(Part part) const
 {
-    return part == Part::State ? connect(m_root.name, u"state"_s, stop)
-                               : connect(m_root.name + u"_csis_lease"_s, u"lease"_s, stop);
+    constexpr int leaseLockSeconds = 20;
+    terraform::GatedRoot tool;
+    aws::setTool(tool, *m_configuration, m_builder);
+    // A wrapper may sign in by itself.
+    const bool isPlainTool = QStringList{u"tofu"_s, u"terraform"_s}.contains(tool.tool.section(u'/', -1)) &&
+                             tool.prepended.isEmpty() && tool.appended.isEmpty();
+    const terraform::Binding binding =
+        terraform::bindWorkspace(*m_configuration, m_builder, aws::runtimeOf(*m_configuration, m_builder));
+    const bool isLease = part == Part::Lease;
+    return std::make_shared<StateStore>(
+        isPlainTool ? BucketState::of(binding, workspaceOf(part), m_options.environment) : nullptr,
+        std::bind_front(&SharedBackend::clientOf, this, part),
+        isLease ? "csis_lease"_L1 : gate::sharedRecordsName,
+        isLease ? StateStore::Sharing::Alone : StateStore::Sharing::WithResources,
+        isLease ? leaseLockSeconds : m_options.lockTimeoutSeconds);
 }
 
-Result<void> SharedBackend::open(const std::stop_token &stop)
+Result<void> SharedBackend::open()
 {
     if (m_records)
         return {};
     if (!isStateless()) {
-        return clientOf(Part::State, stop).transform([this](const BackendClient &client) {
-            m_client = client;
-            m_records = m_state = std::make_shared<StateStore>(client, gate::sharedRecordsName,
-                                                               StateStore::Sharing::WithResources,
-                                                               m_options.lockTimeoutSeconds);
-        });
+        m_records = m_state = storeOf(Part::State);
+        m_leases = storeOf(Part::Lease);
+        return {};
     }
     const model::AwsRuntime &runtime = *aws::runtimeOf(*m_configuration, m_builder);
     const QString store = leaseStoreOf(terraform::bindWorkspace(*m_configuration, m_builder, &runtime));
@@ -149,7 +164,7 @@ Result<void> SharedBackend::open(const std::stop_token &stop)
 
 Result<lifecycle::BackendView> SharedBackend::read(const std::stop_token &stop)
 {
-    const Result<stateless::RecordStore::Value> stored = open(stop).and_then(
+    const Result<stateless::RecordStore::Value> stored = open().and_then(
         [&] { return m_state ? m_state->read(stop) : m_records->get(keyPrefix() + u"/meta-state.yaml"_s); });
     if (!stored)
         return std::unexpected(stored.error());
@@ -183,23 +198,13 @@ Result<lifecycle::BackendView> SharedBackend::write(const lifecycle::SharedRecor
 
 Result<void> SharedBackend::waitForLock(const std::stop_token &stop)
 {
-    return open(stop).and_then([&] {
-        return m_client ? m_client->waitForLock(m_options.lockTimeoutSeconds, stop) : Result<void>();
-    });
+    return open().and_then([&] { return m_state ? m_state->waitForLock(stop) : Result<void>(); });
 }
 
 // The lease cannot be in the state itself: writing it would make the saved plan stale.
-Result<std::shared_ptr<stateless::RecordStore>> SharedBackend::leaseStore(const std::stop_token &stop)
+Result<std::shared_ptr<stateless::RecordStore>> SharedBackend::leaseStore()
 {
-    constexpr int lockTimeoutSeconds = 20;
-    if (m_leases)
-        return m_leases;
-    if (isStateless())
-        return open(stop).transform([this] { return m_leases; });
-    return clientOf(Part::Lease, stop).transform([&](const BackendClient &client) {
-        return m_leases = std::make_shared<StateStore>(client, "csis_lease"_L1, StateStore::Sharing::Alone,
-                                                       lockTimeoutSeconds);
-    });
+    return open().transform([this] { return m_leases; });
 }
 
 } // namespace csis::runs

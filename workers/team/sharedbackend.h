@@ -4,7 +4,7 @@
 
 #include "core/lifecycle/sharedrecords.h"
 #include "workers/runs/tree.h"
-#include "workers/team/backendclient.h"
+#include "workers/team/statestore.h"
 
 namespace csis::runs {
 
@@ -40,7 +40,7 @@ public:
     Result<lifecycle::BackendView> write(const lifecycle::SharedRecords &records);
     Result<void> waitForLock(const std::stop_token &stop);
 
-    Result<std::shared_ptr<stateless::RecordStore>> leaseStore(const std::stop_token &stop);
+    Result<std::shared_ptr<stateless::RecordStore>> leaseStore();
     enum class Part { State, Lease };
     /// Each of them is a state with a lock of its own. Not for a stateless builder.
     Result<BackendClient> clientOf(Part part, const std::stop_token &stop) const;
@@ -48,16 +48,15 @@ public:
     QString keyPrefix() const;
 
 private:
-    Result<BackendClient> connect(const QString &workspace, const QString &folder,
-                                  const std::stop_token &stop) const;
-    Result<void> open(const std::stop_token &stop);
+    QString workspaceOf(Part part) const;
+    std::shared_ptr<StateStore> storeOf(Part part) const;
+    Result<void> open();
 
     config::ConfigurationPtr m_configuration;
     const model::Builder &m_builder;
     lifecycle::Root m_root;
     Options m_options;
     terraform::Binding m_binding;
-    std::optional<BackendClient> m_client;
     std::shared_ptr<StateStore> m_state;
     std::shared_ptr<stateless::RecordStore> m_records;
     std::shared_ptr<stateless::RecordStore> m_leases;

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/store/recordstore.h"
+#include "workers/team/backendclient.h"
+#include "workers/team/bucketstate.h"
+
+namespace csis::runs {
+
+/// A store with a single value, which is a resource in a state. Keys are ignored. It uses `bucket` for as
+/// long as that works, and OpenTofu otherwise.
+class StateStore : public stateless::RecordStore
+{
+public:
+    enum class Sharing { WithResources, Alone };
+    using Connect = std::function<Result<BackendClient>(const std::stop_token &)>;
+
+    /// `bucket` may be null. `connect` is called when OpenTofu is needed.
+    StateStore(std::unique_ptr<BucketState> bucket, Connect connect, QLatin1StringView resource,
+               Sharing sharing, int lockTimeoutSeconds);
+
+    Result<Value> get(const QString &) override { return read({}); }
+    Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override;
+
+    Result<Value> read(const std::stop_token &stop);
+    /// The whole state, as last read.
+    QByteArray state() const;
+    /// Waits until nobody holds the state lock. The error names the holder.
+    Result<void> waitForLock(const std::stop_token &stop);
+
+private:
+    Result<QByteArray> pull(const std::stop_token &stop);
+    Result<void> push(const QByteArray &expected, const QByteArray &state);
+    Result<BackendClient> client(const std::stop_token &stop);
+
+    std::unique_ptr<BucketState> m_bucket;
+    std::atomic<bool> m_usesBucket;
+    Connect m_connect;
+    std::optional<BackendClient> m_client;
+    QLatin1StringView m_resource;
+    Sharing m_sharing;
+    int m_lockTimeoutSeconds;
+    mutable std::mutex m_mutex;
+    QByteArray m_state;
+    QString m_version;
+};
+
+} // namespace csis::runs
