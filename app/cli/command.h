@@ -4,6 +4,7 @@
 
 #include "app/cli/globaloptions.h"
 #include "app/cli/options.h"
+#include "workers/instances/deployedproject.h"
 
 #include <functional>
 #include <memory>
@@ -56,6 +57,8 @@ struct Globals
     unsigned unsafeToIgnore = 0; ///< these cause an error instead
 };
 
+using Deployed = runs::DeployedProject::Use;
+
 /// A subcommand, such as `plan` in `stateless plan`.
 struct Action
 {
@@ -63,6 +66,7 @@ struct Action
     const char *summary;
     DryRun dryRun;
     Globals globals;
+    std::optional<Deployed> deployed = {}; ///< set if it depends on what is deployed, and is not a run
 };
 
 /// The heading under which `--help-all` and the manual list a command.
@@ -72,8 +76,8 @@ struct CommandInfo
 {
     /// `examples` has one line for each example, without the name of the program.
     CommandInfo(const char *name, const char *summary, CommandGroup group, const DryRun &dryRun,
-                Globals globals, const char *examples = "")
-        : CommandInfo(name, summary, group, {Action{"", summary, dryRun, globals}}, examples)
+                Globals globals, const char *examples = "", std::optional<Deployed> deployed = {})
+        : CommandInfo(name, summary, group, {Action{"", summary, dryRun, globals, deployed}}, examples)
     {
     }
 
@@ -109,8 +113,15 @@ public:
     /// The command and its action, as in "stateless plan".
     QString fullName() const { return (QString::fromLatin1(info().name) + u' ' + action()).trimmed(); }
 
+protected:
+    /// What is deployed, read on first use as Action::deployed declares.
+    const runs::DeployedProject &deployed(const GlobalOptions &global);
+    /// The same, after printing its warnings.
+    const runs::DeployedProject &deployedWithWarnings(const GlobalOptions &global);
+
 private:
     QString m_selectedAction;
+    std::optional<runs::DeployedProject> m_deployed;
 };
 
 using CommandFactory = std::function<std::shared_ptr<Command>()>;

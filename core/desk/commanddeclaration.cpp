@@ -33,7 +33,8 @@ QJsonArray toJson(const QList<CommandDeclaration> &commands)
         array.append(QJsonObject{{u"name"_s, command.name},
                                  {u"summary"_s, command.summary},
                                  {u"options"_s, options},
-                                 {u"global_options"_s, QJsonArray::fromStringList(command.globalOptions)}});
+                                 {u"global_options"_s, QJsonArray::fromStringList(command.globalOptions)},
+                                 {u"reads_deployed"_s, command.readsDeployed}});
     }
     return array;
 }
@@ -46,6 +47,7 @@ Result<QList<CommandDeclaration>> commandDeclarationsFromJson(const QByteArray &
         CommandDeclaration &command =
             commands.emplaceBack(entry["name"_L1].toString(), entry["summary"_L1].toString());
         command.globalOptions = entry["global_options"_L1].toVariant().toStringList();
+        command.readsDeployed = entry["reads_deployed"_L1].toBool();
         const QJsonArray options = entry["options"_L1].toArray();
         for (const QJsonValue option : options) {
             const qsizetype type =

@@ -27,6 +27,7 @@ struct CommandDeclaration
     QString summary = {};
     QList<Option> options = {};
     QStringList globalOptions = {}; ///< those that it reads
+    bool readsDeployed = false;     ///< it depends on what is deployed
 };
 
 QJsonArray toJson(const QList<CommandDeclaration> &commands);

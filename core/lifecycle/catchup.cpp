@@ -162,6 +162,10 @@ private:
             if (change.revision <= m_applied.revision)
                 continue;
             texts.insert(address, describe(address, change));
+            for (const QString &name : {change.name, change.from}) {
+                if (!name.isEmpty())
+                    m_result.items.insert({m_kind, name}, texts.value(address));
+            }
             const QString earlier = aws::moduleAddress({m_kind, change.from});
             if (!change.from.isEmpty() && m_records->changes.value(earlier).revision == change.revision)
                 renamed.insert(earlier, texts.value(address));

@@ -23,6 +23,7 @@ struct CatchUp
 {
     RecordFiles files;   ///< those that change; applied.yaml must be written last
     QStringList changes; ///< what happened since the checkout's last update, one sentence each
+    QMap<model::ItemRef, QString> items; ///< those of the changes that an apply has recorded
     QStringList notes;
     bool hasUnseen = false; ///< the configuration may lack some of those changes
     bool needsPull = false; ///< some of them were recorded by a checkout that is not in the history

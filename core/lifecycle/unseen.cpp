@@ -111,16 +111,36 @@ private:
 
 } // namespace
 
+UnseenChanges::UnseenChanges(const meta::MetaState &meta) : m_meta(meta)
+{
+    for (const meta::AppliedRoot &root : meta::appliedRoots(meta))
+        m_changes.insert(root.unseen);
+    for (const meta::PreparedAccount &account : meta::preparedAccounts(meta)) {
+        if (account.isUnseen)
+            m_changes.insert(aws::accountModule, describeAccountChange(account));
+    }
+}
+
+QString UnseenChanges::of(const model::ItemRef &item) const
+{
+    if (m_changes.isEmpty() || item.kind == "users"_L1)
+        return {};
+    if (item.kind == aws::accountsKind)
+        return m_changes.value(aws::accountModule);
+    QString change = m_changes.value(aws::moduleAddress(item));
+    const meta::LaunchParameters launch =
+        item.kind == aws::instancesKind ? m_meta.launchParams.value(item.name) : meta::LaunchParameters();
+    for (const meta::LaunchMount &mount : launch.mounts) {
+        if (change.isEmpty())
+            change = m_changes.value(aws::moduleAddress({aws::storagesKind, mount.storage}));
+    }
+    return change;
+}
+
 std::optional<Block> unseenBlock(const config::Configuration &configuration, const meta::MetaState &meta,
                                  const RunOptions &options, const QList<RemovalDecision> &removals)
 {
-    QMap<QString, QString> unseen;
-    for (const meta::AppliedRoot &root : meta::appliedRoots(meta))
-        unseen.insert(root.unseen);
-    for (const meta::PreparedAccount &account : meta::preparedAccounts(meta)) {
-        if (account.isUnseen)
-            unseen.insert(aws::accountModule, describeAccountChange(account));
-    }
+    QMap<QString, QString> unseen = UnseenChanges(meta).byAddress();
     unseen.removeIf([&](const auto &change) {
         return gate::isAllowed(options.allowedChanges, change.key(), gate::overwriteRule);
     });

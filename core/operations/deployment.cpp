@@ -47,6 +47,8 @@ QJsonObject encodeInstance(const InstanceStatus &one)
                        {u"hostname"_s, one.hostname},
                        {u"pending"_s, QJsonArray::fromStringList(one.pending)},
                        {u"report"_s, one.report.toJson()}};
+    if (!one.machineType.isEmpty())
+        object.insert("machine_type"_L1, one.machineType);
     if (!one.stopReason.kind.isEmpty())
         object.insert("stop_reason"_L1, one.stopReason.toJson());
     return object;
@@ -68,7 +70,8 @@ InstanceStatus decodeInstance(const QJsonValue &one)
             one["pending"_L1].toVariant().toStringList(),
             one["address"_L1].toString(),
             meta::InstanceReport::fromJson(one["report"_L1].toObject()),
-            StopReason::fromJson(one["stop_reason"_L1].toObject())};
+            StopReason::fromJson(one["stop_reason"_L1].toObject()),
+            one["machine_type"_L1].toString()};
 }
 
 QJsonObject encodeSnapshot(const SnapshotStatus &one)
@@ -127,16 +130,34 @@ BilledResource decodeBilled(const QJsonValue &one)
         one["instance"_L1].toString()};
 }
 
+QJsonObject encodeResized(const ResizedItem &one)
+{
+    return one.toJson();
+}
+
+// What both forms of `status` have only if it applies.
+template<typename Status> QJsonObject withExceptions(QJsonObject object, const Status &status)
+{
+    if (!status.age.isEmpty())
+        object.insert("age"_L1, status.age);
+    if (!status.resized.isEmpty())
+        object.insert("resized"_L1, arrayOf(status.resized, encodeResized));
+    if (status.isShutDown)
+        object.insert("shut_down"_L1, true);
+    return object;
+}
+
 } // namespace
 
 QJsonObject toJson(const StatusReport &report)
 {
-    return {{u"instances"_s, arrayOf(report.instances, encodeInstance)},
-            {u"changes"_s, events::toJson(report.changes)},
-            {u"unrecorded"_s, arrayOf(report.unrecorded, encodeUnrecorded)},
-            {u"applied_elsewhere"_s, QJsonArray::fromStringList(report.appliedElsewhere)},
-            {u"warnings"_s, QJsonArray::fromStringList(report.warnings)},
-            {u"problems"_s, QJsonArray::fromStringList(report.problems)}};
+    return withExceptions({{u"instances"_s, arrayOf(report.instances, encodeInstance)},
+                           {u"changes"_s, events::toJson(report.changes)},
+                           {u"unrecorded"_s, arrayOf(report.unrecorded, encodeUnrecorded)},
+                           {u"applied_elsewhere"_s, QJsonArray::fromStringList(report.appliedElsewhere)},
+                           {u"warnings"_s, QJsonArray::fromStringList(report.warnings)},
+                           {u"problems"_s, QJsonArray::fromStringList(report.problems)}},
+                          report);
 }
 
 QJsonObject toJson(const DeploymentStatus &status)
@@ -154,11 +175,9 @@ QJsonObject toJson(const DeploymentStatus &status)
         roles.insert(arn, QJsonArray::fromStringList(addresses));
     if (!roles.isEmpty())
         object.insert("roles"_L1, roles);
-    if (!status.age.isEmpty())
-        object.insert("age"_L1, status.age);
     if (status.billed)
         object.insert("billed"_L1, arrayOf(*status.billed, encodeBilled));
-    return object;
+    return withExceptions(object, status);
 }
 
 Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
@@ -177,6 +196,8 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
                                 ? std::optional(listOf(object["billed"_L1], decodeBilled))
                                 : std::nullopt};
     status.age = object["age"_L1].toString();
+    status.resized = listOf(object["resized"_L1], ResizedItem::fromJson);
+    status.isShutDown = object["shut_down"_L1].toBool();
     return status;
 }
 

@@ -5,6 +5,7 @@
 #include "core/base/result.h"
 #include "core/events/forecast.h"
 #include "core/meta/instancereport.h"
+#include "core/operations/resizeditem.h"
 #include "core/operations/stopreason.h"
 
 #include <QDateTime>
@@ -23,6 +24,7 @@ struct InstanceStatus
     QString address;     ///< the IP address
     meta::InstanceReport report = {};
     StopReason stopReason = {};
+    QString machineType = {}; ///< as AWS reports it
 
     bool operator==(const InstanceStatus &) const = default;
 };
@@ -82,6 +84,9 @@ struct StatusReport
     QList<UnrecordedResource> unrecorded = {};
     QStringList appliedElsewhere = {}; ///< what other checkouts applied, and this one's meta-state lacks
     QStringList warnings = {};
+    QList<ResizedItem> resized = {};
+    bool isShutDown = false;
+    QString age = {}; ///< see DeploymentStatus
 };
 
 /// The result of `status --all`: what is deployed, as AWS and the backends report it.
@@ -101,6 +106,8 @@ struct DeploymentStatus
 
     QList<UnrecordedResource> unrecorded = {}; ///< not read back: Studio has them among what is billed
     QString age = {}; ///< if a backend could not be read, a sentence on how old the knowledge is
+    QList<ResizedItem> resized = {};
+    bool isShutDown = false; ///< by `destroy`
 
     bool operator==(const DeploymentStatus &) const = default;
 };

@@ -14,6 +14,7 @@
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/revocations.h"
 #include "core/lifecycle/sharedrecords.h"
+#include "core/lifecycle/unseen.h"
 #include "core/meta/applied.h"
 #include "core/model/singlefile.h"
 #include "core/review/accesskeys.h"
@@ -59,6 +60,8 @@ public:
             addObstacles(options);
         }
         markRestoredAccess();
+        if (m_observed.omitsUnseen)
+            omitUnseen();
         if (m_configuration.opened)
             std::ranges::for_each(m_changes.items, std::bind_front(&ProjectComparison::conceal, this));
         return std::move(m_changes);
@@ -95,6 +98,17 @@ private:
                  .location = m_configuration.locate(user.ref(), key)});
         }
         keep(std::move(item));
+    }
+
+    void omitUnseen()
+    {
+        const lifecycle::UnseenChanges unseen(m_meta);
+        m_changes.items.removeIf([&](const Pending &item) {
+            const QString change = unseen.of(item.ref());
+            if (!change.isEmpty() && !m_changes.unseen.contains(change))
+                m_changes.unseen.append(change);
+            return !change.isEmpty();
+        });
     }
 
     void addAccount(const model::AwsRuntime &runtime)

@@ -26,6 +26,8 @@ struct PendingChanges
     QList<Pending> items;
     /// The deployed items that have a setting whose applied value is not known. They may differ too.
     QList<model::ItemRef> unknown;
+    /// See Observations::omitsUnseen: a sentence on each change that made it leave out an item.
+    QStringList unseen;
 
     const Pending *find(const model::ItemRef &item) const;
     /// A note for each instance that has something pending inside it.
@@ -39,6 +41,9 @@ struct Observations
     QHash<QString, bool> isStopped = {};        ///< by instance, as AWS reports it
     QMap<QString, QString> launchScripts = {};  ///< see InstanceUpdates::known()
     bool expectsAccount = false; ///< the target is AWS, so an account without a record counts too
+    /// Leaves out the items that another checkout has changed. Their differences are that checkout's edits,
+    /// which this one lacks.
+    bool omitsUnseen = false;
 };
 
 /// `configuration` has its values decrypted, and `meta` has its declared moves. The result has no secrets.

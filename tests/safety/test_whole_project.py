@@ -129,7 +129,7 @@ class WholeProject(Lab):
         with self.denying("s3:"):
             status = self.status()
         self.assertEqual(status["instances"][1]["id"], calc)
-        self.assertRegex(status["warnings"][1], r"deployed on 20.*when the backend was last read")
+        self.assertRegex(status["age"], r"deployed on 20.*when the backend was last read")
         self.commit()
         self.apply()
         self.commit()

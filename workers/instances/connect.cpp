@@ -4,7 +4,6 @@
 
 #include "workers/cloud/agentwait.h"
 #include "workers/cloud/toolsignin.h"
-#include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/process/foreground.h"
 #include "workers/process/hints.h"
@@ -61,15 +60,14 @@ QString sshProxyCommand(const model::AwsRuntime &runtime, const QString &id)
     return command.line().replace(u'%', u"%%"_s);
 }
 
-CommandAnswer connectToInstance(const ConnectRequest &request)
+CommandAnswer connectToInstance(const DeployedProject &project, const ConnectRequest &request)
 {
-    if (request.tree.target == Target::Sandbox)
+    if (project.options.target == Target::Sandbox)
         return refusal(tr("%1: instances in the sandbox are simulated, so there is nothing to log in to")
                            .arg(u"connect"_s));
-    const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
-    if (const auto failed = loadFailure(tree))
+    if (const auto failed = project.failure())
         return *failed;
-    const auto found = InstanceFinder(u"connect"_s, *tree, SessionUse::Required).find(request.instance);
+    const auto found = InstanceFinder(u"connect"_s, project, SessionUse::Required).find(request.instance);
     if (!found)
         return refusal(found.error());
     if (found->machine.state != "running"_L1 && found->machine.state != "pending"_L1)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/machines.h"
+#include "workers/instances/deployedproject.h"
 
 namespace csis::runs {
 
@@ -15,7 +15,6 @@ struct PortForward
 
 struct ConnectRequest
 {
-    TreeOptions tree;
     QString instance; ///< a name, host name or alias
     QString user;     ///< log in as this user over SSH; empty: a Session Manager shell
     QString identityFile;
@@ -30,6 +29,6 @@ struct ConnectRequest
 QString sshProxyCommand(const model::AwsRuntime &runtime, const QString &id);
 
 /// Opens a session on an instance through SSM and returns the session's exit code.
-CommandAnswer connectToInstance(const ConnectRequest &request);
+CommandAnswer connectToInstance(const DeployedProject &project, const ConnectRequest &request);
 
 } // namespace csis::runs

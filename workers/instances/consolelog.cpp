@@ -4,7 +4,6 @@
 
 #include "core/base/printable.h"
 #include "workers/cloud/resourceactions.h"
-#include "workers/files/system.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/runs/say.h"
 
@@ -12,19 +11,18 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-CommandAnswer readConsoleLog(const TreeOptions &options, const QString &instance)
+CommandAnswer readConsoleLog(const DeployedProject &project, const QString &instance)
 {
-    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
-    if (const auto failed = loadFailure(tree))
+    if (const auto failed = project.failure())
         return *failed;
-    Result<QString> output = InstanceFinder(u"console-log"_s, *tree, SessionUse::None)
+    Result<QString> output = InstanceFinder(u"console-log"_s, project, SessionUse::None)
                                  .find(instance)
                                  .and_then([](const FoundInstance &found) {
                                      return cloud::consoleOutputOf(found.access.client, found.machine.id);
                                  });
     if (!output)
         return refusal(output.error());
-    if (const auto &opened = tree->configuration->opened)
+    if (const auto &opened = project.tree().configuration->opened)
         output = opened->conceal(output->remove(u'\r'));
     const QString text = printable(output->replace(u'\t', u' ')).trimmed();
     if (text.isEmpty())
@@ -32,7 +30,7 @@ CommandAnswer readConsoleLog(const TreeOptions &options, const QString &instance
             tr("EC2 has no console output of instance '%1'. After a start, that can take a few minutes.")
                 .arg(instance));
     CommandAnswer answer{0, text.split(u'\n'), {}};
-    if (tree->target == Target::Sandbox)
+    if (project.tree().target == Target::Sandbox)
         answer.out.append(tr("This log is simulated, because no instance runs in the sandbox."));
     return answer;
 }

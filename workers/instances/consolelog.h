@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/machines.h"
+#include "workers/instances/deployedproject.h"
 
 namespace csis::runs {
 
 /// An instance's serial console, without decrypted values. It needs neither the agent nor a network there.
-CommandAnswer readConsoleLog(const TreeOptions &options, const QString &instance);
+CommandAnswer readConsoleLog(const DeployedProject &project, const QString &instance);
 
 } // namespace csis::runs

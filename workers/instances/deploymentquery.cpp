@@ -6,14 +6,12 @@
 #include "core/aws/bootstraproot.h"
 #include "core/aws/place.h"
 #include "core/aws/removalrecords.h"
-#include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
 #include "core/lifecycle/sharedrecords.h"
-#include "workers/files/system.h"
-#include "workers/instances/power.h"
 #include "workers/instances/scheduledwork.h"
 #include "workers/instances/snapshots.h"
 #include "workers/instances/statequery.h"
+#include "workers/instances/statusquery.h"
 #include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
@@ -190,29 +188,32 @@ operations::DeploymentStatus queryDeployment(const DeployedProject &project)
 {
     operations::DeploymentStatus status;
     status.read = QDateTime::currentDateTimeUtc();
-    const Result<LoadedTree> tree = loadTree(project.options, files::SystemClock().now());
-    if (const auto failed = loadFailure(tree)) {
+    if (const auto failed = project.failure()) {
         status.problems = QStringList{tr("The project does not load, so nothing was read.")} + failed->err;
         return status;
     }
-    // An entry that is renamed but not applied yet is still the same resource.
-    LoadedTree renamed = *tree;
-    renamed.meta = lifecycle::withDeclaredMoves(*tree->configuration, tree->meta);
-    const operations::StatusReport instances = instanceStatus(renamed, {});
+    const LoadedTree &tree = project.tree();
+    const operations::StatusReport instances = instanceStatus(project, {});
     status.instances = instances.instances;
     status.problems = instances.problems;
     status.changes = instances.changes;
     status.unrecorded = instances.unrecorded;
     status.warnings = instances.warnings;
-    StorageQuery(renamed, status).run();
-    checkScheduledWork(renamed, status);
-    addRoles(renamed, status);
-    status.appliedElsewhere = project.missed;
+    status.appliedElsewhere = instances.appliedElsewhere;
+    status.resized = instances.resized;
+    status.isShutDown = instances.isShutDown;
+    StorageQuery(tree, status).run();
+    if (project.errors.isEmpty()) {
+        checkScheduledWork(tree, status);
+        addRoles(tree, status);
+    } else {
+        status.warnings.prepend(project.warnings().first());
+    }
     status.problems += project.problems;
     status.age = project.age;
     status.problems.removeDuplicates();
-    if (tree->configuration->opened)
-        concealSecrets(status, *tree->configuration->opened);
+    if (tree.configuration->opened)
+        concealSecrets(status, *tree.configuration->opened);
     return status;
 }
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "core/operations/deployment.h"
+#include "workers/instances/deployedproject.h"
 #include "workers/runs/tree.h"
-#include "workers/team/deployedproject.h"
 
 namespace csis::runs {
 

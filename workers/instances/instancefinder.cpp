@@ -7,9 +7,7 @@
 #include "core/base/suggest.h"
 #include "core/lifecycle/removals.h"
 #include "workers/process/hints.h"
-#include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
-#include "workers/runs/target.h"
 
 using namespace Qt::StringLiterals;
 
@@ -23,45 +21,62 @@ QStringList launchedInSandbox(const LoadedTree &tree)
     return launches.keys();
 }
 
-InstanceFinder::InstanceFinder(QString command, const LoadedTree &tree, SessionUse session)
-    : m_command(std::move(command)), m_tree(tree), m_session(session)
+InstanceFinder::InstanceFinder(QString command, const DeployedProject &project, SessionUse session)
+    : m_command(std::move(command)), m_project(project), m_session(session)
 {
 }
 
 Result<FoundInstance> InstanceFinder::find(const QString &name)
 {
-    const model::Instance *instance = m_tree.configuration->instance(declaredName(name));
+    AwsView &aws = m_project.aws();
+    const model::Instance *instance = aws.instance(declaredName(name));
     if (!instance) {
-        QStringList names;
+        QStringList names = m_tree.meta.launchParams.keys();
         for (const model::Instance &declared : m_tree.configuration->instances)
             names.append(declared.name);
+        names.removeDuplicates();
+        names.removeAll(name);
         return std::unexpected(named({u"machine.unknown"_s, tr("instance '%1' is not declared").arg(name) +
                                                                 didYouMeanText(didYouMean(name, names))}));
     }
     if (!m_tree.meta.launchParams.value(instance->name).launched &&
         !lifecycle::isDeployed(m_tree.meta, instance->ref()))
         return std::unexpected(named({u"machine.not-launched"_s, notLaunchedText(instance->name)}));
-    if (!m_listingByBuilder.contains(instance->type))
-        m_listingByBuilder.emplace(instance->type, list(*instance));
-    return m_listingByBuilder.at(instance->type).and_then([&](const Listing &listing) {
-        const MachineAccess access{instance, listing.access.runtime, listing.access.client};
-        return cloud::machineAmong(listing.machines, instance->name, access.recordedId(m_tree.meta))
-            .transform([&](const live::Machine &machine) { return FoundInstance{access, machine}; })
-            .transform_error([&](Error error) {
-                error.message += u". "_s + tr("If another checkout replaced it, pull or run `%1`.")
-                                               .arg(process::mention(Remedies::sync()));
-                error.advice.remedies.append(Remedies::sync());
-                if (error.id == "machine.absent"_L1) {
-                    error.advice = {tr("AWS does not have instance %1. A colleague may have replaced it, or "
-                                       "it was terminated.")
-                                        .arg(instance->name),
-                                    {Remedies::sync(), Remedies::replace(instance->name)}};
-                    error.message += u' ' + tr("If it was terminated, run `%1` and apply.")
-                                                .arg(process::mention(Remedies::replace(instance->name)));
-                }
-                return named(error);
-            });
-    });
+    const QString root = aws.rootOf(instance->ref());
+    const model::AwsRuntime *runtime = aws.runtimeOf(root);
+    if (runtime && m_session == SessionUse::Required && runtime->sessionMechanism.isEmpty())
+        return std::unexpected(
+            named({u"machine.session"_s,
+                   tr("runtime '%1' has no session_mechanism, so its instances cannot be reached")
+                       .arg(runtime->name)}));
+    return aws.machines(root)
+        .and_then([&](const QList<live::Machine> &machines) {
+            const MachineAccess access{instance, runtime, *aws.client(root)};
+            return cloud::machineAmong(machines, instance->name, access.recordedId(m_tree.meta))
+                .transform([&](const live::Machine &machine) { return FoundInstance{access, machine}; })
+                .transform_error(std::bind_front(&InstanceFinder::absent, this, instance->name));
+        })
+        .transform_error([this](const Error &error) { return named(error); });
+}
+
+Error InstanceFinder::absent(const QString &name, Error error) const
+{
+    error.message += u". "_s;
+    error.message += m_project.isDenied
+                         ? tr("You may not read the backend, so pull if a colleague has replaced it.")
+                         : tr("If another checkout replaced it, pull or run `%1`.")
+                               .arg(process::mention(Remedies::sync()));
+    error.advice.remedies.append(Remedies::sync());
+    if (error.id == "machine.absent"_L1) {
+        error.message +=
+            u' ' +
+            tr("If it was terminated, run `%1` and apply.").arg(process::mention(Remedies::replace(name)));
+        error.advice.sentence =
+            tr("AWS does not have instance %1. A colleague may have replaced it, or it was terminated.")
+                .arg(name);
+        error.advice.remedies.append(Remedies::replace(name));
+    }
+    return error;
 }
 
 QString InstanceFinder::notLaunchedText(const QString &name)
@@ -71,6 +86,10 @@ QString InstanceFinder::notLaunchedText(const QString &name)
     // A user who forgot --target must not be sent to apply in AWS.
     if (m_inSandbox->contains(name))
         return tr("instance '%1' has not been launched in AWS, only in the sandbox; use --target sandbox")
+            .arg(name);
+    if (m_project.isDenied)
+        return tr("this checkout has no record of instance '%1', and you may not read the backend; pull, or "
+                  "ask your administrator")
             .arg(name);
     return tr("instance '%1' has not been launched; run `%2` first")
         .arg(name, process::mention(Remedies::review()));
@@ -85,24 +104,6 @@ QString InstanceFinder::declaredName(const QString &name) const
             return instance;
     }
     return name;
-}
-
-Result<InstanceFinder::Listing> InstanceFinder::list(const model::Instance &instance) const
-{
-    const auto environment = environmentForTarget(m_tree, QProcessEnvironment::systemEnvironment());
-    if (!environment)
-        return std::unexpected(named(environment.error()));
-    const auto access = accessTo(m_command, *m_tree.configuration, instance.name, *environment, m_session);
-    if (!access)
-        return std::unexpected(access.error());
-    // In another account, every instance would seem to be missing.
-    if (const auto account =
-            verifyAccount(m_tree, *access->runtime, {instance.type}, access->client.callerIdentity());
-        !account && account.error().id == "account.wrong"_L1)
-        return std::unexpected(named(account.error()));
-    return access->client.machinesNamed({})
-        .transform([&](const QList<live::Machine> &machines) { return Listing{*access, machines}; })
-        .transform_error([this](const Error &error) { return named(error); });
 }
 
 Error InstanceFinder::named(const Error &error) const

@@ -2,20 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/deployment.h"
 #include "workers/cloud/resourceactions.h"
-#include "workers/runs/machines.h"
+#include "workers/instances/deployedproject.h"
 
 namespace csis::runs {
-
-/// The state of the named instances, or of all that are declared or recorded.
-operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names);
 
 struct PowerRequest
 {
     enum class Action { Start, Stop, Reboot };
 
-    TreeOptions tree;
     Action action = Action::Start;
     QStringList instances;
     bool dryRun = false;
@@ -26,6 +21,6 @@ struct PowerRequest
 
 /// Handles the instances in turn, and waits until EC2 reports each start or stop. A failure of one does not
 /// keep the others from changing.
-CommandAnswer changePower(const PowerRequest &request);
+CommandAnswer changePower(const DeployedProject &project, const PowerRequest &request);
 
 } // namespace csis::runs

@@ -26,8 +26,8 @@ namespace {
 class SshConfigWriter
 {
 public:
-    SshConfigWriter(const SshConfigRequest &request, const LoadedTree &tree)
-        : m_request(request), m_tree(tree)
+    SshConfigWriter(const SshConfigRequest &request, const DeployedProject &project)
+        : m_request(request), m_project(project)
     {
     }
 
@@ -65,7 +65,7 @@ private:
 
     Result<QStringList> fixedEntries()
     {
-        InstanceFinder finder(u"ssh-config"_s, m_tree, SessionUse::Required);
+        InstanceFinder finder(u"ssh-config"_s, m_project, SessionUse::Required);
         QStringList entries;
         for (const model::Instance &instance : m_tree.configuration->instances) {
             const Result<FoundInstance> found = finder.find(instance.name);
@@ -226,22 +226,22 @@ private:
     }
 
     const SshConfigRequest &m_request;
-    const LoadedTree &m_tree;
+    const DeployedProject &m_project;
+    const LoadedTree &m_tree = m_project.tree();
     QStringList m_notes;
     bool m_hasLookupFailed = false;
 };
 
 } // namespace
 
-CommandAnswer writeSshConfig(const SshConfigRequest &request)
+CommandAnswer writeSshConfig(const DeployedProject &project, const SshConfigRequest &request)
 {
-    if (request.tree.target == Target::Sandbox)
+    if (project.options.target == Target::Sandbox)
         return refusal(tr("%1: instances in the sandbox are simulated, so there is nothing to log in to")
                            .arg(u"ssh-config"_s));
-    const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
-    if (const auto failed = loadFailure(tree))
+    if (const auto failed = project.failure())
         return *failed;
-    return SshConfigWriter(request, *tree).run();
+    return SshConfigWriter(request, project).run();
 }
 
 } // namespace csis::runs

@@ -3,13 +3,12 @@
 #pragma once
 
 #include "core/aws/sshentries.h"
-#include "workers/runs/machines.h"
+#include "workers/instances/deployedproject.h"
 
 namespace csis::runs {
 
 struct SshConfigRequest
 {
-    TreeOptions tree;
     QString user;
     QString identityFile;
     QString prefix; ///< of each host's name
@@ -24,6 +23,6 @@ struct SshConfigRequest
 
 /// Writes a `Host` entry for each instance, or a member's kit. A file that this command did not write is
 /// never replaced.
-CommandAnswer writeSshConfig(const SshConfigRequest &request);
+CommandAnswer writeSshConfig(const DeployedProject &project, const SshConfigRequest &request);
 
 } // namespace csis::runs

@@ -132,7 +132,7 @@ private:
         return edit(m_tree)
             .files()
             .and_then([this](const QMap<QString, QByteArray> &files) {
-                TreeOptions options = m_request.tree;
+                TreeOptions options = m_request.project.options;
                 options.edited = files;
                 return loadTree(options, files::SystemClock().now());
             })
@@ -164,7 +164,7 @@ private:
             return rejected(tr("Not approved; nothing was changed. Use --yes to skip the prompt."));
         // A launch that failed has left no instance.
         const Result<FoundInstance> found =
-            InstanceFinder(u"move"_s, m_tree, SessionUse::None).find(m_instance.name);
+            InstanceFinder(u"move"_s, m_request.project, SessionUse::None).find(m_instance.name);
         Result<void> status = found
                                   .and_then([&](const FoundInstance &one) {
                                       return cloud::stopInstance(*client, one.machine.id, m_request.progress);
@@ -211,7 +211,8 @@ private:
 
     Result<void> setReplaced(bool isReplaced) const
     {
-        const CommandAnswer answer = scheduleReplacement(m_request.tree, m_instance.name, !isReplaced);
+        const CommandAnswer answer =
+            scheduleReplacement(m_request.project.options, m_instance.name, !isReplaced);
         return answer.exit == 0 ? Result<void>() : rejected(answer.err.join(u'\n'));
     }
 
@@ -221,7 +222,7 @@ private:
         const bool changesRequest =
             isLaunched() && replaces != m_tree.meta.pins.pendingReplacements.contains(m_instance.name);
         return (changesRequest ? setReplaced(replaces) : Result<void>()).and_then([&] {
-            const Result<void> saved = loadTree(m_request.tree, files::SystemClock().now())
+            const Result<void> saved = loadTree(m_request.project.options, files::SystemClock().now())
                                            .and_then([this](const LoadedTree &tree) -> Result<void> {
                                                if (const auto failed = loadFailure(tree))
                                                    return rejected(failed->err.join(u'\n'));
@@ -244,15 +245,21 @@ private:
 
 CommandAnswer requestMove(const MoveRequest &request)
 {
-    const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
-    if (const auto failed = loadFailure(tree))
+    if (const auto failed = request.project.failure())
         return *failed;
+    const LoadedTree *tree = &request.project.tree();
     const model::Instance *instance = tree->configuration->instance(request.instance);
     const model::Builder *builder =
         instance ? tree->configuration->builder(config::BuilderClass::Instance, instance->type) : nullptr;
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(*tree->configuration, *builder) : nullptr;
     if (!runtime)
-        return refusal(tr("The project has no AWS instance named '%1'.").arg(request.instance));
+        return request.project.rejectOutdated({request.instance})
+            .value_or(refusal(tr("The project has no AWS instance named '%1'.").arg(request.instance)));
+    QStringList names{instance->name};
+    for (const model::StorageMapping &mapping : instance->storages)
+        names.append(mapping.storage);
+    if (const auto rejected = request.zone.isEmpty() ? std::nullopt : request.project.rejectOutdated(names))
+        return *rejected;
     ZoneMove move(request, *tree, *instance, *runtime);
     const Result<QStringList> lines =
         request.zone.isEmpty() ? move.signIn().and_then(std::bind_front(&ZoneMove::offeredZones, &move))

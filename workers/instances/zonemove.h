@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "workers/instances/deployedproject.h"
 #include "workers/instances/power.h"
 
 namespace csis::runs {
@@ -9,7 +10,7 @@ namespace csis::runs {
 /// What `move` is asked to do.
 struct MoveRequest
 {
-    TreeOptions tree;
+    const DeployedProject &project;
     QString instance;
     QString zone; ///< if empty, the answer lists the zones that offer the instance's type
     std::function<bool(const QString &question)> approves;

@@ -54,17 +54,20 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, Purpos
     m_tree = tree;
     m_occasion = {run, recordTime()};
     m_purpose = purpose;
+    qsizetype denials = 0;
     for (qsizetype i = 0; i < m_backends.size(); ++i) {
         const lifecycle::Root &root = m_backends[i]->root();
         const Result<void> updated =
             m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
         lacksBucket |= !updated && updated.error().code == "NoSuchBucket"_L1;
+        denials += int(!updated && updated.error().code == "AccessDenied"_L1);
         // Validation explains a missing program.
         if (!updated && (isRequested() || updated.error().id != "process.not-found"_L1))
             problems.append(
                 tr("Cannot compare meta-state with the backend of '%1': %2")
                     .arg(lifecycle::shownName(*tree.configuration, root.name), updated.error().message));
     }
+    isDenied = denials > 0 && denials == problems.size();
     for (const model::AwsRuntime *runtime : aws::accountRuntimes(*tree.configuration))
         updateAccount(*runtime);
     if (!m_history.problem().isEmpty() && (hasUnseen || !blocks.isEmpty()))
@@ -89,6 +92,20 @@ MetaStateUpdate::write(const std::function<Result<void>(const lifecycle::RecordF
         return writeFiles(others);
     return writeFiles(others).and_then(
         [&] { return writeFiles({{meta::file::applied, m_files.value(meta::file::applied)}}); });
+}
+
+Result<void> MetaStateUpdate::computeAndWrite(LoadedTree tree, Purpose purpose,
+                                              const std::function<bool()> &isWanted)
+{
+    const Result<RecordStore> store = RecordStore::take(tree.configuration->root, tree.target);
+    if (!store)
+        return std::unexpected(store.error());
+    const meta::Read records = store->read(tree.configuration);
+    if (hasErrors(records.diagnostics))
+        return failure(records.diagnostics.first().id, records.diagnostics.first().message);
+    tree.meta = records.state;
+    compute(tree, runId(files::SystemClock().now()), purpose);
+    return isWanted() ? write(std::bind_front(writeAll, std::cref(*store))) : Result<void>();
 }
 
 QString MetaStateUpdate::listed(const QString &heading, const QStringList &lines)
@@ -130,6 +147,7 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
         lifecycle::catchUp(*m_tree.configuration, m_tree.meta, root, view, inHistory, m_occasion);
     if (!caughtUp)
         return std::unexpected(caughtUp.error());
+    changedItems.insert(caughtUp->items);
     if (caughtUp->needsPull && !isRequested()) {
         blocks.append(listed(tr("meta-state is behind the backend of '%1':").arg(name), caughtUp->changes));
         return {};
@@ -205,7 +223,8 @@ void MetaStateUpdate::take(const lifecycle::RecordFiles &changed)
 // Unlike validateTree(), this starts no program to ask for its version.
 bool hasBackendErrors(const LoadedTree &tree)
 {
-    const rules::Subject subject{.configuration = *tree.configuration, .meta = tree.meta};
+    const rules::Subject subject{
+        .configuration = *tree.configuration, .meta = tree.meta, .loads = tree.loads};
     return std::ranges::any_of(tree.diagnostics + rules::validate(subject), [](const Diagnostic &problem) {
         return problem.severity == Severity::Error &&
                (problem.id.startsWith("backend."_L1) || problem.id == "state.collision"_L1);
@@ -237,16 +256,8 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     MetaStateUpdate update(backends, GitHistory({options.root}, dryRun ? GitHistory::Fetching::Never
                                                                        : GitHistory::Fetching::IfNeeded));
 
-    const Result<RecordStore> store = RecordStore::take(options.root, options.target);
-    if (!store)
-        return refusal(store.error());
-    const meta::Read records = store->read(tree->configuration);
-    if (hasErrors(records.diagnostics))
-        return refusal(records.diagnostics.first().message);
-    tree->meta = records.state;
-    update.compute(*tree, runId(started), MetaStateUpdate::Purpose::Sync);
     if (const Result<void> written =
-            dryRun ? Result<void>() : update.write(std::bind_front(writeAll, std::cref(*store)));
+            update.computeAndWrite(*tree, MetaStateUpdate::Purpose::Sync, [dryRun] { return !dryRun; });
         !written)
         return refusal(written.error());
 

@@ -28,17 +28,22 @@ public:
     void compute(const LoadedTree &tree, const QString &run, Purpose purpose);
     /// applied.yaml says that the other files are up to date, so it is written last.
     Result<void> write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const;
+    /// Computes the update of the project's files, and writes it if `isWanted` then returns true. No other
+    /// program can change meta-state in between.
+    Result<void> computeAndWrite(LoadedTree tree, Purpose purpose, const std::function<bool()> &isWanted);
     /// What the backends hold, by root module.
     QMap<QString, lifecycle::SharedRecords> records() const;
     /// The files of meta-state that change, and all of it afterward.
     const lifecycle::RecordFiles &files() const { return m_files; }
     const meta::MetaState &meta() const { return m_tree.meta; }
 
-    QStringList reports; ///< one for each root module that is updated
-    QStringList missed;  ///< the changes that meta-state is behind by
+    QStringList reports;                        ///< one for each root module that is updated
+    QStringList missed;                         ///< the changes that meta-state is behind by
+    QMap<model::ItemRef, QString> changedItems; ///< the recorded ones among them, each with its sentence
     QStringList blocks;
     QStringList problems;
     bool hasUnseen = false;
+    bool isDenied = false;    ///< every problem is that the user may not read a backend
     bool lacksBucket = false; ///< S3 has answered that it does not exist
 
 private:

@@ -98,7 +98,7 @@ Result<BackendClient> SharedBackend::clientOf(Part part, const std::stop_token &
 {
     const QString path =
         u"backends/%1/%2"_s.arg(superSafeName(m_root.name), part == Part::State ? u"state"_s : u"lease"_s);
-    const QDir project(m_configuration->root);
+    const QDir project(m_options.project.isEmpty() ? m_configuration->root : m_options.project);
     const QString source = project.filePath(u".csis/"_s + path);
     terraform::Workspace head(workspaceOf(part), u"_private/"_s + path, true);
     head.bind(m_binding);

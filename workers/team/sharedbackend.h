@@ -18,6 +18,7 @@ public:
         QProcessEnvironment environment;
         QString runtime; ///< limits the builders; empty for all
         int lockTimeoutSeconds = 0;
+        QString project = {}; ///< a copy of the project for OpenTofu to work in, in place of the original
     };
 
     /// Storage builders come first. A builder counts even if this checkout declares nothing for it. The

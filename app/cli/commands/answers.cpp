@@ -53,12 +53,4 @@ bool lacksIdentity(const QList<Diagnostic> &found)
     return true;
 }
 
-runs::TreeOptions deployedTreeOptions(const GlobalOptions &global, runs::DeployedProject::Scope scope)
-{
-    const runs::DeployedProject project = runs::DeployedProject::read(treeOptions(global), scope);
-    if (!project.problems.isEmpty())
-        complain(tr("warning: %1").arg(project.problems.first() + u'\n' + project.age));
-    return project.options;
-}
-
 } // namespace csis::cli

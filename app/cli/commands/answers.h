@@ -4,15 +4,11 @@
 
 #include "app/cli/command.h"
 #include "workers/runs/machines.h"
-#include "workers/team/deployedproject.h"
 
 namespace csis::cli {
 
 /// Prints an answer: what it says to standard output, what is wrong to standard error; with --json one object. Its exit code.
 int tell(const GlobalOptions &global, const runs::CommandAnswer &answer);
-
-/// The project with what CI and colleagues have applied. It warns if that cannot be read.
-runs::TreeOptions deployedTreeOptions(const GlobalOptions &global, runs::DeployedProject::Scope scope = runs::DeployedProject::Scope::Everything);
 
 /// True when nothing stops but what encrypted values need, an identity: then it has said so, and the exit code is 2.
 bool lacksIdentity(const QList<Diagnostic> &found);

@@ -22,7 +22,8 @@ desk::CommandDeclaration declarationOf(const CommandInfo &info, const Action &ac
         (QString::fromLatin1(info.name) + u' ' + QString::fromLatin1(action.name)).trimmed(),
         QString::fromUtf8(action.summary),
         {},
-        globalOptionNames(action.globals.used)};
+        globalOptionNames(action.globals.used),
+        action.deployed.has_value()};
     for (const Option &option : options.all()) {
         if (isUsedBy(option, action))
             declaration.options.append({QString::fromLatin1(option.name).section(u',', 0, 0),

@@ -33,7 +33,8 @@ public:
                 CommandGroup::Main,
                 DryRun::supported(tr("Same as --print.")),
                 {Globals::Project | Globals::Json},
-                "connect db\nconnect db --user NAME --command uptime\nconnect db --user NAME --forward 8888"};
+                "connect db\nconnect db --user NAME --command uptime\nconnect db --user NAME --forward 8888",
+                Deployed::Instances};
     }
 
     void declare(OptionSet &options) override
@@ -68,7 +69,6 @@ public:
                           .arg(text)}});
             m_request.forwards.append(*forward);
         }
-        m_request.tree = deployedTreeOptions(global, runs::DeployedProject::Scope::Instances);
         m_request.printOnly = m_request.printOnly || global.dryRun;
         m_request.progress = complain;
         // A background job that took the terminal would be suspended.
@@ -77,7 +77,7 @@ public:
                                 (foreground < 0 || foreground == ::getpgrp());
         if (!m_command.isEmpty())
             m_request.command = {m_command};
-        return tell(global, runs::connectToInstance(m_request));
+        return tell(global, runs::connectToInstance(deployedWithWarnings(global), m_request));
     }
 
 private:

@@ -17,7 +17,8 @@ public:
                 CommandGroup::Resources,
                 DryRun::readOnly(),
                 {Globals::Project | Globals::Json},
-                "console-log db"};
+                "console-log db",
+                Deployed::Instances};
     }
 
     void declare(OptionSet &options) override
@@ -28,9 +29,7 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        return tell(global,
-                    runs::readConsoleLog(deployedTreeOptions(global, runs::DeployedProject::Scope::Instances),
-                                         m_instance));
+        return tell(global, runs::readConsoleLog(deployedWithWarnings(global), m_instance));
     }
 
 private:

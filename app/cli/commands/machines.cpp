@@ -19,7 +19,7 @@ public:
     {
         return {"unmount", "Unmount a storage and write the receipt that the gate requires", CommandGroup::Resources,
                 DryRun::rejected(tr("`plan` lists the storages that an apply would unmount.")), {Globals::Project | Globals::Json},
-                "unmount storage --instance web --storage data --mount-point /mnt/data"};
+                "unmount storage --instance web --storage data --mount-point /mnt/data", Deployed::Records};
     }
 
     void declare(OptionSet &options) override
@@ -36,7 +36,7 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        m_request.tree = treeOptions(global);
+        m_request.tree = deployedWithWarnings(global).options;
         m_request.workdir = absolutePath(m_request.workdir);
         return tell(global, runs::unmountStorage(m_request, QProcessEnvironment::systemEnvironment()));
     }
@@ -55,7 +55,7 @@ public:
     {
         return {"verify", "Check that an instance booted correctly", CommandGroup::Resources,
                 {{"instance", "Check the instance now, and record the result",
-                  DryRun::rejected(tr("`verify assert` reports the last recorded result.")), {Globals::Project | Globals::Json}},
+                  DryRun::rejected(tr("`verify assert` reports the last recorded result.")), {Globals::Project | Globals::Json}, Deployed::Requests},
                  {"assert", "Report the last recorded result", DryRun::readOnly(), {Globals::RootDir | Globals::Target | Globals::Json}}},
                 "verify instance web"};
     }
@@ -71,9 +71,11 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        m_request.tree = treeOptions(global);
         if (action() == "assert"_L1)
-            return tell(global, runs::assertVerified(m_request.tree, m_request.instance));
+            return tell(global, runs::assertVerified(treeOptions(global), m_request.instance));
+        if (const auto rejected = deployedWithWarnings(global).rejectOutdated({m_request.instance}))
+            return tell(global, *rejected);
+        m_request.tree = deployed(global).options;
         return tell(global, runs::verifyInstance(m_request, QProcessEnvironment::systemEnvironment()));
     }
 

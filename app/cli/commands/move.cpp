@@ -20,7 +20,8 @@ public:
                 CommandGroup::Resources,
                 DryRun::rejected(tr("It asks before it stops the instance, and `plan` then shows the rest.")),
                 {Globals::Project | Globals::Json},
-                "move gpu --zone us-east-2b"};
+                "move gpu --zone us-east-2b",
+                Deployed::Requests};
     }
 
     void declare(OptionSet &options) override
@@ -43,7 +44,7 @@ public:
     {
         const auto approves = [this](const QString &question) { return m_yes || confirm(question); };
         const runs::CommandAnswer answer =
-            runs::requestMove({treeOptions(global), m_instance, m_zone, approves, complain});
+            runs::requestMove({deployedWithWarnings(global), m_instance, m_zone, approves, complain});
         if (!m_lists || !global.json || answer.exit != 0)
             return tell(global, answer);
         printJson(QJsonObject{{u"exit"_s, 0}, {u"choices"_s, QJsonArray::fromStringList(answer.out)}});

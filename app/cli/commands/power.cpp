@@ -42,8 +42,8 @@ public:
         };
         const auto approves = [this](const QString &question) { return m_yes || confirm(question); };
         return tell(global,
-                    runs::changePower({deployedTreeOptions(global, runs::DeployedProject::Scope::Instances),
-                                       m_action, m_instances, global.dryRun, approves, progress, wait}));
+                    runs::changePower(deployedWithWarnings(global),
+                                      {m_action, m_instances, global.dryRun, approves, progress, wait}));
     }
 
 private:
@@ -65,7 +65,8 @@ public:
                 CommandGroup::Resources,
                 DryRun::supported(tr("Only names the instance.")),
                 {Globals::Project | Globals::Json},
-                "start db"};
+                "start db",
+                Deployed::Instances};
     }
 };
 
@@ -81,7 +82,8 @@ public:
                 CommandGroup::Resources,
                 DryRun::supported(tr("Only names the instance.")),
                 {Globals::Project | Globals::Json},
-                "stop db web"};
+                "stop db web",
+                Deployed::Instances};
     }
 };
 
@@ -97,7 +99,8 @@ public:
                 CommandGroup::Resources,
                 DryRun::supported(tr("Only names the instance.")),
                 {Globals::Project | Globals::Json},
-                "reboot db"};
+                "reboot db",
+                Deployed::Instances};
     }
 };
 

@@ -22,7 +22,7 @@ public:
     CommandInfo info() const override
     {
         return {"forget", "Remove a terminated instance from meta-state", CommandGroup::Resources,
-                DryRun::rejected(tr("`state query` shows which recorded instances no longer exist.")), {Globals::Project | Globals::Json}, "forget instance web"};
+                DryRun::rejected(tr("`state query` shows which recorded instances no longer exist.")), {Globals::Project | Globals::Json}, "forget instance web", Deployed::Requests};
     }
 
     void declare(OptionSet &options) override
@@ -34,7 +34,9 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        return tell(global, runs::forgetInstance(treeOptions(global), m_name));
+        if (const auto rejected = deployedWithWarnings(global).rejectOutdated({m_name}))
+            return tell(global, *rejected);
+        return tell(global, runs::forgetInstance(deployed(global).options, m_name));
     }
 
 private:
@@ -51,7 +53,7 @@ public:
     {
         return {"upgrade", "Pin an instance or an image to another build", CommandGroup::Resources,
                 DryRun::rejected(tr("Omit it to change only the pin, and then run `plan` to see the effect.")), {Globals::Project | Globals::Json},
-                "upgrade instance web"};
+                "upgrade instance web", Deployed::Requests};
     }
 
     void declare(OptionSet &options) override
@@ -72,7 +74,9 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        const runs::TreeOptions tree = treeOptions(global);
+        if (const auto rejected = deployedWithWarnings(global).rejectOutdated({m_upgrade.name}))
+            return tell(global, *rejected);
+        const runs::TreeOptions tree = deployed(global).options;
         if (!m_upgrade.kind.isEmpty())
             return tell(global, runs::upgradeWithLookup(tree, m_upgrade));
         return tell(global, runs::withItem(tree, {{}, m_upgrade.name}, m_kinds, [&](const model::ItemRef &item) {
@@ -165,9 +169,9 @@ public:
     CommandInfo info() const override
     {
         return {"state", "Check for drift, or update meta-state", CommandGroup::Resources,
-                {{"query", "Check whether AWS differs from what was last applied", DryRun::readOnly(), {Globals::Project | Globals::Json}},
+                {{"query", "Check whether AWS differs from what was last applied", DryRun::readOnly(), {Globals::Project | Globals::Json}, Deployed::Records},
                  {"import", "Add the project's unrecorded images and storages to meta-state",
-                  DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}},
+                  DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}, Deployed::Requests},
                  {"sync", "Update meta-state with what other checkouts have applied",
                   DryRun::supported(tr("Only lists what has changed.")), {Globals::Project | Globals::Json}}},
                 "state query --strict\nstate import --storage legacy --id vol-0123456789abcdef0\nstate sync"};
@@ -186,7 +190,7 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        m_request.tree = action() == "query"_L1 ? deployedTreeOptions(global) : treeOptions(global);
+        m_request.tree = action() == "sync"_L1 ? treeOptions(global) : deployedWithWarnings(global).options;
         const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         if (action() == "sync"_L1)
             return tell(global, runs::syncMetaState(m_request.tree, global.dryRun));

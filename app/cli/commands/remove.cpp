@@ -24,7 +24,8 @@ public:
                 CommandGroup::Resources,
                 DryRun::rejected(tr("Omit it to only edit the YAML, and then run `plan` to see the effect.")),
                 {Globals::RootDir | Globals::Target | Globals::Json, Globals::Overlay | Globals::Undeclare},
-                "remove results scratch\nremove instance web --keep\nremove user member"};
+                "remove results scratch\nremove instance web --keep\nremove user member",
+                Deployed::Records};
     }
 
     void declare(OptionSet &options) override
@@ -49,11 +50,14 @@ public:
     {
         for (const QString &word : std::as_const(m_words))
             m_removal.items.append(model::parseItemName(word, m_kinds));
-        const runs::TreeOptions options = deployedTreeOptions(global);
-        const Result<runs::LoadedTree> before = runs::loadTree(options, files::SystemClock().now());
-        runs::CommandAnswer answer = runs::removeResources(options, m_removal);
-        if (answer.exit == 0 && before)
-            answer.out += unrecordedLaunches(*before, options);
+        const runs::DeployedProject &project = deployedWithWarnings(global);
+        for (const model::ItemRef &item : std::as_const(m_removal.items)) {
+            if (const auto rejected = project.rejectOutdated({item.name}))
+                return tell(global, *rejected);
+        }
+        runs::CommandAnswer answer = runs::removeResources(project.options, m_removal);
+        if (answer.exit == 0 && !project.failure())
+            answer.out += unrecordedLaunches(project.tree(), project.options);
         return tell(global, answer);
     }
 

@@ -20,7 +20,8 @@ public:
                 CommandGroup::Resources,
                 DryRun::rejected(tr("`explain KIND:NAME` lists the entries that refer to the name.")),
                 {Globals::Project | Globals::Json},
-                "rename results output\nrename user ann anna"};
+                "rename results output\nrename user ann anna",
+                Deployed::Records};
     }
 
     void declare(OptionSet &options) override
@@ -33,7 +34,10 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        const runs::TreeOptions tree = treeOptions(global);
+        const runs::TreeOptions tree = deployedWithWarnings(global).options;
+        if (const auto rejected =
+                deployed(global).rejectOutdated({model::parseItemName(m_old, m_kinds).name}))
+            return tell(global, *rejected);
         const auto rename = [&](const model::ItemRef &item) {
             return runs::renameResource(tree, item, m_new);
         };

@@ -21,7 +21,8 @@ public:
             DryRun::rejected(tr(
                 "Omit it to only schedule the replacement. `plan` then shows it, and --cancel undoes it.")),
             {Globals::Project | Globals::Json},
-            "replace db\nreplace db --cancel"};
+            "replace db\nreplace db --cancel",
+            Deployed::Requests};
     }
 
     void declare(OptionSet &options) override
@@ -33,7 +34,9 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        return tell(global, runs::scheduleReplacement(treeOptions(global), m_instance, m_cancel));
+        if (const auto rejected = deployedWithWarnings(global).rejectOutdated({m_instance}))
+            return tell(global, *rejected);
+        return tell(global, runs::scheduleReplacement(deployed(global).options, m_instance, m_cancel));
     }
 
 private:

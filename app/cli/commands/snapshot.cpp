@@ -27,14 +27,16 @@ public:
             "Take, list, restore and delete snapshots of EBS volumes",
             CommandGroup::Resources,
             {{"create", "Take a snapshot of a storage",
-              DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
+              DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals,
+              Deployed::Records},
              {"delete", "Delete snapshots",
-              DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
+              DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals,
+              Deployed::Records},
              {"list", "List the snapshots of a storage or an instance, or of all", DryRun::readOnly(),
-              globals},
+              globals, Deployed::Records},
              {"restore", "Restore a snapshot as a new storage, or in place",
               DryRun::rejected(tr("Omit it to only edit the YAML, and then run `plan` to see the effect.")),
-              globals}},
+              globals, Deployed::Requests}},
             "snapshot create results\nsnapshot list\nsnapshot restore snap-0123456789abcdef0 --as "
             "results-monday"};
     }
@@ -71,22 +73,22 @@ public:
         if (action() == "create"_L1)
             return tell(global, create(global));
         if (action() == "restore"_L1 && m_isInPlace)
-            return tell(global, runs::restoreSnapshotInPlace(deployedTreeOptions(global), m_names.value(0)));
-        if (action() == "restore"_L1)
             return tell(global,
-                        runs::restoreSnapshot(deployedTreeOptions(global), m_names.value(0), m_newName));
+                        runs::restoreSnapshotInPlace(deployedWithWarnings(global).options, m_names.value(0)));
+        if (action() == "restore"_L1)
+            return tell(global, runs::restoreSnapshot(deployedWithWarnings(global).options, m_names.value(0),
+                                                      m_newName));
         if (action() == "delete"_L1) {
             m_names.removeDuplicates();
-            return tell(global,
-                        runs::deleteSnapshots(treeOptions(global), m_names, [this](const QString &question) {
-                            return m_yes || confirm(question);
-                        }));
+            return tell(global, runs::deleteSnapshots(
+                                    deployedWithWarnings(global).options, m_names,
+                                    [this](const QString &question) { return m_yes || confirm(question); }));
         }
         return list(global);
     }
 
 private:
-    runs::CommandAnswer create(const GlobalOptions &global) const
+    runs::CommandAnswer create(const GlobalOptions &global)
     {
         QStringList storages;
         for (const QString &name : m_names)
@@ -95,7 +97,7 @@ private:
         runs::CommandAnswer all;
         for (const QString &storage : std::as_const(storages)) {
             const runs::CommandAnswer one =
-                runs::createSnapshot(deployedTreeOptions(global), storage, complain);
+                runs::createSnapshot(deployedWithWarnings(global).options, storage, complain);
             all.exit = std::max(all.exit, one.exit);
             all.out += one.out;
             for (const QString &line : one.err)
@@ -104,9 +106,9 @@ private:
         return all;
     }
 
-    int list(const GlobalOptions &global) const
+    int list(const GlobalOptions &global)
     {
-        const auto tree = runs::loadTree(deployedTreeOptions(global), files::SystemClock().now());
+        const auto tree = runs::loadTree(deployedWithWarnings(global).options, files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
         const model::ItemRef item = model::parseItemName(m_names.value(0), m_kinds);

@@ -21,7 +21,8 @@ public:
             DryRun::supported(tr("Prints the entries, or the names of the files, instead of writing them.")),
             {Globals::Project | Globals::Json},
             "ssh-config --user NAME --out ~/.ssh/lab.conf\nssh-config --user NAME --portable --os windows\n"
-            "ssh-config --member NAME --export DIR"};
+            "ssh-config --member NAME --export DIR",
+            Deployed::Records};
     }
 
     void declare(OptionSet &options) override
@@ -62,7 +63,6 @@ public:
     int execute(const GlobalOptions &global) override
     {
         const bool isForWindows = m_system == "windows"_L1;
-        m_request.tree = deployedTreeOptions(global, runs::DeployedProject::Scope::Instances);
         m_request.isDryRun = global.dryRun;
         if (!m_member.isNull())
             m_request.member = m_member;
@@ -76,7 +76,7 @@ public:
         if (isForThisComputer && !m_request.identityFile.isEmpty() &&
             !m_request.identityFile.startsWith("~/"_L1))
             m_request.identityFile = absolutePath(m_request.identityFile);
-        return tell(global, runs::writeSshConfig(m_request));
+        return tell(global, runs::writeSshConfig(deployedWithWarnings(global), m_request));
     }
 
 private:

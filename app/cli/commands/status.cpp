@@ -4,10 +4,9 @@
 #include "app/cli/console.h"
 #include "app/cli/table.h"
 #include "core/review/changetext.h"
-#include "workers/files/system.h"
 #include "workers/instances/deploymentquery.h"
 #include "workers/instances/instancefinder.h"
-#include "workers/instances/power.h"
+#include "workers/instances/statusquery.h"
 #include "workers/pipeline/remains.h"
 #include "workers/process/hints.h"
 
@@ -72,6 +71,17 @@ QStringList unrecordedLines(const QList<operations::UnrecordedResource> &resourc
     return lines;
 }
 
+QStringList exceptionLines(const auto &status)
+{
+    QStringList lines;
+    for (const operations::ResizedItem &one : status.resized)
+        lines << one.text();
+    if (status.isShutDown)
+        lines << tr("This project was shut down with `destroy`. To create its resources again, run `%1`.")
+                     .arg(process::hints().command({u"apply"_s, u"--redeploy"_s}));
+    return lines.isEmpty() ? lines : QStringList{QString()} + lines;
+}
+
 QStringList elsewhereLines(const QStringList &changes)
 {
     if (changes.isEmpty())
@@ -86,8 +96,8 @@ QStringList elsewhereLines(const QStringList &changes)
 QStringList deploymentLines(const operations::DeploymentStatus &status)
 {
     QStringList lines = instanceTable(status.instances, true);
-    lines << QString() << storageTable(status.storages) << changeLines(status.changes)
-          << unrecordedLines(status.unrecorded) << QString();
+    lines << QString() << storageTable(status.storages) << exceptionLines(status)
+          << changeLines(status.changes) << unrecordedLines(status.unrecorded) << QString();
     if (status.billed) {
         QList<QStringList> rows{{u"ALSO BILLED"_s, u"ID"_s, u"NAME"_s, u"USD/MONTH"_s}};
         for (const operations::BilledResource &one : *status.billed)
@@ -122,7 +132,8 @@ public:
     {
         return {
             "status",           "Show which instances are running", CommandGroup::Resources,
-            DryRun::readOnly(), {Globals::Project | Globals::Json}, "status\nstatus db --json\nstatus --all"};
+            DryRun::readOnly(), {Globals::Project | Globals::Json}, "status\nstatus db --json\nstatus --all",
+            Deployed::Status};
     }
 
     void declare(OptionSet &options) override
@@ -144,26 +155,26 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        const runs::DeployedProject project = runs::DeployedProject::read(treeOptions(global));
+        const runs::DeployedProject &project = deployed(global);
         if (m_all) {
             operations::DeploymentStatus status = runs::queryDeployment(project);
-            if (m_billed)
+            if (m_billed && project.errors.isEmpty())
                 runs::addBilledResources(project.options, status);
             return printStatus(global, toJson(status), deploymentLines(status), status.problems);
         }
-        const auto tree = runs::loadTree(project.options, files::SystemClock().now());
-        if (const auto failed = runs::loadFailure(tree))
+        if (const auto failed = project.failure())
             return tell(global, *failed);
-        operations::StatusReport report = runs::instanceStatus(*tree, m_names);
-        report.appliedElsewhere = project.missed;
-        if (!project.problems.isEmpty())
-            report.warnings << project.problems.first() << project.age;
-        const int code = printStatus(
-            global, toJson(report),
-            instanceTable(report.instances, false) + changeLines(report.changes) +
-                unrecordedLines(report.unrecorded) +
-                (project.hasUnseen ? elsewhereLines(project.missed) : QStringList()) + report.warnings,
-            report.problems);
+        const runs::LoadedTree *tree = &project.tree();
+        operations::StatusReport report = runs::instanceStatus(project, m_names);
+        report.warnings << project.warnings();
+        report.age = project.age;
+        const int code =
+            printStatus(global, toJson(report),
+                        instanceTable(report.instances, false) + exceptionLines(report) +
+                            changeLines(report.changes) + unrecordedLines(report.unrecorded) +
+                            (project.hasUnseen ? elsewhereLines(report.appliedElsewhere) : QStringList()) +
+                            report.warnings,
+                        report.problems);
         const bool hasLaunched =
             std::ranges::any_of(tree->meta.launchParams, [](const auto &one) { return one.launched; });
         if (global.target == runs::Target::Cloud && !hasLaunched && !runs::launchedInSandbox(*tree).isEmpty())

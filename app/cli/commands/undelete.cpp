@@ -22,7 +22,8 @@ public:
                 DryRun::rejected(
                     tr("Omit it to only schedule the restore, and then run `plan` to see the effect.")),
                 {Globals::Project | Globals::Json},
-                "undelete results"};
+                "undelete results",
+                Deployed::Requests};
     }
 
     void declare(OptionSet &options) override
@@ -36,7 +37,10 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        const runs::TreeOptions tree = treeOptions(global);
+        const runs::TreeOptions tree = deployedWithWarnings(global).options;
+        if (const auto rejected =
+                deployed(global).rejectOutdated({model::parseItemName(m_name, m_kinds).name}))
+            return tell(global, *rejected);
         const auto undelete = [&](const model::ItemRef &item) {
             return runs::undeleteItem(tree, item, m_snapshot);
         };
