@@ -34,7 +34,12 @@ QString typeText(const DeployedRow &row)
 {
     if (row.isPerson())
         return row.hasSudo ? DeployedModel::tr("Administrator") : DeployedModel::tr("User");
-    return row.type == "instance"_L1 ? row.size : u"%1 %2"_s.arg(row.type.toUpper(), row.size).trimmed();
+    const bool isInstance = row.type == "instance"_L1;
+    const QString size = !row.resized ? row.size
+                                      : (isInstance ? DeployedModel::tr("%1 (applied: %2)")
+                                                    : DeployedModel::tr("%1 GiB (applied: %2)"))
+                                            .arg(row.resized->actual, row.resized->applied);
+    return isInstance ? size : u"%1 %2"_s.arg(row.type.toUpper(), size).trimmed();
 }
 
 QString daysText(const QStringList &days)
@@ -153,6 +158,8 @@ QIcon DeployedModel::statusIcon(const DeployedRow &row) const
                    : look::icon(u"waiting"_s, look::Role::Accent);
     if (row.isPerson())
         return stateIcon(row.logins.isEmpty() ? u"stopped"_s : u"active"_s);
+    if (row.resized)
+        return look::icon(u"warning"_s, look::Role::Warning);
     return stateIcon(row.isDeployed ? row.state : u"not-launched"_s);
 }
 
@@ -169,6 +176,8 @@ QString DeployedModel::nextStep(const DeployedRow &row) const
         return tr("Apply to create it");
     if (!row.pending.isEmpty())
         return pendingStep(row.pending.first());
+    if (row.resized)
+        return tr("Review it, because it was changed in AWS");
     if (row.report.hasUserdataFailed() || !row.report.problems.isEmpty())
         return tr("Read its report: %1").arg(row.report.summary());
     if (percentUsed(row) >= nearlyFull)
@@ -196,6 +205,10 @@ QString DeployedModel::text(const DeployedRow &row, int column) const
     case NextStep:
         return nextStep(row);
     default: {
+        if (row.resized)
+            return row.resized->monthly
+                       ? cost::CostText::amount(cost::ItemCost{.monthly = *row.resized->monthly})
+                       : tr("unknown");
         const cost::ItemCost *found = m_views ? m_views->cost.find(row.item) : nullptr;
         if (const cost::ItemCost *applied = m_views ? m_views->appliedCost.find(row.item) : nullptr)
             found = applied;

@@ -36,6 +36,11 @@ public:
         }
         if (m_instances.isEmpty() && m_storages.isEmpty())
             return {};
+        for (const operations::ResizedItem &one : m_status.resized) {
+            QMap<QString, DeployedRow> &rows = one.item.kind == "instances"_L1 ? m_instances : m_storages;
+            if (rows.contains(one.item.name))
+                rows[one.item.name].resized = one;
+        }
         addDeclared();
         for (const review::Pending &item : pending.items)
             addPending(item);

@@ -12,9 +12,10 @@ namespace csis::shell {
 struct DeployedRow
 {
     model::ItemRef item;
-    QString type;  ///< "instance", "ebs", "efs", "s3" or "user"
-    QString size;  ///< the instance type or volume size that was last applied
-    QString state; ///< as AWS reported it; empty if it was not read
+    QString type; ///< "instance", "ebs", "efs", "s3" or "user"
+    QString size; ///< the instance type or volume size that was last applied
+    std::optional<operations::ResizedItem> resized; ///< if AWS has another
+    QString state;                                  ///< as AWS reported it; empty if it was not read
     QString id;
     QString address;
     /// Its entry in the list of pending changes. A person also has those of the instances on which their

@@ -341,7 +341,10 @@ void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
         Q_EMIT backendsRead();
 
     const QStringList &appliedElsewhere = m_workspace->live()->status().appliedElsewhere;
-    if (appliedElsewhere.isEmpty())
+    if (m_workspace->live()->status().isShutDown)
+        m_colleague->showMessage(Info, tr("This project was shut down. A review offers to deploy it again."),
+                                 {}, false);
+    else if (appliedElsewhere.isEmpty())
         m_colleague->dismiss();
     else
         m_colleague->showMessage(Info,
