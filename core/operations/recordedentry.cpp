@@ -3,12 +3,17 @@
 #include "core/operations/recordedentry.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/place.h"
 #include "core/aws/recordedsettings.h"
 #include "core/base/settingchange.h"
+#include "core/config/impliedvalues.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
 #include "core/model/instancekeys.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
+#include "core/yaml/reader.h"
+#include "core/yaml/rewrite.h"
 
 using namespace Qt::StringLiterals;
 
@@ -95,6 +100,57 @@ void addContents(yaml::Record &entry, const config::Configuration &configuration
         entry.set(u"users"_s, listRecord(members));
 }
 
+config::BuilderClass builderClassOf(const model::ItemRef &item)
+{
+    return item.kind == aws::storagesKind ? config::BuilderClass::Storage : config::BuilderClass::Instance;
+}
+
+// What an entry of that builder gets for the keys that it lacks.
+QMap<QString, QString> inheritedValues(const config::Configuration &configuration, const model::ItemRef &item,
+                                       const QString &builderName)
+{
+    QMap<QString, QString> values;
+    if (const model::Builder *usual = configuration.defaultBuilder(builderClassOf(item)))
+        values.insert(u"type"_s, usual->name);
+    const model::Builder *builder = configuration.builder(builderClassOf(item), builderName);
+    const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder);
+    if (ebs || item.kind == aws::instancesKind)
+        values.insert(u"final_snapshot"_s, flagValue(configuration.settings.config.finalSnapshots));
+    if (const auto *efs = dynamic_cast<const model::EfsBuilder *>(builder); efs && efs->encrypted)
+        values.insert(u"encrypted"_s, flagValue(*efs->encrypted));
+    if (!ebs)
+        return values;
+    values.insert(u"volume_type"_s, ebs->volumeType);
+    if (ebs->encrypted)
+        values.insert(u"encrypted"_s, flagValue(*ebs->encrypted));
+    if (const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *ebs))
+        values.insert(u"availability_zone"_s, aws::viewOf(*runtime).zone);
+    return values;
+}
+
+// `entry` as the only one in the list `kind`.
+yaml::Node listWith(const QString &kind, const yaml::Record &entry)
+{
+    const yaml::Record file = yaml::Record::Map{{kind, yaml::Record::List{entry}}};
+    return yaml::read({model::singleFile, yaml::writeRecord(file)}).root;
+}
+
+// Whether a single file would give the entry that same value, if the entry lacked the key.
+bool isImplied(const yaml::Node &singleFile, const model::ItemRef &item, yaml::Record entry,
+               const QString &key)
+{
+    const yaml::Node value = listWith(item.kind, entry).find(item.kind).items().first().find(key);
+    entry.remove(key);
+    QList<yaml::Entry> keys = singleFile.entries();
+    keys.removeIf([&](const yaml::Entry &one) { return one.key.text() == item.kind; });
+    const QByteArray implied =
+        config::impliedText(yaml::withEntries(singleFile, keys + listWith(item.kind, entry).entries()));
+    return std::ranges::any_of(
+        yaml::read({model::impliedFile, implied}).root.find(item.kind).items(), [&](const yaml::Node &one) {
+            return one.find(u"name").text() == item.name && one.find(key).sameValue(value);
+        });
+}
+
 yaml::Record entryRecord(const config::Configuration &configuration, const meta::MetaState &meta,
                          const model::ItemRef &item)
 {
@@ -112,10 +168,13 @@ yaml::Record entryRecord(const config::Configuration &configuration, const meta:
     add(u"protect"_s, record.protect);
     add(u"on_remove"_s, record.retain ? u"retain"_s : QString());
     add(u"final_snapshot"_s, record.finalSnapshot);
+    const model::Builder *builder = configuration.builder(builderClassOf(item), entry[u"type"_s].text());
+    const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
+    const model::Tags projectTags = runtime ? runtime->defaultTags : model::Tags();
     yaml::Record tags;
     for (const auto &[key, value] : record.tags.asKeyValueRange()) {
         if (!key.startsWith("csis_"_L1) && !value.isEmpty() && !record.moduleTags.contains(key) &&
-            (key != "Name"_L1 || value != item.name))
+            projectTags.value(key) != value && (key != "Name"_L1 || value != item.name))
             tags.set(key, value);
     }
     add(u"tags"_s, tags);
@@ -159,9 +218,22 @@ QString mountEntry(const meta::LaunchMount &mount)
 }
 
 QString recordedEntry(const config::Configuration &configuration, const meta::MetaState &meta,
-                      const model::ItemRef &item)
+                      const model::ItemRef &item, const yaml::Node &singleFile)
 {
-    return withNameFirst(entryRecord(configuration, meta, item));
+    const yaml::Record whole = entryRecord(configuration, meta, item);
+    yaml::Record entry = whole;
+    for (const auto &[key, value] :
+         inheritedValues(configuration, item, whole[u"type"_s].text()).asKeyValueRange()) {
+        const yaml::Record &written = whole[key];
+        if (value == (written.isText() ? written.text() : flagValue(written.boolean())))
+            entry.remove(key);
+    }
+    for (const auto &[key, value] : whole.map()) {
+        if (singleFile.isMapping() && key != "name"_L1 && entry.has(key) &&
+            isImplied(singleFile, item, entry, key))
+            entry.remove(key);
+    }
+    return withNameFirst(entry);
 }
 
 QString entryOfCopy(const config::Configuration &configuration, const meta::MetaState &meta,

@@ -77,7 +77,9 @@ private:
         }
         notes.append(tr("No commit has its entry, so it was rebuilt from meta-state. Check it: that lacks "
                         "comments, and settings that were never recorded."));
-        return operations::recordedEntry(*m_tree.configuration, m_tree.meta, m_item);
+        return operations::recordedEntry(
+            *m_tree.configuration, m_tree.meta, m_item,
+            m_tree.configuration->defaultsVersion > 0 ? m_edit.at({model::singleFile}) : yaml::Node());
     }
 
     void declare()
