@@ -98,7 +98,10 @@ private:
         const model::Storage *storage = m_configuration.storage(name);
         if (storage) {
             checkDeclared(item, storage->type, record);
-            if (storage->state != "destroyed"_L1)
+            // A request that names the deleted volume means nothing to the one that its snapshot becomes.
+            const bool isComingBack =
+                !state.history.isEmpty() && state.history.last().action == "undelete"_L1;
+            if (storage->state != "destroyed"_L1 && !isComingBack)
                 checkWithdrawn(item);
             if (storage->state != "active"_L1 && storage->state != state.state &&
                 (storage->protect || record.protect))
