@@ -57,6 +57,8 @@ void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress, co
     } else if (progress.failures.contains(module)) {
         item.obstacle = progress.failures[module].message;
         item.advice = progress.failures[module].advice;
+    } else if (!progress.roots.contains(item.root) && progress.isBlocked) {
+        item.obstacle = ChangeText::tr("That waits, because the run was blocked.");
     } else if (!progress.roots.contains(item.root) && progress.hasFailed) {
         item.obstacle = ChangeText::tr("The run ended before it finished that. Apply again.");
     } else if (!progress.roots.contains(item.root)) {

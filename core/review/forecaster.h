@@ -21,6 +21,7 @@ struct ApplyProgress
     QHash<QString, QStringList> refusals = {}; ///< what the gate advises, by module call
     QHash<QString, Error> failures = {};       ///< why its apply failed, likewise
     bool hasFailed = false;
+    bool isBlocked = false; ///< the same apply would end the same way
 };
 
 /// All of them after an apply, each with a reason and a next step.

@@ -135,7 +135,7 @@ private Q_SLOTS:
         VERIFY_HAS(conclusion,
                    "backup.keep_days: 14 → 3, which lowers its protection. The gate blocked that.");
         VERIFY_HAS(conclusion, "--allow-change");
-        VERIFY_HAS(conclusion, "The run ended before it finished that.");
+        VERIFY_HAS(conclusion, "That waits, because the run was blocked.");
     }
 
     void withoutLiveUpdatesAnUnmountNeedsARunningInstance()

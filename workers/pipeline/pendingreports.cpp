@@ -170,6 +170,7 @@ void reportRemaining(const RunContext &context)
         return;
     review::ApplyProgress progress = context.progress;
     progress.hasFailed = !context.error.isEmpty() || context.stopped();
+    progress.isBlocked = context.blocked && !context.stepFailed && !context.stopped();
     const events::Remaining remaining =
         review::remainingOf(pending, context.tree.meta, progress, context.emitted->hints);
     // A plan may have held more than the list, such as the repair of a change made in AWS.
