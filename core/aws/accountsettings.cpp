@@ -103,6 +103,8 @@ meta::PreparedAccount withNeeds(const meta::PreparedAccount &before, const Boots
     meta::PreparedAccount after = before;
     after.settings.clear();
     after.roles.clear();
+    if (!before.project.isEmpty())
+        after.project = needs.project;
     bool hasRoles = false;
     bool hasResources = needs.budget.has_value();
     const auto add = [&](const QString &key, QStringList names, bool areRoles) {
@@ -162,6 +164,8 @@ QList<SettingChange> changesBetween(const meta::PreparedAccount &before, const m
     if (entriesOfListValue(after.settings.value(u"instance_profile"_s)).size() == 1)
         std::ranges::for_each(changes, [](SettingChange &change) { change.owner.clear(); });
     compareSettings(changes, before.settings, after.settings);
+    if (!before.project.isEmpty() && before.project != after.project)
+        changes.append({u"id"_s, before.project, after.project, Consequence::InPlace});
     return changes;
 }
 

@@ -212,62 +212,32 @@ void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const T
     }
 }
 
-std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found,
-                                         const QString &forgotten)
+QJsonObject stateWith(const QList<BootstrapResource> &found)
 {
     const QString module = u"module.bootstrap"_s;
-    QList<StateResource> resources = state.resources;
-    resources.removeIf([](const StateResource &one) { return !one.isManaged; });
-    const QString provider =
-        resources.isEmpty() ? uR"(provider["hashicorp/aws"])"_s : resources.first().provider;
-    bool isChanged = resources.removeIf([&](const StateResource &one) { return one.type == forgotten; }) > 0;
-    // A replacement could hit what another checkout has finished since, and an update completes it as well.
-    for (StateResource &resource : resources) {
-        for (StateInstance &instance : resource.instances) {
-            isChanged |= instance.isTainted;
-            instance.json.remove("status"_L1);
-        }
-    }
+    QMap<std::pair<QString, QString>, QMap<QString, QJsonObject>> resources;
     for (const BootstrapResource &one : found) {
-        auto resource = std::ranges::find_if(resources, [&](const StateResource &known) {
-            return known.type == one.type && known.name == one.name;
-        });
-        if (resource == resources.end())
-            resource = resources.insert(resource, {module, one.type, one.name, provider, true});
-        const auto known = std::ranges::find(resource->instances, one.key, &StateInstance::index);
-        if (known != resource->instances.end()) {
-            // An attachment's ID is made up by the provider.
-            if (known->attributes.value("id"_L1) == one.attributes["id"_L1] ||
-                one.attributes.contains("policy_arn"_L1))
-                continue;
-            resource->instances.erase(known);
-        }
         QJsonObject json{{u"index_key"_s, one.key},
                          {u"attributes"_s, one.attributes},
                          {u"schema_version"_s, one.type == "aws_security_group"_L1 ? 1 : 0}};
         if (!one.dependsOn.isEmpty())
             json.insert("dependencies"_L1, QJsonArray{u"%1.%2"_s.arg(module, one.dependsOn)});
-        resource->instances.append({.index = one.key, .attributes = one.attributes, .json = json});
-        isChanged = true;
+        resources[{one.type, one.name}].insert(one.key.toString(), json);
     }
-    if (!isChanged)
-        return std::nullopt;
     QJsonArray entries;
-    for (const StateResource &one : std::as_const(resources)) {
+    for (const auto &[address, byKey] : resources.asKeyValueRange()) {
         QJsonArray instances;
-        for (const StateInstance &instance : one.instances)
-            instances.append(instance.json);
-        entries.append(QJsonObject{{u"module"_s, one.module},
+        for (const QJsonObject &instance : std::as_const(byKey))
+            instances.append(instance);
+        entries.append(QJsonObject{{u"module"_s, module},
                                    {u"mode"_s, u"managed"_s},
-                                   {u"type"_s, one.type},
-                                   {u"name"_s, one.name},
-                                   {u"provider"_s, one.provider},
+                                   {u"type"_s, address.first},
+                                   {u"name"_s, address.second},
+                                   {u"provider"_s, uR"(provider["hashicorp/aws"])"_s},
                                    {u"instances"_s, instances}});
     }
-    return QJsonObject{{u"version"_s, 4},
-                       {u"serial"_s, state.serial + 1},
-                       {u"lineage"_s, state.lineage.isEmpty() ? u"found-by-tags"_s : state.lineage},
-                       {u"resources"_s, entries}};
+    return {
+        {u"version"_s, 4}, {u"serial"_s, 1}, {u"lineage"_s, u"found-by-tags"_s}, {u"resources"_s, entries}};
 }
 
 QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,

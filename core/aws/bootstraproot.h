@@ -91,7 +91,7 @@ QStringList interfaceEndpointsOf(const config::Configuration &configuration,
 /// Everything that the runtime's root modules rely on, whether or not it exists.
 BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime);
 
-/// Adds what an earlier bootstrap created, according to its state file, so that the plan does not destroy it.
+/// Adds what the project has in the account already, so that the plan does not destroy it.
 void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const TofuState &state);
 
 /// A resource of the module that was found in AWS.
@@ -104,10 +104,8 @@ struct BootstrapResource
     QString dependsOn = {}; ///< an address in the module, which is deleted after this resource
 };
 
-/// `state` with the resources that it lacks, or has under another ID, and without those of the type
-/// `forgotten`. None is tainted. Nothing if that changes nothing.
-std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found,
-                                         const QString &forgotten = {});
+/// A state that has these resources. Of two with the same address, the later one counts.
+QJsonObject stateWith(const QList<BootstrapResource> &found);
 
 QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
                          const QString &moduleSource);

@@ -8,8 +8,10 @@
 #include "core/aws/recordedsettings.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/stockimage.h"
+#include "core/base/settingchange.h"
 #include "core/config/runtimes.h"
 #include "core/cost/costtext.h"
+#include "core/meta/preparedaccount.h"
 #include "core/meta/resources.h"
 
 #include <cmath>
@@ -100,8 +102,11 @@ public:
                     storageLines(storage, *builder, aws::takesFinalSnapshot(m_configuration, storage)));
         }
         for (const model::AwsRuntime *runtime : config::awsRuntimes(m_configuration)) {
-            if (const qsizetype count = aws::interfaceEndpointsOf(m_configuration, *runtime).size();
-                count > 0)
+            QStringList endpoints = aws::interfaceEndpointsOf(m_configuration, *runtime);
+            if (const meta::PreparedAccount account = meta::preparedAccounts(m_meta).value(runtime->name);
+                endpoints.isEmpty() && account.lendsEndpoints)
+                endpoints = entriesOfListValue(account.settings.value(u"internet"_s));
+            if (const qsizetype count = endpoints.size(); count > 0)
                 add(*runtime, *runtime,
                     {{Meter::Endpoint, {}, double(count) * hoursPerMonth}, {Meter::EndpointData}});
         }

@@ -24,6 +24,7 @@ bool isAccountList(QStringView address)
 bool holdsNoData(QStringView type)
 {
     static constexpr std::array types{
+        "aws_budgets_budget"_L1,
         "aws_dlm_lifecycle_policy"_L1,
         "aws_efs_access_point"_L1,
         "aws_efs_backup_policy"_L1,

@@ -17,6 +17,24 @@ using namespace Qt::StringLiterals;
 namespace csis::cloud {
 namespace {
 
+QStringList borrowedNote(const SubnetNetwork &network, const aws::BootstrapInputs &needs)
+{
+    QStringList borrowed;
+    for (const VpcEndpoint &endpoint : network.endpoints) {
+        const bool isUsed =
+            needs.interfaceEndpoints.contains(endpoint.service) ||
+            (endpoint.service == "s3"_L1 && endpoint.routeTables.contains(network.routes.table));
+        if (isUsed && endpoint.name != needs.name + u'-' + endpoint.service)
+            borrowed.append(
+                u"%1 (%2)"_s.arg(endpoint.id, endpoint.name.isEmpty() ? endpoint.service : endpoint.name));
+    }
+    if (borrowed.isEmpty() || network.routes.egress == Egress::Nat)
+        return {};
+    return {
+        tr("This project uses endpoints that it did not create: %1. If their owner removes them, run `%2`.")
+            .arg(borrowed.join(u", "_s), process::mention(Remedies::prepareAccount()))};
+}
+
 Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &needs)
 {
     if (needs.interfaceEndpoints.isEmpty())
@@ -35,34 +53,25 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
         return {};
     }
     needs.s3RouteTables = {network->routes.table};
-    QStringList reused;
+    const QStringList borrowed = borrowedNote(*network, needs);
     for (const VpcEndpoint &endpoint : network->endpoints) {
-        const bool servesS3 =
-            endpoint.service == "s3"_L1 && endpoint.routeTables.contains(network->routes.table);
-        if (servesS3)
+        if (endpoint.service == "s3"_L1 && endpoint.routeTables.contains(network->routes.table))
             needs.s3RouteTables.clear();
-        if ((needs.interfaceEndpoints.removeAll(endpoint.service) > 0 || servesS3) &&
-            endpoint.name != needs.name + u'-' + endpoint.service)
-            reused.append(
-                u"%1 (%2)"_s.arg(endpoint.id, endpoint.name.isEmpty() ? endpoint.service : endpoint.name));
+        needs.interfaceEndpoints.removeAll(endpoint.service);
     }
     const Result<QString> warning = s3EndpointWarning(client, *network, needs.project);
     if (!warning)
         return std::unexpected(warning.error());
     if (!warning->isEmpty())
         needs.notes.append(*warning);
-    if (!reused.isEmpty())
-        needs.notes.append(
-            tr("This project uses endpoints that it did not create: %1. If their owner removes them, "
-               "run bootstrap again.")
-                .arg(reused.join(u", "_s)));
+    needs.notes += borrowed;
     needs.notes.append(tr("Instances in %1 have no internet access without `internet: true`. Amazon Linux "
                           "installs packages through "
                           "the S3 endpoint; other distributions need a NAT gateway.")
                            .arg(needs.subnet));
     if (!needs.interfaceEndpoints.isEmpty())
         needs.notes.append(tr("AWS bills interface endpoints by the hour, and they carry the SSM traffic of "
-                              "the whole VPC. Use --no-endpoints to skip them."));
+                              "the whole VPC. An instance with `internet: true` needs none."));
     return {};
 }
 
@@ -173,6 +182,15 @@ Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &
               "connections "
               "to S3 will break, and bucket policies that allow their public addresses will no longer match.")
         .arg(table, others.join(u", "_s));
+}
+
+Result<QStringList> noteOnBorrowedEndpoints(const AwsClient &client, const aws::BootstrapInputs &needs)
+{
+    if (needs.interfaceEndpoints.isEmpty())
+        return QStringList();
+    return networkOfSubnet(client, needs.subnet).transform([&](const SubnetNetwork &network) {
+        return borrowedNote(network, needs);
+    });
 }
 
 Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs)

@@ -15,6 +15,9 @@ Result<aws::BootstrapInputs> findMissing(const AwsClient &client, aws::Bootstrap
 Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &network,
                                   const QString &project);
 
+/// One sentence if the instances rely on endpoints of somebody else; otherwise none.
+Result<QStringList> noteOnBorrowedEndpoints(const AwsClient &client, const aws::BootstrapInputs &needs);
+
 /// What stays when the resources that bootstrap manages are removed: a state bucket that is not empty, the
 /// roles of backups and schedules that remain, and with `sharesEndpoints` the endpoints that another project
 /// may use. Error "bootstrap.in-use" while anything in the account relies on its roles or its security group.

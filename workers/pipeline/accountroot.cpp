@@ -22,7 +22,8 @@ namespace csis::runs {
 AccountRoot::AccountRoot(RunContext &run, const AccountSurvey &survey, const QString &name)
     : RootRun(run, RootSteps(u"bootstrap"_s, name)), m_run(run), m_survey(survey)
 {
-    const QProcessEnvironment environment = cloud::environmentFor(survey.runtime(), run.target.environment);
+    QProcessEnvironment environment = cloud::environmentFor(survey.runtime(), run.target.environment);
+    environment.remove(u"TF_ENCRYPTION"_s); // the survey writes this state, which has only names and IDs
     for (const terraform::SourcedStep &one :
          aws::bootstrapSteps(*run.emitted, survey.runtime(), run.request.applies(), survey.options().removes,
                              survey.planned().dropsEndpoints))
@@ -54,13 +55,14 @@ Result<void> AccountRoot::record()
     const bool isDone = m_run.request.applies() && (status() == Status::Ok || m_hasFailedOnlyAtBudget);
     Result<void> recorded =
         isDone && m_isRecorded ? recordSurvey(m_run, m_survey, status() == Status::Ok) : Result<void>();
+    if (m_run.request.applies() && status() == Status::Ok)
+        m_survey.deleteState();
     for (BackendGuard &guard : m_backends)
         guard.release(false);
     return recorded;
 }
 
-// This root module's state and lock file are not shared, so each clone begins without both.
-
+// This root module's lock file is not shared, so each clone begins without one.
 Result<void> AccountRoot::beforeStep(PlannedStep &step)
 {
     preferTestedProvider(m_run, step);
@@ -87,20 +89,13 @@ Result<void> AccountRoot::afterStep(const PlannedStep &step, const process::Outc
     return {};
 }
 
-// A role and a bucket also list what their sibling resources add after them, and an adopted one starts
-// without attributes.
+// The state has only names and IDs, so its refresh says nothing about changes outside.
 void AccountRoot::readGateResult(const process::Outcome &outcome)
 {
     RootRun::readGateResult(outcome);
-    const auto isAsDeclared = [this](const QString &address) {
-        return std::ranges::none_of(m_gatedPlan.resources, [&](const gate::ResourceChange &change) {
-            return change.address == address && !change.actions.contains("no-op"_L1) &&
-                   change.actions != QStringList{u"delete"_s};
-        });
-    };
     if (m_gate.drift) {
-        m_gate.drift->changed.removeIf(isAsDeclared);
-        m_gate.drift->vanished.removeIf(isAsDeclared);
+        m_gate.drift->changed.clear();
+        m_gate.drift->vanished.clear();
     }
 }
 
@@ -182,6 +177,7 @@ Result<void> recordSurvey(RunContext &run, const AccountSurvey &survey, bool has
         meta::PreparedAccount removed = recorded;
         removed.settings.clear();
         removed.roles.clear();
+        removed.lendsEndpoints = false;
         return recorded.isEmpty() ? Result<void>() : recordAccountChange(run, runtime, removed, removed);
     }
     const meta::PreparedAccount before = recorded.isEmpty() ? survey.settingsInAws(recorded) : recorded;

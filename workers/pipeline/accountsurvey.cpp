@@ -40,7 +40,7 @@ Result<void> AccountSurvey::read()
         return m_run.clientOf(m_runtime)
             .and_then([this](const cloud::AwsClient &client) {
                 m_client = client;
-                return readState();
+                return readLeftState();
             })
             .and_then([this] { return m_options.removes ? surveyRemoval() : survey(); })
             .and_then([this](const aws::BootstrapInputs &found) { return withBoundaries(found); })
@@ -68,7 +68,13 @@ Result<aws::BootstrapInputs> AccountSurvey::locateNeeds() const
         });
 }
 
-Result<void> AccountSurvey::readState()
+meta::PreparedAccount AccountSurvey::recorded() const
+{
+    return aws::recordedAccount(*m_configuration, m_run.tree.meta, m_runtime.name);
+}
+
+// It may be all that knows of a resource without tags.
+Result<void> AccountSurvey::readLeftState()
 {
     const QString file = m_folder + u"/terraform.tfstate"_s;
     const auto parse = [](const QByteArray &json) { return readTofuState(json); };
@@ -77,7 +83,6 @@ Result<void> AccountSurvey::readState()
         .or_else([&](const Error &error) -> Result<TofuState> {
             if (error.code != "encrypted"_L1)
                 return std::unexpected(error);
-            m_isEncrypted = true;
             constexpr int timeoutMs = 300'000;
             const auto apply = aws::bootstrapSteps(*m_configuration, m_runtime, true, false).last();
             const QTemporaryDir copy; // without a configuration, OpenTofu needs no `init`
@@ -89,56 +94,49 @@ Result<void> AccountSurvey::readState()
                                         cloud::environmentFor(m_runtime, m_run.target.environment)};
             return process::output(pull, timeoutMs, error.id).and_then(parse);
         })
-        .transform([this](const TofuState &state) { m_state = state; })
+        .transform([this](const TofuState &state) { m_leftState = state; })
         .transform_error([&](const Error &error) {
             const QString text = tr("%1: %2. Restore it from a backup, or check TF_ENCRYPTION.");
             return Error{error.id, text.arg(file, error.message)};
         });
 }
 
-// An older policy may not allow reading the tags of the bucket, which only a removal depends on.
 Result<void> AccountSurvey::adoptTagged(aws::BootstrapInputs &all)
 {
-    const model::GlobalSettings &settings = m_configuration->settings;
-    return cloud::findBootstrapResources(*m_client, settings, m_runtime, all, m_options.removes)
-        .or_else([&](const Error &error) {
-            return m_options.removes ? std::unexpected(error)
-                                     : cloud::findBootstrapRoles(*m_client, settings, m_runtime, all);
+    return cloud::findBootstrapResources(*m_client, {m_configuration->settings, m_runtime, all, recorded(),
+                                                     m_leftState, m_options.removes})
+        .and_then([&](QList<aws::BootstrapResource> found) {
+            adoptBudget(all, found);
+            return readTofuState(QJsonDocument(aws::stateWith(found)).toJson());
         })
-        .transform([&](QList<aws::BootstrapResource> found) {
-            const QString forgotten = adoptBudget(all, found) ? QString() : aws::budgetType;
-            if (const auto extended =
-                    m_isEncrypted ? std::nullopt : aws::withResources(m_state, found, forgotten)) {
-                m_extendedState = QJsonDocument(*extended).toJson();
-                m_state = readTofuState(m_extendedState).value_or(m_state);
-            }
-        });
+        .transform([this](const TofuState &state) { m_state = state; });
 }
 
-// False if the plan has to leave the budget out.
-bool AccountSurvey::adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapResource> &found)
+// The plan leaves out a budget that cannot be read, or that is somebody else's.
+void AccountSurvey::adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapResource> &found)
 {
-    // The instances' role remembers it for a checkout that has neither the key nor the state.
-    if (!all.budget &&
-        !std::ranges::contains(m_state.resources, QString(aws::budgetType), &StateResource::type) &&
+    // The instances' role remembers it for a checkout that has neither the key nor a record.
+    if (!all.budget && !recorded().settings.contains(u"budget_email"_s) &&
+        !std::ranges::contains(m_leftState.resources, QString(aws::budgetType), &StateResource::type) &&
         !cloud::findRole(*m_client, m_runtime.sessionInstanceProfile)
              .value_or(cloud::Role())
              .tags.contains(aws::budgetMark))
-        return true;
+        return;
     const auto budget = cloud::findBudget(*m_client, all);
-    if (budget && !*budget)
-        return true;
+    if (budget && !*budget) {
+        m_lacksBudget = true;
+        return;
+    }
     const auto tags = budget.and_then([&](const auto &) { return cloud::budgetTags(*m_client, all); });
     if (tags && aws::isOwn(m_configuration->settings, *tags)) {
         found.append({aws::budgetType, u"monthly"_s, 0, {{u"id"_s, QString(all.account + u':' + all.name)}}});
-        return true;
+        return;
     }
     all.budget.reset();
     m_remarks.append(
         tags ? tr("The budget %1 was left alone, because it does not have this project's tag.").arg(all.name)
              : tr("The budget %1 was left out, so do not rely on its mail: %2")
                    .arg(all.name, tags.error().message));
-    return false;
 }
 
 Result<aws::BootstrapInputs> AccountSurvey::withBoundaries(aws::BootstrapInputs planned)
@@ -169,6 +167,12 @@ Result<aws::BootstrapInputs> AccountSurvey::survey()
         return all;
     m_needs = *all;
     all->clientGroup &= m_options.createsClientGroup;
+    if (const Result<void> adopted = adoptTagged(*all); !adopted)
+        return std::unexpected(adopted.error());
+    // The endpoints' security group is created first and deleted last.
+    m_options.createsEndpoints |=
+        m_options.completesEndpoints &&
+        std::ranges::contains(m_state.resources, u"endpoints"_s, &StateResource::name);
     if (!m_options.createsEndpoints && !std::exchange(all->interfaceEndpoints, {}).isEmpty())
         all->unchecked.append(tr("whether instances can reach SSM (--no-endpoints)"));
     const auto obstacles = cloud::networkObstacles(*m_client, *all);
@@ -178,13 +182,16 @@ Result<aws::BootstrapInputs> AccountSurvey::survey()
     for (const live::Obstacle &obstacle : *obstacles)
         messages.append(obstacle.message(process::hints()));
     if (std::ranges::contains(*obstacles, live::Obstacle::Kind::PrivateDns, &live::Obstacle::kind))
-        messages.append(tr("If your own DNS points to the endpoints, use --no-endpoints."));
+        messages.append(tr("If your own DNS points to the endpoints, run `%1`.")
+                            .arg(process::hints().command({u"bootstrap"_s, u"--no-endpoints"_s})));
     if (!messages.isEmpty())
         return failure(u"bootstrap.network"_s, messages.join(u'\n'));
-    if (const Result<void> adopted = adoptTagged(*all); !adopted)
-        return std::unexpected(adopted.error());
     return cloud::findMissing(*m_client, *all).and_then([&](aws::BootstrapInputs missing) {
-        m_lacksStateBucket = !missing.stateBuckets.isEmpty();
+        if (!m_options.createsEndpoints) {
+            const auto borrowed = cloud::noteOnBorrowedEndpoints(*m_client, m_needs);
+            missing.notes += borrowed.value_or(QStringList());
+        }
+        m_newBuckets = missing.stateBuckets;
         aws::keepManaged(missing, *all, m_state);
         reviewRoles(missing, *all);
         return dropUnusedEndpoints(missing).transform([&] { return missing; });
@@ -242,10 +249,11 @@ Result<void> AccountSurvey::dropUnusedEndpoints(aws::BootstrapInputs &planned)
             others.removeAll(meta::instanceId(m_run.tree.meta, instance.name));
         planned.dropsEndpoints = m_options.followsInstances ? others.isEmpty() : users.isEmpty();
         if (!planned.dropsEndpoints) {
-            m_keepsEndpointsForNow = others.isEmpty();
-            planned.notes.append(tr("The endpoints are kept, because these instances have no `internet` "
+            m_keepsEndpointsForOthers = !others.isEmpty();
+            m_whyEndpointsStay = tr("The endpoints are kept, because these instances have no `internet` "
                                     "yet and may use them: %1.")
-                                     .arg(users.join(u", "_s)));
+                                     .arg(users.join(u", "_s));
+            planned.notes.append(m_whyEndpointsStay);
             return;
         }
         planned.interfaceEndpoints.clear();
@@ -266,9 +274,8 @@ Result<void> AccountSurvey::write()
     QFile::setPermissions(m_folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     return files::replaceFile(m_folder + u"/.gitignore"_s, "*\n")
         .and_then([this] {
-            return m_extendedState.isEmpty() ? Result<void>()
-                                             : files::replaceFile(m_folder + u"/terraform.tfstate"_s,
-                                                                  m_extendedState, {.mode = 0600});
+            return files::replaceFile(m_folder + u"/terraform.tfstate"_s,
+                                      QJsonDocument(m_state.json).toJson(), {.mode = 0600});
         })
         .and_then(files::dataFolder)
         .and_then([this](const QString &data) {
@@ -281,6 +288,12 @@ Result<void> AccountSurvey::write()
                 m_folder + u'/' + terraform::guardsFile(),
                 gate::encodeGuards(aws::bootstrapGuards(m_planned, m_run.request.allowedChanges)));
         });
+}
+
+void AccountSurvey::deleteState() const
+{
+    QFile::remove(m_folder + u"/terraform.tfstate"_s);
+    QFile::remove(m_folder + u"/terraform.tfstate.backup"_s);
 }
 
 meta::PreparedAccount AccountSurvey::recordAfter(const meta::PreparedAccount &before, bool hasBudget) const
@@ -300,7 +313,9 @@ meta::PreparedAccount AccountSurvey::recordAfter(const meta::PreparedAccount &be
         leaveOut(u"monthly_budget"_s);
         leaveOut(u"budget_email"_s);
     }
-    if (m_keepsEndpointsForNow)
+    after.project = m_needs.project;
+    after.lendsEndpoints = m_keepsEndpointsForOthers;
+    if (!m_whyEndpointsStay.isEmpty())
         after.settings.insert(u"internet"_s, listValue(m_planned.interfaceEndpoints));
     return after;
 }
@@ -330,6 +345,27 @@ meta::PreparedAccount AccountSurvey::settingsInAws(const meta::PreparedAccount &
     meta::PreparedAccount known = recorded;
     if (recorded.isEmpty() && !managesNothing())
         known = recordAfter(recorded);
+    // What the plan creates is missing, and what it leaves to others exists.
+    const meta::PreparedAccount after = recordAfter(recorded);
+    const QStringList roles = m_planned.instanceProfiles.keys() + m_planned.serviceRoles.keys();
+    for (const QString &key : {u"state"_s, u"instance_profile"_s, u"backup"_s, u"schedule"_s}) {
+        QStringList names = entriesOfListValue(after.settings.value(key));
+        names.removeIf([&](const QString &name) {
+            return key == "state"_L1 ? m_newBuckets.contains(name)
+                                     : roles.contains(name) && !m_existingRoles.contains(name);
+        });
+        known.settings.remove(key);
+        if (!names.isEmpty())
+            known.settings.insert(key, listValue(names));
+    }
+    for (const QString &role : roles) {
+        if (!m_existingRoles.contains(role))
+            known.roles.remove(role);
+    }
+    if (m_lacksBudget) {
+        known.settings.remove(u"monthly_budget"_s);
+        known.settings.remove(u"budget_email"_s);
+    }
     for (const auto &[role, access] : m_roles.access.asKeyValueRange()) {
         // A location that has left the project is no longer known to be a secret.
         if (std::ranges::none_of(recorded.roles.value(role), aws::hasEncryptedPart))

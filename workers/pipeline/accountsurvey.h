@@ -10,13 +10,14 @@
 namespace csis::runs {
 
 /// Finds what a runtime's account has and lacks, and writes the root module in _bootstrap/ that makes up the
-/// difference. That module's state is local, so whatever another checkout created is added to it by its tags.
+/// difference. That module's state is rebuilt from AWS each time, so every checkout gets the same plan.
 class AccountSurvey
 {
 public:
     struct Options
     {
         bool createsEndpoints = true;
+        bool completesEndpoints = false; ///< without that, still those that the project has begun or has lost
         bool createsClientGroup = false; ///< its ID then has to be written into the configuration
         bool followsInstances = false;   ///< the plan is applied once the declared instances have `internet`
         bool removes = false;
@@ -33,6 +34,8 @@ public:
 
     /// Writes the root module, and keeps other runs out of it from then on.
     Result<void> write();
+    /// Call once the plan is applied. From then on, AWS has everything that the state had.
+    void deleteState() const;
 
     /// The record once the plan is applied, without what it leaves out.
     meta::PreparedAccount recordAfter(const meta::PreparedAccount &before, bool hasBudget = true) const;
@@ -53,16 +56,19 @@ public:
     /// What the root module has; after a removal, that is what stays.
     const aws::BootstrapInputs &planned() const { return m_planned; }
     bool managesNothing() const { return m_state.resources.isEmpty(); }
-    bool lacksStateBucket() const { return m_lacksStateBucket; }
+    bool lacksStateBucket() const { return !m_newBuckets.isEmpty(); }
     /// What the plan leaves undone, in sentences.
     const QStringList &remarks() const { return m_remarks; }
+    /// Why endpoints that the project no longer needs are kept; empty if none are.
+    const QString &whyEndpointsStay() const { return m_whyEndpointsStay; }
     const QString &removedGroup() const { return m_removedGroup; }
 
 private:
     Result<aws::BootstrapInputs> locateNeeds() const;
-    Result<void> readState();
+    Result<void> readLeftState();
+    meta::PreparedAccount recorded() const;
     Result<void> adoptTagged(aws::BootstrapInputs &all);
-    bool adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapResource> &found);
+    void adoptBudget(aws::BootstrapInputs &all, QList<aws::BootstrapResource> &found);
     Result<aws::BootstrapInputs> withBoundaries(aws::BootstrapInputs planned);
     Result<aws::BootstrapInputs> survey();
     Result<aws::BootstrapInputs> surveyRemoval();
@@ -76,18 +82,19 @@ private:
     std::optional<cloud::AwsClient> m_client;
     QString m_folder;
     QLockFile m_lock;
+    TofuState m_leftState; ///< by a failed apply, or by an earlier version
     TofuState m_state;
-    QByteArray m_extendedState; ///< with what other checkouts created; empty if that is nothing
     aws::BootstrapInputs m_needs;
     aws::BootstrapInputs m_planned;
     aws::BootstrapInputs m_managed; ///< what a removal starts from
     live::RoleFacts m_roles;
     QStringList m_existingRoles; ///< among those that are planned
+    QStringList m_newBuckets;
     QStringList m_remarks;
     QString m_removedGroup;
-    bool m_isEncrypted = false;
-    bool m_lacksStateBucket = false;
-    bool m_keepsEndpointsForNow = false; ///< until the project's own instances have `internet`
+    QString m_whyEndpointsStay;
+    bool m_lacksBudget = false;
+    bool m_keepsEndpointsForOthers = false;
 };
 
 } // namespace csis::runs
