@@ -25,6 +25,9 @@ bool isSameValue(const element &before, const element &after,
         json::membersOf(before).size() == json::membersOf(after).size()) {
         for (const auto field : json::membersOf(after)) {
             const std::optional<element> earlier = json::member(before, field.key);
+            // A changed project tag moves into `tags` at the refresh. `tags_all` is what the resource has.
+            if (earlier && field.key == "tags" && json::member(after, "tags_all"))
+                continue;
             if (!earlier ||
                 (!std::ranges::contains(ignoredKeys, field.key) && !isSameValue(*earlier, field.value)))
                 return false;
