@@ -126,6 +126,12 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
 
 } // namespace
 
+bool BootstrapInputs::hasCreated(const QMap<QString, QString> &resourceTags) const
+{
+    return resourceTags.value(bootstrapTag) == runtime &&
+           projectTags.contains(projectTagValue(resourceTags.value(projectTag)));
+}
+
 QMap<QString, model::Access> accessByRole(const config::Configuration &configuration,
                                           const model::AwsRuntime &runtime)
 {

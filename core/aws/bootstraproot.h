@@ -72,6 +72,8 @@ struct BootstrapInputs
     QStringList notes;     ///< what the user should know before approving
     QStringList unchecked; ///< what may still be missing afterward
 
+    /// Whether a resource with these tags is one of the project's, for this runtime.
+    bool hasCreated(const QMap<QString, QString> &resourceTags) const;
     bool isEmpty() const
     {
         return stateBuckets.isEmpty() && instanceProfiles.isEmpty() && serviceRoles.isEmpty() && !budget &&

@@ -18,6 +18,7 @@ struct Shortfall
         Role,
         RoleSettings,
         Budget,
+        Unfinished, ///< a part of what the project created is missing, or has the tag of its former ID
         RouteToSsm,
         InternetGateway,
         Offering,
@@ -34,6 +35,11 @@ struct Shortfall
     QString role = {}; ///< set if it concerns one that exists
 
     bool needsBootstrap() const { return kind <= Kind::RouteToSsm; }
+    /// An apply adds no billed endpoints for instances that may be doing without them.
+    bool isRepairedByApply() const
+    {
+        return kind < Kind::RouteToSsm || (kind == Kind::RouteToSsm && !isWarning);
+    }
     /// Without its state, no root module can even be planned.
     bool stopsEveryPlan() const { return kind <= Kind::StateBucket; }
 };

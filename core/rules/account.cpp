@@ -246,8 +246,8 @@ void checkReadiness(const Subject &subject, Findings &findings)
             Diagnostic &found = findings.add(runtime.ref(), u"region"_s, shortfall.message);
             found.severity = shortfall.isWarning ? Severity::Warning : Severity::Error;
             found.advice = shortfall.advice;
-            if (shortfall.needsBootstrap() && !found.advice.remedies.contains(Remedies::prepareAccount()))
-                found.advice.remedies.append(Remedies::prepareAccount());
+            if (shortfall.needsBootstrap())
+                found.advice.remedies.append(shortfall.isRepairedByApply() ? Remedies::review() : Remedies::prepareAccount());
         }
         for (const QString &what : facts.readiness.unchecked)
             findings.add(runtime.ref(), u"region"_s, RuleText::tr("Not checked: %1").arg(what)).severity = Severity::Info;

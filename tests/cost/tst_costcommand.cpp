@@ -157,7 +157,7 @@ private Q_SLOTS:
         const QString fetched = cost(service).out;
         QCOMPARE(cost(service).out, fetched);
         QCOMPARE(cost(service, {}, u"sandbox"_s).out,
-                 QString(fetched).replace("bootstrap`"_L1, "bootstrap --target sandbox`"_L1));
+                 QString(fetched).replace("apply`"_L1, "apply --target sandbox`"_L1));
         QCOMPARE(service.count("AmazonS3"), 1);
         CSIS_ENDS_WITH(cost(service, {u"--refresh"_s}), 0);
         QCOMPARE(service.count("AmazonS3"), 2);

@@ -244,7 +244,7 @@ private Q_SLOTS:
                      {live::Shortfall::Kind::Role, u"`cs-image-system`"_s, false, {u"Role."_s}}},
                     {u"Routes"_s}};
             },
-            {Remedies::prepareAccount()});
+            {Remedies::review()});
         add("account.unavailable region", {}, [](AccountFacts &facts) { facts.region = u"us-west-2"_s; },
             {Remedies::checkAccount()});
         add("account.unavailable session", {},

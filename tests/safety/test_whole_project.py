@@ -49,7 +49,7 @@ class WholeProject(Lab):
         since = len(self.requests)
         self.assertEqual(self.apply().named("remaining")[0]["items"], [])
         roles = {one.action for one in self.requests[since:] if one.action.startswith(("iam:", "budgets:"))}
-        self.assertEqual(roles, {"iam:GetRole", "iam:GetRolePolicy", "iam:ListAttachedRolePolicies"})
+        self.assertEqual(roles, {"iam:GetInstanceProfile", "iam:GetRole", "iam:GetRolePolicy", "iam:ListAttachedRolePolicies"})
 
     def tags(self):
         web = self.instances()["web"]

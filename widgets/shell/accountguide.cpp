@@ -75,8 +75,8 @@ void AccountGuide::previewEdit(const live::StarterValues &account)
         m_workspace->whenValidated([this] { m_workspace->action(u"run.cloud"_s)->trigger(); });
         m_workspace->message(Topic::Guide)
             ->showMessage(look::MessageBar::Kind::Info,
-                          tr("Prepare the account once. Then review and apply the project."),
-                          {m_workspace->action(u"tools.bootstrap"_s)});
+                          tr("Review and apply the project. That also creates its roles in the account."),
+                          {m_workspace->action(u"run.apply"_s)});
     });
     sheet->open();
 }

@@ -38,9 +38,9 @@ SharedStateGuide::SharedStateGuide(Workspace *workspace, ItemOperations *items)
         m_workspace->message(Topic::Guide)
             ->showMessage(
                 look::MessageBar::Kind::Ok,
-                tr("The state will be kept in S3. With the Cloud target, prepare the account to create the "
+                tr("The state will be kept in S3. With the Cloud target, the next apply creates the "
                    "bucket."),
-                {m_workspace->action(u"run.cloud"_s), m_workspace->action(u"tools.bootstrap"_s)});
+                {m_workspace->action(u"run.cloud"_s), m_workspace->action(u"run.apply"_s)});
     });
 }
 

@@ -98,7 +98,7 @@ private:
                 add(ShortfallKind::StateBucket,
                     tr("The state bucket %1 does not exist. For a new project, run `%2`. "
                        "Otherwise check its name and the account.")
-                        .arg(bucket, process::mention(Remedies::prepareAccount())),
+                        .arg(bucket, process::mention(Remedies::review())),
                     false,
                     tr("The state bucket %1 does not exist. If this project is not new, check its name and "
                        "the account.")
@@ -119,7 +119,7 @@ private:
                     !names.isEmpty())
                     add(ShortfallKind::Role,
                         tr("These roles do not exist: %1. Run `%2`.")
-                            .arg(names.join(u", "_s), process::mention(Remedies::prepareAccount())),
+                            .arg(names.join(u", "_s), process::mention(Remedies::review())),
                         false, tr("These roles do not exist yet: %1.").arg(names.join(u", "_s)));
             });
     }
@@ -200,7 +200,9 @@ private:
                 add(ShortfallKind::RouteToSsm,
                     tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run"
                        " `%3` to create endpoints, or set `internet: true`.")
-                        .arg(namesOf(false), m_needs.subnet, process::mention(Remedies::prepareAccount())),
+                        .arg(
+                            namesOf(false), m_needs.subnet,
+                            process::mention(m_isDeployed ? Remedies::prepareAccount() : Remedies::review())),
                     m_isDeployed,
                     tr("Nobody could log in to %1, because their subnet has no route to Systems Manager. "
                        "Preparing the account creates endpoints for that. Or set `internet: true`.")
@@ -335,11 +337,8 @@ QList<live::Shortfall> budgetShortfalls(const AwsClient &client, const aws::Boot
         std::ranges::is_permutation(budgetSubscribers(client, needs).value_or(QStringList()),
                                     needs.budget->emails))
         return {};
-    return {{ShortfallKind::Budget,
-             tr("AWS does not have this `monthly_budget` and `budget_email` yet. Run `%1`.")
-                 .arg(process::mention(Remedies::prepareAccount())),
-             true,
-             {tr("AWS does not have this `monthly_budget` and `budget_email` yet.")}}};
+    return {repairable(ShortfallKind::Budget,
+                       tr("AWS does not have this `monthly_budget` and `budget_email` yet."), true)};
 }
 
 live::Shortfall missingAccountId()
@@ -347,9 +346,9 @@ live::Shortfall missingAccountId()
     return {ShortfallKind::AccountId,
             tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it,"
                " or run `%1`, which does.")
-                .arg(process::mention(Remedies::prepareAccount())),
+                .arg(process::mention(Remedies::review())),
             false,
-            {tr("The project's buckets are named after its account. Preparing the account adds its ID to "
+            {tr("The project's buckets are named after its account. An apply adds its ID to "
                 "csis.yaml.")}};
 }
 

@@ -14,6 +14,10 @@
 #include <QJsonDocument>
 #include <QUrl>
 
+#include <future>
+#include <list>
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::cloud {
@@ -37,6 +41,17 @@ Result<QJsonArray> statementsOf(const AwsClient &client, const QString &role, co
     return askAboutRole(client, u"GetRolePolicy"_s, role, policy).transform([](const live::Element &answer) {
         const QByteArray encoded = answer["GetRolePolicyResult"_L1]["PolicyDocument"_L1].text.toUtf8();
         return QJsonDocument::fromJson(QByteArray::fromPercentEncoding(encoded))["Statement"_L1].toArray();
+    });
+}
+
+// The profile of the project's own role has the same name.
+Result<bool> profileHasRole(const AwsClient &client, const QString &name)
+{
+    const auto answer = client.query({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
+    if (!answer && answer.error().code == "NoSuchEntity"_L1)
+        return false;
+    return answer.transform([](const live::Element &found) {
+        return !found["GetInstanceProfileResult"_L1]["InstanceProfile"_L1]["Roles"_L1].children.empty();
     });
 }
 
@@ -64,15 +79,59 @@ QSet<QString> grantsIn(const QJsonArray &statements)
     return grants;
 }
 
+/// What IAM says about one role. The requests are sent at once, because each takes its time.
+struct RoleContents
+{
+    RoleContents(const AwsClient &client, const QString &role, const QStringList &policies, bool hasProfile)
+        : attached(std::async(std::launch::async, attachedPolicies, std::cref(client), role))
+    {
+        for (const QString &policy : policies)
+            statements.insert(policy,
+                              std::async(std::launch::async, statementsOf, std::cref(client), role, policy));
+        if (hasProfile)
+            isInProfile = std::async(std::launch::async, profileHasRole, std::cref(client), role);
+    }
+
+    std::shared_future<Result<QStringList>> attached;
+    QMap<QString, std::shared_future<Result<QJsonArray>>> statements; ///< by inline policy
+    std::shared_future<Result<bool>> isInProfile;
+};
+
 /// Compares one role with what tfmodules/aws_bootstrap would give it.
 struct RoleComparison
 {
     const AwsClient &client;
     QString role;
+    std::optional<RoleContents> contents = {};
+    bool exists = false;
+    bool isOwn = false;
+    bool hasFormerTag = false;
     QStringList lacking = {};
     QStringList surplus = {};
     QStringList outdated = {}; ///< keys
     model::Access granted = {};
+
+    Result<void> compare(const aws::BootstrapInputs &needs)
+    {
+        const Result<Role> found = findRole(client, role);
+        exists = found && found->exists;
+        isOwn = found && needs.hasCreated(found->tags);
+        if (!isOwn)
+            return found.transform([](const Role &) {});
+        hasFormerTag =
+            aws::projectTagValue(found->tags.value(aws::projectTag)) != aws::projectTagValue(needs.project);
+        const bool isService = needs.serviceRoles.contains(role);
+        const QString purpose = needs.serviceRoles.value(role);
+        contents.emplace(client, role,
+                         !isService ? QStringList{u"csis-access"_s, u"csis-parameters"_s, u"csis-buckets"_s}
+                         : purpose == aws::backupsPurpose ? QStringList()
+                                                          : QStringList{u"csis-"_s + purpose},
+                         !isService);
+        return compareSettings(*found, needs).and_then([&] {
+            return isService ? compareService(purpose)
+                             : compareInstance(needs.instanceProfiles[role] + needs.readableBuckets[role]);
+        });
+    }
 
     Result<void> compareSettings(const Role &found, const aws::BootstrapInputs &needs)
     {
@@ -87,8 +146,8 @@ struct RoleComparison
         if (!needs.budget && found.tags.contains(aws::budgetMark))
             outdated.append(u"`budget_email`"_s);
         const model::Access access = needs.access.value(role);
-        Result<QStringList> attached = attachedPolicies(client, role);
-        const Result<QJsonArray> statements = statementsOf(client, role, u"csis-access"_s);
+        Result<QStringList> attached = contents->attached.get();
+        const Result<QJsonArray> statements = contents->statements[u"csis-access"_s].get();
         if (!attached || !statements)
             return std::unexpected(attached ? statements.error() : attached.error());
         attached->removeIf([&](const QString &arn) { return !found.tags.contains(aws::policyMark(arn)); });
@@ -107,7 +166,7 @@ struct RoleComparison
 
     Result<void> requireInline(const QString &policy)
     {
-        return statementsOf(client, role, policy).transform([&](const QJsonArray &statements) {
+        return contents->statements[policy].get().transform([&](const QJsonArray &statements) {
             if (statements.isEmpty())
                 lacking.append(tr("the policy %1").arg(policy));
         });
@@ -123,21 +182,26 @@ struct RoleComparison
     {
         if (purpose != aws::backupsPurpose)
             return requireInline(u"csis-"_s + purpose);
-        return attachedPolicies(client, role).transform([this](const QStringList &attached) {
+        return contents->attached.get().transform([this](const QStringList &attached) {
             requireAmong(attached, u"AWSDataLifecycleManagerServiceRole"_s);
         });
     }
 
     Result<void> compareInstance(const QStringList &locations)
     {
-        return attachedPolicies(client, role)
+        return contents->attached.get()
             .and_then([this](const QStringList &attached) -> Result<void> {
                 if (!attached.filter(u"/AmazonSSMManagedInstanceCore"_s).isEmpty()) // it covers both
                     return {};
                 requireAmong(attached, u"AmazonSSMManagedEC2InstanceDefaultPolicy"_s);
                 return requireInline(u"csis-parameters"_s);
             })
-            .and_then([this] { return statementsOf(client, role, u"csis-buckets"_s); })
+            .and_then([this] { return contents->isInProfile.get(); })
+            .and_then([this](bool isInProfile) {
+                if (!isInProfile)
+                    lacking.append(tr("its place in the instance profile"));
+                return contents->statements[u"csis-buckets"_s].get();
+            })
             .transform([&](const QJsonArray &statements) {
                 surplus = locationsIn(statements);
                 for (const QString &location : locations) {
@@ -179,65 +243,61 @@ Result<QStringList> attachedPolicies(const AwsClient &client, const QString &rol
         });
 }
 
+live::Shortfall repairable(live::Shortfall::Kind kind, const QString &sentence, bool isWarning,
+                           const QString &role)
+{
+    return {kind,
+            sentence + u' ' + tr("Run `%1`.").arg(process::mention(Remedies::review())),
+            isWarning,
+            {sentence},
+            role};
+}
+
 Result<live::Readiness> compareRoles(const AwsClient &client, const aws::BootstrapInputs &needs)
 {
+    using Kind = live::Shortfall::Kind;
+    std::list<RoleComparison> roles;
+    std::list<std::future<Result<void>>> results;
+    for (const QString &name : needs.instanceProfiles.keys() + needs.serviceRoles.keys()) {
+        // IAM throttles many requests at once.
+        constexpr size_t rolesAtOnce = 3;
+        if (results.size() >= rolesAtOnce)
+            std::prev(results.end(), rolesAtOnce)->wait();
+        results.push_back(std::async(std::launch::async, &RoleComparison::compare,
+                                     &roles.emplace_back(client, name), std::cref(needs)));
+    }
     QList<live::Shortfall> found;
     live::RoleFacts facts;
-    for (const QString &name : needs.instanceProfiles.keys() + needs.serviceRoles.keys()) {
-        RoleComparison role{client, name};
-        const Result<void> compared =
-            findRole(client, name).and_then([&](const Role &existing) -> Result<void> {
-                const live::AwsTags &tags = existing.tags;
-                if (tags.value(aws::bootstrapTag) != needs.runtime ||
-                    !needs.projectTags.contains(aws::projectTagValue(tags.value(aws::projectTag)))) {
-                    (existing.exists ? facts.foreign : facts.absent).append(name);
-                    if (needs.access.contains(name) && existing.exists)
-                        found.append({live::Shortfall::Kind::ForeignRole,
-                                      tr("`access` does not change the role %1, which `bootstrap` did not "
-                                         "create. Give its owner the output of `%2`.")
-                                          .arg(name, process::mention(Remedies::rolePolicies())),
-                                      true,
-                                      {tr("`access` does not change the role %1, which this project did not "
-                                          "create. Give its owner the policy.")
-                                           .arg(name),
-                                       {Remedies::rolePolicies()}}});
-                    return {};
-                }
-                if (Result<void> read = role.compareSettings(existing, needs); !read)
-                    return read;
-                if (needs.instanceProfiles.contains(name))
-                    facts.access.insert(name, role.granted);
-                return needs.serviceRoles.contains(name)
-                           ? role.compareService(needs.serviceRoles[name])
-                           : role.compareInstance(needs.instanceProfiles[name] + needs.readableBuckets[name]);
-            });
-        if (!compared && role.lacking.isEmpty())
+    for (const auto &[role, result] : std::views::zip(roles, results)) {
+        const QString &name = role.role;
+        if (const Result<void> compared = result.get(); !compared && role.lacking.isEmpty())
             return std::unexpected(compared.error());
-        if (!role.lacking.isEmpty())
-            found.append(
-                {live::Shortfall::Kind::Role,
-                 tr("The role %1 lacks %2. Run `%3`.")
-                     .arg(name, role.lacking.join(u", "_s), process::mention(Remedies::prepareAccount())),
-                 false,
-                 {tr("The role %1 lacks %2.").arg(name, role.lacking.join(u", "_s))},
-                 name});
-        if (!role.outdated.isEmpty())
-            found.append(
-                {live::Shortfall::Kind::RoleSettings,
-                 tr("The role %1 does not match %2. Run `%3`.")
-                     .arg(name, role.outdated.join(u", "_s), process::mention(Remedies::prepareAccount())),
-                 false,
-                 {tr("The role %1 does not match %2.").arg(name, role.outdated.join(u", "_s))},
-                 name});
-        if (!role.surplus.isEmpty())
-            found.append(
-                {live::Shortfall::Kind::Role,
-                 tr("The role %1 still has access to s3://%2. Run `%3` to take it away.")
-                     .arg(name, role.surplus.join(u", s3://"_s),
-                          process::mention(Remedies::prepareAccount())),
-                 true,
-                 {tr("The role %1 still has access to s3://%2.").arg(name, role.surplus.join(u", s3://"_s))},
-                 name});
+        if (!role.isOwn)
+            (role.exists ? facts.foreign : facts.absent).append(name);
+        else if (needs.instanceProfiles.contains(name))
+            facts.access.insert(name, role.granted);
+        if (!role.isOwn && role.exists && needs.access.contains(name))
+            found.append({Kind::ForeignRole,
+                          tr("`access` does not change the role %1, which this project did not "
+                             "create. Give its owner the output of `%2`.")
+                              .arg(name, process::mention(Remedies::rolePolicies())),
+                          true,
+                          {tr("`access` does not change the role %1, which this project did not "
+                              "create. Give its owner the policy.")
+                               .arg(name),
+                           {Remedies::rolePolicies()}}});
+        const auto add = [&](Kind kind, const QString &sentence, const QStringList &parts,
+                             const QString &separator, bool isWarning) {
+            if (!parts.isEmpty())
+                found.append(repairable(kind, sentence.arg(name, parts.join(separator)), isWarning, name));
+        };
+        add(Kind::Role, tr("The role %1 lacks %2."), role.lacking, u", "_s, false);
+        add(Kind::RoleSettings, tr("The role %1 does not match %2."), role.outdated, u", "_s, false);
+        add(Kind::Role, tr("The role %1 still has access to s3://%2."), role.surplus, u", s3://"_s, true);
+        if (role.hasFormerTag)
+            found.append(repairable(Kind::Unfinished,
+                                    tr("The role %1 has the tag of the project's former ID.").arg(name), true,
+                                    name));
     }
     return live::Readiness{.shortfalls = found, .roles = facts};
 }

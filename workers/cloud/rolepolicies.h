@@ -29,4 +29,8 @@ Result<live::Readiness> compareRoles(const AwsClient &client, const aws::Bootstr
 /// For when that fails: a warning if the project has settings that only the roles could confirm.
 QList<live::Shortfall> unreadRoleShortfalls(const aws::BootstrapInputs &needs);
 
+/// A shortfall that an apply removes.
+live::Shortfall repairable(live::Shortfall::Kind kind, const QString &sentence, bool isWarning,
+                           const QString &role = {});
+
 } // namespace csis::cloud

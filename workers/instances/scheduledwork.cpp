@@ -58,9 +58,8 @@ Result<void> addMissingRoles(QStringList &problems, const cloud::AwsClient &clie
             return std::unexpected(exists.error());
         if (!*exists)
             problems.append(tr("The role %1 does not exist, so the backups or schedules of %2 do not run."
-                               " Run `%3`, and then `%4`.")
-                                .arg(role, items.join(u", "_s), process::mention(Remedies::prepareAccount()),
-                                     process::mention(Remedies::review())));
+                               " Run `%3`.")
+                                .arg(role, items.join(u", "_s), process::mention(Remedies::review())));
     }
     return {};
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/preflight.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
@@ -11,10 +12,10 @@
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "core/review/changetext.h"
+#include "workers/cloud/accountcomparison.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/readinesscheck.h"
-#include "workers/cloud/rolepolicies.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/process/aside.h"
 #include "workers/process/hints.h"
@@ -107,25 +108,26 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
         instance.isReplaced = isReplaced(context, *context.emitted->instance(instance.names.first()));
     return process::aside([&]() -> live::Readiness {
         const auto client = context.clientOf(runtime);
-        if (client && !hasChanges) {
-            const auto compared = cloud::compareRoles(*client, needs);
-            live::Readiness roles =
-                compared.value_or(live::Readiness{cloud::unreadRoleShortfalls(needs), {}});
-            if (!compared && !roles.shortfalls.isEmpty())
-                roles.unchecked.append(
-                    u"`access`, `permissions_boundary` (%1)"_s.arg(compared.error().message));
-            for (live::Shortfall &shortfall : roles.shortfalls)
-                shortfall.isWarning =
-                    shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them
-            roles.shortfalls += cloud::budgetShortfalls(*client, needs);
-            return roles;
-        }
-        const Result<QString> subnet = client.and_then(
-            [&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
         if (!client)
             return {{}, {client.error().message}};
+        const meta::PreparedAccount recorded =
+            aws::recordedAccount(*context.emitted, context.tree.meta, runtime.name);
+        const cloud::AccountComparison comparison{*client, runtime, needs,
+                                                  recorded.isEmpty() || recorded.revision == 0};
+        if (!hasChanges) {
+            live::Readiness found = comparison.all();
+            for (live::Shortfall &shortfall : found.shortfalls)
+                shortfall.isWarning =
+                    shortfall.kind != live::Shortfall::Kind::RoleSettings; // or the apply would record them
+            return found;
+        }
+        const Result<QString> subnet = cloud::defaultSubnetId(*client, runtime);
         needs.subnet = subnet.value_or(QString());
         live::Readiness readiness = cloud::checkReadiness(*client, needs);
+        const live::Readiness unfinished = comparison.unfinishedParts();
+        readiness.shortfalls += unfinished.shortfalls;
+        readiness.unchecked += unfinished.unchecked;
+        readiness.areOnlyLimitsUnchecked &= unfinished.unchecked.isEmpty();
         if (!subnet)
             readiness.unchecked.append(subnet.error().message);
         return readiness;

@@ -58,7 +58,7 @@ private:
              tr("  `admin: true`      takes sudo away from a user"),
              tr("  `internet: false`  gives an instance internet access; `bootstrap` then removes the "
                 "endpoints"),
-             tr("  `home: none`       moves its homes to a volume with backups; run `bootstrap` first"),
+             tr("  `home: none`       moves its homes to a volume with backups"),
              tr("Idle stop and file systems also need `%1`.")
                  .arg(process::mention(Remedies::upgradeModules()))},
             {}};
