@@ -12,7 +12,7 @@ namespace csis::operations {
 
 /// One difference between the records and what is there.
 struct Drift {
-    QString kind;  ///< "pin", "image", "storage", "instance"
+    QString kind;  ///< "pin", "image", "storage", "instance", "account"
     QString name;
     QString drift; ///< "missing", "foreign", "changed", "stale"
     QString detail;

@@ -11,6 +11,8 @@ namespace csis::operations {
 
 QString DriftText::sentence(const Drift &drift, const CommandHints &hints)
 {
+    if (drift.kind == "account"_L1)
+        return tr("Drift of the account: %1").arg(drift.detail);
     const QString advice = rules::missingItemMessage({drift.kind + u's', drift.name}, drift.snapshot, hints);
     if (advice.isEmpty() || drift.drift != "missing"_L1)
         return tr("Drift of %1 %2: %3").arg(drift.kind, drift.name, drift.detail);

@@ -11,6 +11,7 @@
 #include "workers/cloud/accounts.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
+#include "workers/instances/accountdrift.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/storageimport.h"
 #include "workers/runs/events.h"
@@ -25,6 +26,7 @@
 
 #include <algorithm>
 #include <map>
+#include <thread>
 
 using namespace Qt::StringLiterals;
 
@@ -40,8 +42,11 @@ public:
     Account(Result<cloud::AwsClient> client, const model::GlobalSettings &settings) : m_client(std::move(client)), m_settings(settings) {}
 
     // Another project's AMI counts only if this one has recorded it.
-    Result<QList<live::OwnImage>> images(const meta::MetaState &meta) const
+    Result<QList<live::OwnImage>> images(const meta::MetaState &meta)
     {
+        // Every query goes on to these two lists, so they are asked for at the same time.
+        const std::jthread machines([this] { std::ignore = all(u"instance"_s); });
+        const std::jthread volumes([this] { std::ignore = all(u"ebs"_s); });
         Result<QList<live::OwnImage>> found = m_client ? m_client->ownImages() : std::unexpected(m_client.error());
         if (found) {
             found->removeIf([&](const live::OwnImage &image) {
@@ -318,9 +323,10 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
         return {1, {}, {u"state: "_s + environment.error().message}};
     CommandAnswer answer;
     const bool lasting = sessionsLast(*tree->configuration, *environment, answer.err);
-    const Result<operations::StateReport> report = queryState(*tree, runId(started), *environment, true);
+    Result<operations::StateReport> report = queryState(*tree, runId(started), *environment, true);
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
+    addAccountDrift(*report, *tree, *environment); // a run has its own check of that
     answer.out = wantsPlainMessages() ? operations::DriftText::whole(*report) : report->lines();
     if (wantsPlainMessages() && lasting)
         answer.err.clear();

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/accountdrift.h"
+
+#include "core/aws/accountsettings.h"
+#include "core/lifecycle/accountchanges.h"
+#include "core/lifecycle/removals.h"
+#include "workers/cloud/accountcomparison.h"
+#include "workers/cloud/accounts.h"
+#include "workers/runs/accountcheck.h"
+#include "workers/runs/say.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+std::optional<live::Readiness> compareAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
+                                              const QProcessEnvironment &environment)
+{
+    const config::Configuration &configuration = *tree.configuration;
+    // The comparison is with the configuration, so a pending change would pass for drift.
+    if (!lifecycle::accountChanges(configuration, tree.meta, runtime).isEmpty())
+        return std::nullopt;
+    const Result<cloud::AwsClient> client = cloud::clientOf(runtime, environment, {.attempts = 2});
+    const Result<QString> account = client.and_then([&](const cloud::AwsClient &one) {
+        return verifyAccount(tree, runtime, rootsOf(configuration, runtime), one.callerIdentity());
+    });
+    if (!account)
+        return std::nullopt;
+    aws::BootstrapInputs needs = aws::bootstrapNeeds(configuration, runtime);
+    needs.account = *account;
+    live::Readiness found = cloud::AccountComparison{*client, runtime, needs, true}.all();
+    if (!found.roles)
+        return std::nullopt;
+    if (const auto absent = cloud::absentRoles(*found.roles, needs,
+                                               aws::recordedAccount(configuration, tree.meta, runtime.name)))
+        found.shortfalls.append(*absent);
+    return found;
+}
+
+} // namespace
+
+void addAccountDrift(operations::StateReport &report, const LoadedTree &tree,
+                     const QProcessEnvironment &environment)
+{
+    if (tree.target != Target::Cloud || report.hasNoAnswer || lifecycle::deployedItems(tree.meta).isEmpty())
+        return;
+    for (const model::AwsRuntime *runtime : aws::accountRuntimes(*tree.configuration)) {
+        // Without a record, the configuration may have more than was ever applied.
+        const bool isRecorded = !meta::preparedAccounts(tree.meta).value(runtime->name).isEmpty();
+        const auto found = isRecorded ? compareAccount(tree, *runtime, environment) : std::nullopt;
+        if (!found || !found->unchecked.isEmpty() ||
+            std::ranges::contains(found->shortfalls, live::Shortfall::Kind::UnreadBudget,
+                                  &live::Shortfall::kind))
+            report.notCompared.append(u"the roles, state bucket, endpoints and budget of the account"_s);
+        for (const live::Shortfall &shortfall : found ? found->shortfalls : QList<live::Shortfall>()) {
+            const auto &opened = tree.configuration->opened;
+            if (shortfall.isRepairedByApply())
+                report.drift.append({u"account"_s, runtime->name, u"changed"_s,
+                                     opened ? opened->conceal(shortfall.message) : shortfall.message});
+        }
+    }
+    report.notCompared.removeDuplicates();
+}
+
+} // namespace csis::runs
