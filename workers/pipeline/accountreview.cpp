@@ -3,14 +3,16 @@
 #include "workers/pipeline/accountreview.h"
 
 #include "core/aws/addresses.h"
-#include "core/aws/serviceroles.h"
 #include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/removals.h"
 #include "core/live/refusals.h"
+#include "core/review/accounttext.h"
+#include "workers/cloud/accountcomparison.h"
 #include "workers/pipeline/accountrecord.h"
+#include "workers/pipeline/bootstrapconclusion.h"
 #include "workers/pipeline/grantreview.h"
 #include "workers/pipeline/preflight.h"
 #include "workers/process/hints.h"
@@ -38,6 +40,8 @@ bool AccountReview::canRepair(const live::Shortfall &shortfall) const
 StageResult AccountReview::check()
 {
     const RunRequest &request = m_run.request;
+    if (request.bootstrap)
+        return surveyForBootstrap(*request.bootstrap);
     if (request.target != Target::Cloud || request.isShutdown)
         return StageResult::Done;
     for (const model::AwsRuntime *runtime : config::awsRuntimes(*m_run.emitted)) {
@@ -75,8 +79,44 @@ StageResult AccountReview::check()
                                                                              : StageResult::Done;
 }
 
-void AccountReview::report(const Account &account, const live::Shortfall &shortfall)
+StageResult AccountReview::surveyForBootstrap(const BootstrapOptions &options)
 {
+    Account &account = m_accounts.emplace_back(m_run.request.onlyRuntime, m_run.request.onlyRuntime);
+    account.survey =
+        std::make_unique<AccountSurvey>(m_run, runtimeOf(account),
+                                        AccountSurvey::Options{.createsEndpoints = !options.noEndpoints,
+                                                               .createsClientGroup = true,
+                                                               .removes = options.removes,
+                                                               .isShutdown = options.isShutdown});
+    const Result<void> read = account.survey->read();
+    if (!read && options.isShutdown && read.error().id == "bootstrap.in-use"_L1) {
+        m_whyAllIsKept = read.error().message;
+        m_accounts.clear();
+        return StageResult::Done;
+    }
+    m_run.lacksStateBucket = account.survey->lacksStateBucket();
+    return read ? StageResult::Done : m_run.fail(read.error());
+}
+
+Result<QString> AccountReview::concludeBootstrap()
+{
+    if (m_accounts.empty())
+        return tr("What bootstrap created is kept. %1").arg(m_whyAllIsKept);
+    const Account &account = m_accounts.front();
+    return BootstrapConclusion(m_run, *account.survey)
+        .conclude(account.hasChanges, account.hasFailedOnlyAtBudget);
+}
+
+void AccountReview::report(const Account &account, live::Shortfall shortfall)
+{
+    // Its message advises an apply, but this run has shown that an apply does not do that job.
+    if (canRepair(shortfall) && shortfall.kind != ShortfallKind::RouteToSsm)
+        shortfall.message = shortfall.advice.sentenceOr(shortfall.message) + u' ' +
+                            tr("Run `%1`.").arg(process::mention(Remedies::prepareAccount()));
+    else if (shortfall.kind == ShortfallKind::StateBucket)
+        shortfall.message =
+            shortfall.advice.sentence + u' ' +
+            tr("To create it empty, run `%1`.").arg(process::mention(Remedies::prepareAccount()));
     if (shortfall.stopsEveryPlan() || (account.launches && !shortfall.isWarning)) {
         m_blocking.append(shortfall);
         return;
@@ -118,33 +158,30 @@ StageResult AccountReview::requireReadiness()
 // Unless it launches an instance, a run does not otherwise look for roles that are missing altogether.
 void AccountReview::addAbsentRoles(Account &account) const
 {
-    const meta::PreparedAccount recorded =
-        aws::recordedAccount(*m_run.emitted, m_run.tree.meta, account.runtime);
-    const QMap<QString, QString> serviceRoles = aws::serviceRolesOf(*m_run.emitted, runtimeOf(account));
-    const QStringList profiles = entriesOfListValue(recorded.settings.value(u"instance_profile"_s));
-    QStringList absent = account.roles.value_or(live::RoleFacts()).absent;
-    absent.removeIf([&](const QString &role) {
-        return !serviceRoles.contains(role) &&
-               (!profiles.contains(role) || recorded.unmanaged.contains(role));
-    });
+    const auto absent = cloud::absentRoles(
+        account.roles.value_or(live::RoleFacts()), aws::bootstrapNeeds(*m_run.emitted, runtimeOf(account)),
+        aws::recordedAccount(*m_run.emitted, m_run.tree.meta, account.runtime));
     const bool isReported = std::ranges::any_of(account.repairs, [](const live::Shortfall &one) {
         return one.kind == ShortfallKind::Role && one.role.isEmpty();
     });
-    if (!absent.isEmpty() && !isReported)
-        account.repairs.append(
-            {ShortfallKind::Role, tr("These roles do not exist: %1.").arg(absent.join(u", "_s)), true});
+    if (absent && !isReported)
+        account.repairs.append(*absent);
 }
 
 StageResult AccountReview::prepare()
 {
     for (Account &account : m_accounts) {
-        if (const Result<void> prepared = account.mayChange ? prepareOne(account) : Result<void>(); !prepared)
+        const Result<void> prepared =
+            (account.mayChange ? surveyIfNeeded(account) : Result<void>()).and_then([&] {
+                return account.survey ? writeRoot(account) : Result<void>();
+            });
+        if (!prepared)
             return m_run.report(prepared.error());
     }
     return m_holdsUpRun ? StageResult::Blocked : requireReadiness();
 }
 
-Result<void> AccountReview::prepareOne(Account &account)
+Result<void> AccountReview::surveyIfNeeded(Account &account)
 {
     addAbsentRoles(account);
     const QList<SettingChange> pending =
@@ -155,7 +192,8 @@ Result<void> AccountReview::prepareOne(Account &account)
     const bool startsWithBakes =
         m_run.emitted->settings.config.bakeImages && lifecycle::deployedItems(m_run.tree.meta).isEmpty() &&
         aws::recordedAccount(*m_run.emitted, m_run.tree.meta, account.runtime).isEmpty();
-    AccountSurvey::Options options{.createsEndpoints = internet != pending.end() || startsWithBakes};
+    AccountSurvey::Options options{.createsEndpoints = internet != pending.end() || startsWithBakes,
+                                   .completesEndpoints = true};
 
     account.repairs.removeIf([&](const live::Shortfall &one) {
         if (one.kind != ShortfallKind::RouteToSsm)
@@ -171,24 +209,33 @@ Result<void> AccountReview::prepareOne(Account &account)
                                internet != pending.end() && internet->after == unsetValue;
 
     account.survey = std::make_unique<AccountSurvey>(m_run, runtimeOf(account), options);
-    if (const Result<void> read = account.survey->read(); !read) {
-        if (m_run.stopped())
-            return read;
-        giveUp(account, read.error());
+    const Result<void> read = account.survey->read();
+    if (read || m_run.stopped())
+        return read;
+    account.survey.reset();
+    giveUp(account, read.error());
+    return {};
+}
+
+Result<void> AccountReview::writeRoot(Account &account)
+{
+    // A removal gives nobody access.
+    for (const lifecycle::Block &block : account.survey->options().removes
+                                             ? QList<lifecycle::Block>()
+                                             : unprovenGrantBlocks(m_run, *account.survey))
+        m_holdsUpRun |= m_run.blockOrWarn(block) != StageResult::Done;
+    if (m_holdsUpRun)
         return {};
-    }
-    if (const auto blocks = unprovenGrantBlocks(m_run, *account.survey); !blocks.isEmpty()) {
-        std::ranges::for_each(blocks, std::bind_front(&RunContext::blockFor, &m_run));
-        m_holdsUpRun = true;
-        return {};
-    }
     const aws::BootstrapInputs &planned = account.survey->planned();
     for (const QString &note : planned.notes)
         m_run.note(Notice::Preparation, note);
-    for (const QString &remark : account.survey->remarks())
+    for (const QString &remark : m_run.request.bootstrap ? QStringList() : account.survey->remarks())
         m_run.warn(Notice::AccountOutdated, remark);
+    if (const QString &why = account.survey->whyEndpointsStay(); !why.isEmpty())
+        m_run.progress.failures.insert(aws::moduleAddress({aws::accountsKind, account.name}),
+                                       {u"account.endpoints"_s, why, {}, {why}});
 
-    // An encrypted state cannot take over the roles that another checkout created.
+    // A role may have lost the project's tags since the check.
     const qsizetype unrepaired = account.repairs.removeIf([&](const live::Shortfall &one) {
         const bool isLeft = !one.role.isEmpty() && !planned.instanceProfiles.contains(one.role) &&
                             !planned.serviceRoles.contains(one.role);
@@ -204,7 +251,7 @@ Result<void> AccountReview::prepareOne(Account &account)
     }
     return account.survey->write().transform([&] {
         account.root = std::make_unique<AccountRoot>(m_run, *account.survey, account.name);
-        account.isLate = options.followsInstances;
+        account.isLate = account.survey->options().followsInstances;
         if (leavesRoles)
             account.root->withholdRecord();
         announce(account);
@@ -233,6 +280,14 @@ Result<void> AccountReview::recordUnchanged(const Account &account)
 void AccountReview::announce(const Account &account)
 {
     using enum events::PendingItem::Action;
+    if (m_run.request.bootstrap) {
+        for (const SettingChange &change : account.survey->options().removes
+                                               ? QList<SettingChange>()
+                                               : plannedChanges(m_run, *account.survey)) {
+            if (!account.survey->managesNothing() || change.consequence == Consequence::Access)
+                m_run.note(Notice::Preparation, review::AccountText::change(change));
+        }
+    }
     account.root->announce();
     m_run.plannedRoots.append(account.name);
     m_run.rolesToCreate += account.survey->newServiceRoles();
@@ -347,6 +402,14 @@ void AccountReview::conclude(Account &account)
     using enum RootRun::Status;
     const std::unique_ptr<AccountRoot> root = std::move(account.root);
     root->close();
+    account.hasChanges = root->hasChanges();
+    account.hasFailedOnlyAtBudget = root->hasFailedOnlyAtBudget();
+    if (m_run.request.bootstrap) {
+        m_holdsUpRun = root->status() != Ok && !account.hasFailedOnlyAtBudget;
+        if (m_holdsUpRun)
+            m_run.fail(bootstrapFailure(account, *root));
+        return;
+    }
     if (root->status() == Ok) {
         m_run.progress.roots.append(account.name);
         // The check has found something that no plan changes.
@@ -372,6 +435,22 @@ void AccountReview::conclude(Account &account)
     if (root->status() != Skipped && !m_run.stopped())
         m_run.fail(root->status() == Refused ? tr("The gate blocked the change of the account")
                                              : tr("The account was not changed as planned"));
+}
+
+Error AccountReview::bootstrapFailure(const Account &account, const AccountRoot &root) const
+{
+    using enum RootRun::Status;
+    if (const QString denial = live::denialIn(root.failureLog());
+        root.status() == Failed && !denial.isEmpty())
+        return deniedAccountChange(denial);
+    return {u"bootstrap.run"_s,
+            root.status() == Refused
+                ? tr("The gate blocked the plan; nothing was applied. The root module is in %1.")
+                      .arg(account.survey->folder())
+            : m_run.stopped() ? tr("Stopped. Run bootstrap again to continue.")
+            : root.status() == Declined
+                ? tr("Not approved; nothing was applied. Use --yes to skip the prompt.")
+                : tr("A step failed. Fix the error above and run bootstrap again.")};
 }
 
 // The run goes on without the account, unless it depends on what is missing there.

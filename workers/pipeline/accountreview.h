@@ -7,7 +7,8 @@
 namespace csis::runs {
 
 /// The accounts in a project's run. An account gets a plan only if the readiness check or its record shows a
-/// difference, so that other runs need neither its time nor its permissions.
+/// difference, so that other runs need neither its time nor its permissions. `bootstrap` always plans its
+/// account.
 class AccountReview
 {
 public:
@@ -41,6 +42,9 @@ public:
     /// The root modules that create a state bucket.
     QStringList stateProviders() const;
 
+    /// The closing lines of `bootstrap`, once its plan is done.
+    Result<QString> concludeBootstrap();
+
 private:
     /// The work on one runtime's account.
     struct Account
@@ -54,12 +58,16 @@ private:
         std::unique_ptr<AccountSurvey> survey = {};
         std::unique_ptr<AccountRoot> root = {}; ///< null once it is closed
         bool isLate = false;                    ///< it is applied after the other root modules
+        bool hasChanges = false;                ///< this and the next: of its plan, once that is closed
+        bool hasFailedOnlyAtBudget = false;
     };
 
     const model::AwsRuntime &runtimeOf(const Account &account) const;
     bool canRepair(const live::Shortfall &shortfall) const;
+    StageResult surveyForBootstrap(const BootstrapOptions &options);
     void addAbsentRoles(Account &account) const;
-    Result<void> prepareOne(Account &account);
+    Result<void> surveyIfNeeded(Account &account);
+    Result<void> writeRoot(Account &account);
     Result<void> recordUnchanged(const Account &account);
     void announce(const Account &account);
     bool isNeeded(const Account &account) const;
@@ -67,12 +75,14 @@ private:
     void finish(Account &account);
     void leave(Account &account, const QString &cause);
     void conclude(Account &account);
+    Error bootstrapFailure(const Account &account, const AccountRoot &root) const;
     void giveUp(Account &account, const Error &cause, bool isOnlyBudget = false);
-    void report(const Account &account, const live::Shortfall &shortfall);
+    void report(const Account &account, live::Shortfall shortfall);
 
     RunContext &m_run;
     std::list<Account> m_accounts;
     QList<live::Shortfall> m_blocking;
+    QString m_whyAllIsKept; ///< by the removal of `destroy`
     bool m_holdsUpRun = false;
     bool m_hadAnswersAhead = false; ///< the script does not wait for its questions, so no more will come
 };

@@ -91,6 +91,7 @@ ProjectRun::ProjectRun(RunRequest request, LoadedTree tree, Clock::Instant start
     m_run.emitted = configurationForTarget(m_run.tree);
     m_run.id = m_run.summary.runId = csis::runId(started);
     m_run.opened = m_run.tree.configuration->opened;
+    m_run.returnsError = m_request.bootstrap.has_value();
     m_run.summary.dryRun = m_request.isDryRun();
     m_run.summary.overlays = m_request.overlays;
     m_run.summary.undeclared = m_request.undeclare;
@@ -103,22 +104,34 @@ int ProjectRun::run()
     Result<RunFolder> folder = RunFolder::make(m_request.root, m_run.id);
     if (!folder) {
         m_run.summary.error = folder.error().message;
-        m_run.console.say(folder.error().message);
+        m_run.report(folder.error());
         return 1;
     }
-    m_run.start(std::move(*folder), {.lifecycles = m_run.summary.requested,
-                                     .options = m_request,
-                                     .target = {targetName(m_request.target)},
-                                     .tree = m_request.project(),
-                                     .digest = m_run.tree.configuration->digest});
+    m_run.start(std::move(*folder),
+                {.kind = m_request.bootstrap ? events::RunKind::Bootstrap : events::RunKind::Project,
+                 .lifecycles = m_run.summary.requested,
+                 .options = m_request,
+                 .target = {targetName(m_request.target)},
+                 .tree = m_request.project(),
+                 .digest = m_run.tree.configuration->digest});
     bool ok = runStages(stages(), m_run) == StageResult::Done;
     if (m_run.stopped())
         m_run.fail(tr("stopped"));
+    if (m_request.bootstrap)
+        return m_run.finish(ok ? 0 : m_run.blocked ? 3 : 1);
     m_generation.close();
     ok = report(ok);
     if (ok && m_request.commit) // the commit holds the journal, and the summary then names the commit
         ok = report(commitRun(m_run) == StageResult::Done);
     return m_run.finish(ok ? 0 : 1, m_run.summary.error, m_run.folder->file(u"summary.json"_s));
+}
+
+QString ProjectRun::conclusion() const
+{
+    if (m_run.error.isEmpty())
+        return m_conclusion;
+    // A block before the plan has printed its message.
+    return m_run.blocked && m_run.plannedRoots.isEmpty() ? tr("Nothing was changed.") : m_run.error;
 }
 
 void ProjectRun::stop()
@@ -142,54 +155,63 @@ QList<Stage> ProjectRun::stages()
     const bool loads = m_run.tree.loads;
     const bool plans = loads && r.plans();
     const bool launches = !r.isShutdown && r.lifecycles.contains(lifecycle::Lifecycle::InstanceImage);
+    const bool applies = r.applies();
+    // The runs that have a stage. Removing the account's resources gives nobody access, so no team check
+    // applies.
+    const bool project = !r.bootstrap;
+    const bool account = !project;
+    const bool teams = project || !r.bootstrap->removes;
+    constexpr bool all = true;
     // clang-format off
     return {
-        {"modules",    loads,                        of(copyModules)},
-        {"tool",       loads,                        of(installTool)},
-        {"target",     loads,                        own(&ProjectRun::connectTarget)},
-        {"project",    plans,                        of(checkProject)},
-        {"accounts",   plans,                        of(checkAccounts)},
-        {"survey",     plans,                        accounts(&AccountReview::check)},
-        {"backends",   plans,                        of(openBackends)},
-        {"recovery",   plans,                        of(recoverApplies)},
-        {"sync",       plans,                        of(checkBackends)},
-        {"project",    plans,                        of(checkProject)}, // against what the backends had
-        {"readiness",  plans,                        accounts(&AccountReview::requireReadiness)},
-        {"renames",    loads,                        of(recordMoves)},
-        {"shutdown",   plans && r.isShutdown,        removals(&RemovalReview::requestAll)},
-        {"restores",   plans && !r.isShutdown,       of(prepareRestores)},
-        {"volumes",    plans && (r.redeploy || r.restoresVolumes), of(restoreAllVolumes)},
-        {"drift",      r.stateQuery,                 own(&ProjectRun::queryState)},
-        {"repository", r.commit,                     of(checkRepository)},
-        {"validation", true,                         own(&ProjectRun::validate)},
-        {"images",     launches && !r.isDryRun(),    of(resolveImages)},
-        {"budget",     plans,                        of(noteExceededBudget)},
-        {"evidence",   true,                         removals(&RemovalReview::findProofs)},
-        {"names",      r.asksForNames,               removals(&RemovalReview::askForNames)},
-        {"leftovers",  plans && !r.isShutdown,       of(takeOverLeftovers)},
-        {"backups",    plans && !r.isShutdown,       of(takeOverBackupPolicies)},
-        {"program",    plans && !r.isShutdown,       of(takeOverProgram)},
-        {"schedules",  plans && !r.isShutdown,       of(takeOverSchedules)},
+        {"modules",    project && loads,             of(copyModules)},
+        {"tool",       all     && loads,             of(installTool)},
+        {"target",     all     && loads,             own(&ProjectRun::connectTarget)},
+        {"project",    project && plans,             of(checkProject)},
+        {"accounts",   all     && plans,             of(checkAccounts)},
+        {"survey",     all     && plans,             accounts(&AccountReview::check)},
+        {"backends",   teams   && plans,             of(openBackends)},
+        {"recovery",   project && plans,             of(recoverApplies)},
+        {"sync",       teams   && plans,             of(checkBackends)},
+        {"project",    teams   && plans,             of(checkProject)}, // against what the backends had
+        {"readiness",  project && plans,             accounts(&AccountReview::requireReadiness)},
+        {"renames",    project && loads,             of(recordMoves)},
+        {"shutdown",   project && plans && r.isShutdown,  removals(&RemovalReview::requestAll)},
+        {"restores",   project && plans && !r.isShutdown, of(prepareRestores)},
+        {"volumes",    project && plans && (r.redeploy || r.restoresVolumes), of(restoreAllVolumes)},
+        {"drift",      project && r.stateQuery,      own(&ProjectRun::queryState)},
+        {"repository", project && r.commit,          of(checkRepository)},
+        {"validation", project,                      own(&ProjectRun::validate)},
+        {"images",     project && launches && !r.isDryRun(), of(resolveImages)},
+        {"budget",     project && plans,             of(noteExceededBudget)},
+        {"evidence",   teams,                        removals(&RemovalReview::findProofs)},
+        {"names",      project && r.asksForNames,    removals(&RemovalReview::askForNames)},
+        {"leftovers",  project && plans && !r.isShutdown, of(takeOverLeftovers)},
+        {"backups",    project && plans && !r.isShutdown, of(takeOverBackupPolicies)},
+        {"program",    project && plans && !r.isShutdown, of(takeOverProgram)},
+        {"schedules",  project && plans && !r.isShutdown, of(takeOverSchedules)},
 
-        {"generation", true,                         files(&Generation::prepare)},
-        {"files",      true,                         files(&Generation::write)},
-        {"programs",   plans || !r.noTool,           files(&Generation::checkTools)},
-        {"syntax",     !plans && !(r.noTool && r.isDryRun()), files(&Generation::validateFiles)},
-        {"intent",     true,                         of(checkIntent)},
-        {"power",      plans,                        of(checkStoppedInstances)},
-        {"access",     plans && launches,            access(&AccessRevoker::announce)},
-        {"preparation", plans,                       accounts(&AccountReview::prepare)},
-        {"roots",      true,                         own(&ProjectRun::runRoots)},
-        {"builds",     true,                         of(runBuildLifecycles)},
-        {"records",    true,                         files(&Generation::unlock), "accounts"},
-        {"revocation", r.applies() && launches,      access(&AccessRevoker::finish), "accounts"},
-        {"sharing",    r.applies() && !r.isShutdown, of(shareAccounts), "preparation"},
-        {"revoked",    plans && !r.isSpeculative(),  removals(&RemovalReview::saveRevocations), "accounts"},
-        {"sightings",  true,                         removals(&RemovalReview::saveSightings), "evidence"},
-        {"stopped",    r.applies(),                  of(noteInstancesLeftStopped), "preparation"},
-        {"remaining",  true,                         of(reportRemaining), "evidence"},
-        {"review",     !r.reviewFile.isEmpty(),      own(&ProjectRun::saveReview)},
-        {"refresh",    r.applies(),                  files(&Generation::regenerate)},
+        {"generation", project,                      files(&Generation::prepare)},
+        {"files",      project,                      files(&Generation::write)},
+        {"programs",   project && (plans || !r.noTool), files(&Generation::checkTools)},
+        {"syntax",     project && !plans && !(r.noTool && r.isDryRun()), files(&Generation::validateFiles)},
+        {"intent",     teams,                        of(checkIntent)},
+        {"power",      project && plans,             of(checkStoppedInstances)},
+        {"access",     project && plans && launches, access(&AccessRevoker::announce)},
+        {"preparation", all    && plans,             accounts(&AccountReview::prepare)},
+        {"roots",      project,                      own(&ProjectRun::runRoots)},
+        {"account",    account,                      own(&ProjectRun::runAccount)},
+        {"builds",     project,                      of(runBuildLifecycles)},
+        {"records",    project,                      files(&Generation::unlock), "accounts"},
+        {"revocation", project && applies && launches,      access(&AccessRevoker::finish), "accounts"},
+        {"sharing",    teams   && applies && !r.isShutdown, of(shareAccounts), "preparation"},
+        {"revoked",    all     && plans && !r.isSpeculative() && !r.isReadOnly, removals(&RemovalReview::saveRevocations), "accounts"},
+        {"sightings",  project,                      removals(&RemovalReview::saveSightings), "evidence"},
+        {"stopped",    project && applies,           of(noteInstancesLeftStopped), "preparation"},
+        {"remaining",  project,                      of(reportRemaining), "evidence"},
+        {"review",     project && !r.reviewFile.isEmpty(), own(&ProjectRun::saveReview)},
+        {"refresh",    project && applies,           files(&Generation::regenerate)},
+        {"conclusion", account,                      own(&ProjectRun::concludeBootstrap)},
     };
     // clang-format on
 }
@@ -204,6 +226,8 @@ StageResult ProjectRun::connectTarget()
     m_run.target.environment.insert(QString(runVariable), m_run.id);
     if (m_request.isSpeculative())
         m_run.target.environment.insert(speculativeVariable, u"1"_s);
+    if (m_request.bootstrap)
+        return StageResult::Done;
     m_run.console.say(m_request.isDryRun() ? m_run.target.description + u"; "_s + tr("dry run, not contacted")
                                            : m_run.target.description);
     if (!findSandboxRecords(m_request.root).sandbox.isEmpty())
@@ -262,6 +286,19 @@ StageResult ProjectRun::validate()
     }
     const qsizetype errors = m_run.summary.validationErrors.size();
     return errors == 0 ? StageResult::Done : m_run.fail(tr("Validation failed with %1 error(s)").arg(errors));
+}
+
+StageResult ProjectRun::runAccount()
+{
+    m_accounts.plan();
+    m_accounts.apply(0);
+    return m_accounts.holdsUpRun() ? m_run.fail(QString()) : StageResult::Done;
+}
+
+StageResult ProjectRun::concludeBootstrap()
+{
+    return m_run.require(
+        m_accounts.concludeBootstrap().transform([this](const QString &text) { m_conclusion = text; }));
 }
 
 StageResult ProjectRun::saveReview()

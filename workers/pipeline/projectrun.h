@@ -16,13 +16,17 @@ class ProjectRun
 public:
     ProjectRun(RunRequest request, LoadedTree tree, Clock::Instant started, const Channels &channels);
 
-    /// Returns the exit code, which is 1 if the run failed, was blocked or was stopped.
+    /// Returns the exit code, which is 1 if the run failed, was blocked or was stopped. A blocked `bootstrap`
+    /// has 3.
     int run();
     /// Interrupts the run. Further calls terminate and then kill its commands.
     void stop();
     /// Why the run failed.
     const QString &error() const { return m_run.error; }
     const lifecycle::Summary &summary() const { return m_run.summary; }
+    /// The closing lines of `bootstrap`, also after a failure.
+    QString conclusion() const;
+    QString folder() const { return m_run.folder ? m_run.folder->path() : QString(); }
 
 private:
     QList<Stage> stages();
@@ -31,6 +35,8 @@ private:
     StageResult validate();
     StageResult runRoots();
     void listCommands(const QString &lifecycle) const;
+    StageResult runAccount();
+    StageResult concludeBootstrap();
     StageResult saveReview();
     bool report(bool ok);
 
@@ -40,6 +46,7 @@ private:
     RemovalReview m_removals{m_run};
     AccessRevoker m_access{m_run};
     AccountReview m_accounts{m_run};
+    QString m_conclusion;
     QObject m_timerContext;
 };
 

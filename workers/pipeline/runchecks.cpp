@@ -42,6 +42,11 @@ Result<void> writeMoves(RunContext &context, const RecordStore &store, const QLi
     return moves.isEmpty() ? Result<void>() : context.reloadRecords();
 }
 
+const model::AwsRuntime &awsRuntime(const RunContext &context, const QString &name)
+{
+    return *context.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
+}
+
 } // namespace
 
 StageResult recordMoves(RunContext &context)
@@ -68,11 +73,15 @@ StageResult checkAccounts(RunContext &context)
     for (const lifecycle::Root &root : std::as_const(context.emission.roots))
         rootsByRuntime[root.runtime].append(root.name);
     rootsByRuntime.remove({}); // identity root modules use no AWS account
+    if (const QString &runtime = context.request.onlyRuntime; context.request.bootstrap)
+        rootsByRuntime.insert(runtime, rootsOf(*context.emitted, awsRuntime(context, runtime)));
     events::TargetChecked target{targetName(context.request.target), context.target.description, {}};
     for (const auto &[runtime, roots] : rootsByRuntime.asKeyValueRange()) {
         if (const Result<void> checked = context.checkAccount(runtime, roots); !checked)
             return context.report(checked.error());
-        target.accounts.append({context.conceal(context.accounts.value(runtime)), runtime});
+        target.accounts.append(
+            {context.conceal(context.accounts.value(runtime)), runtime,
+             context.request.bootstrap ? context.conceal(awsRuntime(context, runtime).region) : QString()});
     }
     context.events.send(target);
     const QString account = context.accounts.isEmpty() ? QString() : context.accounts.first();
@@ -168,7 +177,7 @@ StageResult checkBackends(RunContext &context)
 StageResult checkProject(RunContext &context)
 {
     const auto changes = lifecycle::projectChanges(*context.emitted, context.tree.meta);
-    return changes.isEmpty() ? StageResult::Done : context.blockFor(changes.first().block);
+    return changes.isEmpty() ? StageResult::Done : context.blockOrWarn(changes.first().block);
 }
 
 namespace {
@@ -235,8 +244,8 @@ StageResult checkIntent(RunContext &context)
              operations::attachmentBlocks(context.emission.roots, *context.emitted, context.tree.meta)) {
         if (context.request.plans() &&
             std::ranges::any_of(block.items, std::bind_front(&RunContext::covers, &context)))
-            result = context.blockFor(block);
-        else
+            result = context.blockOrWarn(block);
+        else if (!context.request.bootstrap)
             context.warn(Notice::WouldBlock, block.message,
                          {.item = block.items.value(0), .advice = {block.sentence, block.remedies}});
     }

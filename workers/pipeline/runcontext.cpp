@@ -64,8 +64,18 @@ lifecycle::RunOptions RunContext::options() const
     return options;
 }
 
+StageResult RunContext::blockOrWarn(const lifecycle::Block &why)
+{
+    if (!request.isReadOnly)
+        return blockFor(why);
+    warn(Notice::WouldBlock, why.message, {.advice = {why.sentence, why.remedies}});
+    return StageResult::Done;
+}
+
 bool RunContext::covers(const model::ItemRef &item) const
 {
+    if (request.bootstrap)
+        return item == aws::accountItem(*emitted, request.onlyRuntime);
     return item.kind == aws::accountsKind ||
            request.lifecycles.contains(item.kind == aws::storagesKind ? lifecycle::Lifecycle::Storage
                                                                       : lifecycle::Lifecycle::InstanceImage);

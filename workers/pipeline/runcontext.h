@@ -69,7 +69,10 @@ struct RunContext : RunSession
     {
         return block({why.reason, why.message, why.remedies, why.sentence});
     }
-    /// Whether the run includes the lifecycle of a storage or an instance. Every run includes the account.
+    /// A run that only reads says what would block it.
+    StageResult blockOrWarn(const lifecycle::Block &why);
+    /// Whether the run includes the lifecycle of a storage or an instance. Every run includes the account,
+    /// and `bootstrap` only that of its runtime.
     bool covers(const model::ItemRef &item) const;
     GitHistory history() const;
     /// Signs in, which may block. Stopping the run stops the client.

@@ -165,21 +165,12 @@ Result<void> Shutdown::deleteImages()
 Result<void> Shutdown::removeBootstrap(const model::AwsRuntime &runtime)
 {
     Events events;
-    BootstrapRun removal({.tree = m_request.tree,
-                          .runtime = runtime.name,
-                          .ask = false,
-                          .remove = true,
-                          .allowedChanges = m_request.allowedChanges,
-                          .isShutdown = true},
-                         {events, m_channels.console});
-    RunSession &session = removal.session();
-    m_stopStep = [&session] { session.stop(); };
-    const auto forget = qScopeGuard([this] { m_stopStep = {}; });
+    RunRequest request{events::RunSettings::planOrApply(false, false)};
+    request.onlyRuntime = runtime.name;
+    request.allowedChanges = m_request.allowedChanges;
+    request.bootstrap = {.removes = true, .isShutdown = true};
     m_channels.console.say(tr("Removing what bootstrap created for runtime '%1'…").arg(runtime.name));
-    CommandAnswer answer = removal.run();
-    if (answer.exit != 0 && session.folder)
-        answer.err.append(tr("Logs: %1").arg(session.folder->path()));
-    return take(answer);
+    return take(runBootstrap(m_request.tree, request, {events, m_channels.console}, m_stopStep));
 }
 
 Result<void> Shutdown::emptyStateBuckets(const model::AwsRuntime &runtime) const

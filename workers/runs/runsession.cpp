@@ -61,7 +61,8 @@ StageResult RunSession::fail(const QString &message)
 
 StageResult RunSession::report(const QString &message)
 {
-    console.say(errorPrefix + message);
+    if (!returnsError)
+        console.say(errorPrefix + message);
     return fail(message);
 }
 
@@ -74,7 +75,8 @@ StageResult RunSession::fail(const Error &cause)
 
 StageResult RunSession::report(const Error &cause)
 {
-    console.say(errorPrefix + cause.message);
+    if (!returnsError)
+        console.say(errorPrefix + cause.message);
     return fail(cause);
 }
 

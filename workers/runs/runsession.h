@@ -24,7 +24,7 @@ struct Channels
 /// How a stage of a run ended. Blocked means that the run needs a decision from the user.
 enum class StageResult { Done, Blocked, Failed, Stopped };
 
-/// What every run has, whether of a project, of `bootstrap` or of a stateless root module: its folder, its
+/// What every run has, whether of a project or of a stateless root module: its folder, its
 /// events, its processes and its result.
 struct RunSession : Channels
 {
@@ -36,8 +36,9 @@ struct RunSession : Channels
     std::stop_source stopSource;    ///< interrupts what the run does outside `runner`
     std::function<void()> stopWork; ///< called for every stop request, not only the first
 
-    QString errorPrefix; ///< what report() prints first
-    QString error;       ///< the first one
+    QString errorPrefix;       ///< what report() prints first
+    QString error;             ///< the first one
+    bool returnsError = false; ///< the caller prints it, so report() does not
     int stopsAsked = 0;
     bool blocked = false;
     bool declined = false;

@@ -26,19 +26,20 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("--runtime", m_request.runtime, "The runtime to prepare (default: the default runtime)")
-            .takesRuntime();
-        options.flag("--plan", m_request.planOnly, "Show the plan and the gate result without applying");
-        options.flag("--yes", m_yes, "Apply without prompting");
-        options.flag("--no-endpoints", m_request.noEndpoints, "Do not create VPC endpoints");
         options
-            .flag("--remove", m_request.remove,
+            .text("--runtime", m_request.onlyRuntime, "The runtime to prepare (default: the default runtime)")
+            .takesRuntime();
+        options.flag("--plan", m_planOnly, "Show the plan and the gate result without applying");
+        options.flag("--yes", m_yes, "Apply without prompting");
+        options.flag("--no-endpoints", m_options.noEndpoints, "Do not create VPC endpoints");
+        options
+            .flag("--remove", m_options.removes,
                   "Remove what bootstrap created, except a state bucket that is not empty")
             .excludes("--no-endpoints");
         options.list("--allow-change", m_allowChange,
                      "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.flag("--sync", m_request.sync, "First update meta-state, as `state sync` does");
-        options.list("--restore-access", m_request.restoredAccess,
+        options.list("--restore-access", m_request.restoredUsers,
                      "Confirm that this withdrawn location or policy is granted again");
         options.text("--events", m_events, eventsHelp).takesFile();
     }
@@ -47,9 +48,10 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        m_request.tree = treeOptions(global);
-        m_request.planOnly = m_request.planOnly || global.dryRun;
-        m_request.ask = !m_yes && !m_request.planOnly;
+        const bool planOnly = m_planOnly || global.dryRun;
+        static_cast<events::RunSettings &>(m_request) =
+            events::RunSettings::planOrApply(planOnly, !m_yes && !planOnly);
+        m_request.bootstrap = m_options;
         for (const QString &text : std::as_const(m_allowChange)) {
             const Result<gate::GuardSanction> allowed = gate::allowedChange(text);
             if (!allowed)
@@ -61,18 +63,24 @@ public:
             return 2;
         console.answers.acceptShortAnswers();
         TerminalReview review(console, global);
-        runs::BootstrapRun run(m_request, review.channels());
-        console.onStop([&run] { run.session().stop(); });
-        runs::CommandAnswer answer = run.run();
+        std::function<void()> stop;
+        console.onStop([&stop] {
+            if (stop)
+                stop();
+        });
+        runs::CommandAnswer answer =
+            runs::runBootstrap(treeOptions(global), m_request, review.channels(), stop);
         if (console.printsEvents())
             answer.err += std::exchange(answer.out, {});
         return tell(global, answer);
     }
 
 private:
-    runs::BootstrapRequest m_request;
+    runs::RunRequest m_request;
+    runs::BootstrapOptions m_options;
     QStringList m_allowChange;
     QString m_events;
+    bool m_planOnly = false;
     bool m_yes = false;
 };
 

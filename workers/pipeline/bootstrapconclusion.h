@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/accountsurvey.h"
+
+namespace csis::runs {
+
+/// How `bootstrap` ends once its plan is done: it puts the security group into the configuration or takes it
+/// out, and says what is left.
+class BootstrapConclusion
+{
+public:
+    BootstrapConclusion(RunContext &run, const AccountSurvey &survey);
+
+    /// The closing lines. `hasFailedAtBudget` says that everything but the budget was applied.
+    Result<QString> conclude(bool hasChanges, bool hasFailedAtBudget);
+
+private:
+    QString describePreparation(bool changes);
+    Result<QString> finishRemoval(bool changes);
+    Result<void> saveClientGroups(const QStringList &groups) const;
+    Result<void> declareClientGroup() const;
+
+    RunContext &m_run;
+    const AccountSurvey &m_survey;
+    QStringList m_remarks; ///< what is left to do afterward
+};
+
+} // namespace csis::runs
