@@ -15,6 +15,7 @@
 #include "workers/pipeline/bootstrapconclusion.h"
 #include "workers/pipeline/grantreview.h"
 #include "workers/pipeline/preflight.h"
+#include "workers/pipeline/runchecks.h"
 #include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
@@ -47,7 +48,7 @@ StageResult AccountReview::check()
     for (const model::AwsRuntime *runtime : config::awsRuntimes(*m_run.emitted)) {
         QList<lifecycle::Root> roots = m_run.emission.roots;
         roots.removeIf([&](const lifecycle::Root &root) { return root.runtime != runtime->name; });
-        if (roots.isEmpty())
+        if (roots.isEmpty() && !runtimesWithOnlyAnAccount(m_run).contains(runtime->name))
             continue;
         Account &account =
             m_accounts.emplace_back(runtime->name, aws::accountItem(*m_run.emitted, runtime->name).name);
@@ -56,7 +57,7 @@ StageResult AccountReview::check()
                            });
         account.mayChange = !request.skipsReadiness && !request.isSpeculative() && runtime->networking &&
                             !m_run.accounts.value(runtime->name).isEmpty() &&
-                            std::ranges::any_of(roots, &lifecycle::Root::mayApply);
+                            (roots.isEmpty() || std::ranges::any_of(roots, &lifecycle::Root::mayApply));
 
         const live::Readiness readiness = readinessOf(m_run, *runtime, roots);
         account.roles = readiness.roles;

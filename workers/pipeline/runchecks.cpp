@@ -3,8 +3,10 @@
 #include "workers/pipeline/runchecks.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/instanceroot.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/remedies.h"
+#include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
@@ -67,13 +69,32 @@ StageResult recordMoves(RunContext &context)
     return moved ? StageResult::Done : context.fail(moved.error());
 }
 
+QStringList runtimesWithOnlyAnAccount(const RunContext &context)
+{
+    const RunRequest &request = context.request;
+    const config::Configuration &configuration = *context.emitted;
+    QStringList runtimes;
+    if (request.target != Target::Cloud || request.isShutdown || !context.covers({aws::instancesKind, {}}))
+        return runtimes;
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);
+        if (runtime && (request.runtimeScope().isEmpty() || request.runtimeScope() == runtime->name) &&
+            configuration.settings.config.applyInstances.allows(owner.builder->name, {runtime->name}) &&
+            !std::ranges::contains(context.emission.roots, runtime->name, &lifecycle::Root::runtime) &&
+            !lifecycle::accountChanges(configuration, context.tree.meta, *runtime).isEmpty())
+            runtimes.append(runtime->name);
+    }
+    return runtimes;
+}
+
 StageResult checkAccounts(RunContext &context)
 {
     QMap<QString, QStringList> rootsByRuntime;
     for (const lifecycle::Root &root : std::as_const(context.emission.roots))
         rootsByRuntime[root.runtime].append(root.name);
     rootsByRuntime.remove({}); // identity root modules use no AWS account
-    if (const QString &runtime = context.request.onlyRuntime; context.request.bootstrap)
+    for (const QString &runtime : context.request.bootstrap ? QStringList{context.request.onlyRuntime}
+                                                            : runtimesWithOnlyAnAccount(context))
         rootsByRuntime.insert(runtime, rootsOf(*context.emitted, awsRuntime(context, runtime)));
     events::TargetChecked target{targetName(context.request.target), context.target.description, {}};
     for (const auto &[runtime, roots] : rootsByRuntime.asKeyValueRange()) {

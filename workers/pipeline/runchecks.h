@@ -11,6 +11,9 @@ namespace csis::runs {
 
 /// Records the renames that the configuration declares or that --move confirms.
 StageResult recordMoves(RunContext &context);
+/// The runtimes that have no root module in this run because their last item is gone, while their account
+/// still has to change. It may be billed for endpoints.
+QStringList runtimesWithOnlyAnAccount(const RunContext &context);
 /// Checks the AWS account of each root module of the emission, and sends the event `target`.
 StageResult checkAccounts(RunContext &context);
 /// Finishes recording the applies that earlier runs left unfinished.
