@@ -27,6 +27,7 @@
 #include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
+#include "workers/team/sharedbackend.h"
 
 #include <QDir>
 #include <QJsonDocument>
@@ -88,7 +89,12 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
         for (const QString &item : std::as_const(m_context.request.undeclare))
             step.process.arguments += {u"--undeclare"_s, item};
     }
-    if (Result<void> guarded = guardStep(step); !guarded || step.kind != StepKind::Apply)
+    const Result<void> guarded = guardStep(step);
+    if (const auto &backend = m_recorder.backend().backend(); backend && step.kind == StepKind::Plan) {
+        if (const std::optional<QByteArray> state = backend->lastState())
+            m_context.runner->providers().expectState(step.process.folder, *state);
+    }
+    if (!guarded || step.kind != StepKind::Apply)
         return guarded;
     m_termination.lift();
     if (!m_outcome) { // not the teardown of ephemeral instances

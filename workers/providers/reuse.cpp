@@ -42,9 +42,9 @@ bool isApply(const process::Command &command)
 struct Attachment::Data
 {
     /// With the variable set, `state pull` does not spend time on the provider's checksum.
-    Result<TypeNames> readTypes() const
+    Result<TypeNames> readTypes(const std::optional<QByteArray> &knownState = {}) const
     {
-        return readRootModule(command, tofu).and_then([this](const RootModule &root) {
+        return readRootModule(command, tofu, knownState).and_then([this](const RootModule &root) {
             return usedTypes(root, provider);
         });
     }
@@ -95,6 +95,7 @@ QString ProviderReuse::defaultCacheFolder()
 
 Result<Attachment> ProviderReuse::attach(const process::Command &command, const QString &tofu)
 {
+    const std::optional<QByteArray> knownState = m_knownStates.take(command.folder);
     if (const Result<void> allowed = checkCommand(command, tofu); !allowed)
         return std::unexpected(allowed.error());
     if (isApply(command) && !m_isSandbox)
@@ -112,7 +113,7 @@ Result<Attachment> ProviderReuse::attach(const process::Command &command, const 
 
     auto data = std::make_unique<Attachment::Data>(command, tofu, *provider, std::move(*sockets));
     data->command.environment.insert(reattachVariable, reattachValue(*provider, data->sockets.relaySocket()));
-    const Result<TypeNames> types = data->readTypes();
+    const Result<TypeNames> types = data->readTypes(knownState);
     if (!types)
         return std::unexpected(types.error());
     data->types = *types;

@@ -58,6 +58,10 @@ public:
     /// process::output() through run().
     Result<QByteArray> output(const process::Command &command, int timeoutMs, const QString &errorId);
 
+    /// Saves the next command in that folder a `state pull`. If the state has other types by then, the
+    /// command fails with a failureCause(), and is repeated.
+    void expectState(const QString &folder, const QByteArray &state) { m_knownStates.insert(folder, state); }
+
     /// Only applies to the sandbox are attached. If a relay dies during an apply, OpenTofu cannot record what
     /// the provider was creating.
     void setSandbox(bool isSandbox) { m_isSandbox = isSandbox; }
@@ -69,6 +73,7 @@ public:
 private:
     QString m_cacheFolder;
     std::shared_ptr<PlanReplies> m_planReplies;
+    QHash<QString, std::optional<QByteArray>> m_knownStates; ///< by folder
     bool m_isSandbox = false;
     QHash<QByteArray, Result<Schema>> m_schemas; ///< by the package's checksum
     std::shared_ptr<std::atomic_bool> m_anyFailed = std::make_shared<std::atomic_bool>(false);

@@ -86,7 +86,8 @@ QString dataFolder(const process::Command &command)
     return QDir(command.folder).absoluteFilePath(chosen.isEmpty() ? u".terraform"_s : chosen);
 }
 
-Result<RootModule> readRootModule(const process::Command &command, const QString &tofu)
+Result<RootModule> readRootModule(const process::Command &command, const QString &tofu,
+                                  const std::optional<QByteArray> &knownState)
 {
     if (const std::optional<RootModule> plan = namedPlan(command))
         return *plan;
@@ -110,7 +111,7 @@ Result<RootModule> readRootModule(const process::Command &command, const QString
         }
         root.modules.insert(key, parsed.value(folder));
     }
-    return readState(command, tofu).transform([&root](const QByteArray &state) {
+    return (knownState ? *knownState : readState(command, tofu)).transform([&root](const QByteArray &state) {
         root.states.append(state);
         return root;
     });

@@ -12,6 +12,7 @@ QString dataFolder(const process::Command &command);
 
 /// Reads the saved plan that the command names, or else the configuration and the state. A state that is not
 /// a plain local file is read with `tofu state pull`. Errors: "reuse.command", "reuse.syntax", "reuse.state".
-Result<RootModule> readRootModule(const process::Command &command, const QString &tofu);
+Result<RootModule> readRootModule(const process::Command &command, const QString &tofu,
+                                  const std::optional<QByteArray> &knownState = {});
 
 } // namespace csis::providers

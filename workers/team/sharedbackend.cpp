@@ -162,6 +162,11 @@ Result<void> SharedBackend::open()
         .transform([this](const auto &opened) { m_records = m_leases = opened; });
 }
 
+std::optional<QByteArray> SharedBackend::lastState() const
+{
+    return m_state && m_version ? std::optional(m_state->state()) : std::nullopt;
+}
+
 Result<lifecycle::BackendView> SharedBackend::read(const std::stop_token &stop)
 {
     const Result<stateless::RecordStore::Value> stored = open().and_then(

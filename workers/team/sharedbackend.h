@@ -37,6 +37,8 @@ public:
     Result<lifecycle::BackendView> read(const std::stop_token &stop = {});
     /// Identifies what read() last returned. Nothing before the first.
     const std::optional<QString> &version() const { return m_version; }
+    /// The OpenTofu state of that time. Nothing for a stateless builder.
+    std::optional<QByteArray> lastState() const;
     /// Fails if anything was written after the last read(). Returns the backend's new contents.
     Result<lifecycle::BackendView> write(const lifecycle::SharedRecords &records);
     Result<void> waitForLock(const std::stop_token &stop);
