@@ -3,16 +3,17 @@
 """History does not matter in a team either, and `status` predicts each apply in every clone that has pulled.
 
 A history changes keys of the whole project in an empty account, applies from the owner's clone or from CI, presses
-Ctrl+C, and changes resources behind the product's back. CSIS_HISTORIES selects the seeds.
+Ctrl+C, changes resources and the account behind the product's back, and makes requests from clones that have only
+pulled. What such a command promises is what the next apply does. CSIS_HISTORIES selects the seeds.
 """
 
+import contextlib
 import copy
 import itertools
 import json
 import random
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 
@@ -81,6 +82,8 @@ ITEM_EDITS = [
     ("users", "public_keys", "member", [[KEY.format("C" * 19)]]),
 ]
 COMMANDS = ["move", "restore", "undelete"]
+REQUESTS = ["replace", "move", "undelete", "upgrade", "remove"]
+ACCOUNT_CHANGES = ["deleted budget", "empty profile", "detached policy"]
 
 
 def project_edits():
@@ -110,14 +113,14 @@ class Member(User):
     advice = (
         *User.advice,
         (r"then pass --allow-change (\S+=policy)", "--allow-change '{}'"),
-        (r"[Rr]un `cs-image-system (bootstrap)", "{} --yes"),
+        (r"(?<!removes them, )[Rr]un `cs-image-system (bootstrap)", "{} --yes"),
         (r"again with (--restore-access \S+?)\.?\s", "{}"),
     )
     undo = re.compile(User.undo.pattern + "|Wrong AWS account|check its name and the account|--migrate-state|STATE LOST")
 
     def __init__(self, test, project, chance=None):
         self.chance, self.ci_share, self.ctrl_c_share = chance or random.Random(0), 0, 0
-        self.is_disturbed, self.checks_predictions = False, False
+        self.is_disturbed, self.checks_predictions, self.clones = False, False, itertools.count()
         super().__init__(test, project)
 
     def open_account(self, project):
@@ -153,8 +156,6 @@ class Member(User):
         print(" ", line, file=sys.stderr)
         if line.startswith("apply"):
             return self.apply_somewhere(shlex.split(line))
-        if line.split()[0] in ("replace", "move", "undelete"):  # they write meta-state
-            self.lab.cli("state", "sync", code=None)
         return self.lab.cli(*shlex.split(line), code=None, answers="yes\n" * 8)
 
     def status(self):
@@ -172,7 +173,6 @@ class Member(User):
         print("  in CI", file=sys.stderr)
         origin = self.lab.project
         with self.lab.clone("ci"):
-            shutil.rmtree(self.lab.project / "_bootstrap", ignore_errors=True)
             return self.checked_apply(words, origin)
 
     def checked_apply(self, words, origin=None):
@@ -254,6 +254,93 @@ class Member(User):
             lab.ec2.create_tags(Resources=[root], Tags=[{"Key": "Site", "Value": site}])
         self.test.assertIsNone(self.apply())
 
+    def change_account(self, name):
+        """Any clone repairs that, without advice."""
+        print("in the account:", name, file=sys.stderr)
+        project = self.read()
+        if name == "deleted budget" and "budget_email" in project["config"]:
+            self.lab.aws("budgets").delete_budget(AccountId=ACCOUNT, BudgetName="csis-lab")
+        elif name == "empty profile" and "instance_profile" not in project:
+            self.iam.remove_role_from_instance_profile(InstanceProfileName=ROLE, RoleName=ROLE)
+        elif "instance_profile" not in project:
+            attached = self.iam.list_attached_role_policies(RoleName=ROLE)["AttachedPolicies"]
+            self.iam.detach_role_policy(RoleName=ROLE, PolicyArn=next(one["PolicyArn"] for one in attached if "SSM" in one["PolicyName"]))
+        self.is_disturbed = True
+        with self.shares(self.ci_share, 0):
+            failed = self.apply()
+        self.test.assertIsNone(failed, failed and failed.text[-1500:])
+        self.test.assertEqual(self.followed, [], "the repair of the account was blocked")
+
+    @contextlib.contextmanager
+    def shares(self, *shares):
+        earlier, (self.ci_share, self.ctrl_c_share) = (self.ci_share, self.ctrl_c_share), shares
+        yield
+        self.ci_share, self.ctrl_c_share = earlier
+
+    def request(self, command):
+        """CI changes an item, and a clone that has only pulled then makes a request about it."""
+        print("request:", command, file=sys.stderr)
+        with self.shares(1, 0):
+            if command == "undelete":
+                self.edit("storages", "size", "spare", 200)
+                self.keep_promise("remove storage spare")
+            elif command == "replace":
+                self.keep_promise("replace web")
+            else:
+                project = self.read()
+                project["instances"].append({"name": "node", "image": "linux", "home": "none", "internet": True})
+                self.write(project)
+                self.test.assertIsNone(self.apply())
+        with self.shares(self.ci_share, 0):
+            if command in ("undelete", "replace"):
+                return self.keep_promise("undelete storage spare" if command == "undelete" else "replace web")
+            if command == "move":
+                zone = self.lab.instances()["node"]["Placement"]["AvailabilityZone"]
+                self.keep_promise(f"move node --zone us-east-2{'c' if zone.endswith('b') else 'b'} --yes")
+            if command == "upgrade":
+                with self.newer_stock_image(self.lab.instances()["node"]["ImageId"]):
+                    self.keep_promise("upgrade instance node")
+            return self.keep_promise("remove instance node")
+
+    @contextlib.contextmanager
+    def newer_stock_image(self, current):
+        images = self.lab.ec2.describe_images(Filters=[{"Name": "name", "Values": ["al2023-ami-*x86_64"]}])["Images"]
+        answer = json.dumps({"Parameter": {"Value": next(one["ImageId"] for one in images if one["ImageId"] != current)}})
+        earlier = self.lab.intercept
+
+        def intercept(request):
+            is_lookup = request.action == "ssm:GetParameter" and b"/ami-amazon-linux-latest/" in request.body
+            return (200, {}, answer) if is_lookup else earlier(request)
+
+        self.lab.intercept = intercept
+        yield
+        self.lab.intercept = earlier
+
+    def keep_promise(self, line):
+        lab, (command, *words) = self.lab, line.split()
+        name = next(word for word in words if word not in ("instance", "storage"))
+        find = lab.volumes if "storage" in words else lab.instances
+        lab.commit()
+        with lab.clone(f"pulled-{next(self.clones)}"):
+            done, clone = self.cli(line), lab.project
+            self.test.assertEqual(done.returncode, 0, done.text)
+            lab.commit()
+        lab.git(f"pull -q --ff-only {clone} HEAD")
+        print("  promise:", done.stdout.strip(), file=sys.stderr)
+        before = find().get(name)
+        self.test.assertIsNone(self.apply())
+        after, broken = find().get(name), f"the apply did not do what `{line}` promised: {done.stdout}"
+        if command == "remove":
+            self.test.assertIn(before.get("VolumeId") or before["InstanceId"], done.stdout)
+            self.test.assertIsNone(after, broken)
+        elif command == "undelete":
+            restored = re.search(r"restores it from snapshot (snap-\w+)", done.stdout)
+            self.test.assertEqual(after["SnapshotId"] if restored else after, restored[1] if restored else before, broken)
+        else:
+            self.test.assertEqual(after["InstanceId"] != before["InstanceId"], "nothing has to move" not in done.stdout, broken)
+            place = {"move": after["Placement"]["AvailabilityZone"], "upgrade": after["ImageId"], "replace": name}[command]
+            self.test.assertTrue(place in done.stdout, broken)
+
     def operate(self, command):
         print("command:", command, file=sys.stderr)
         if command == "move":
@@ -332,6 +419,12 @@ class Faults(SharedHistory):
         user.edit("", "tags", "", {"Site": "south"})
         self.compare_with_a_fresh_account(user)
 
+    def test_a_request_after_ci(self):
+        Member(self, team_project()).request("replace")
+
+    def test_a_budget_that_was_deleted(self):
+        Member(self, team_project()).change_account("deleted budget")
+
     def test_withdrawn_access(self):
         Member(self, team_project()).return_to_old_commit()
 
@@ -359,16 +452,20 @@ class Shared(SharedHistory):
     test_histories = Seeded.test_histories
 
     def history(self, seed):
-        """The first 20 seeds share out the keys of the project. Each also edits an entry or runs a command."""
+        """The first 20 seeds share out the keys of the project. Each also edits an entry or runs a command, and makes a request."""
         chance = random.Random(seed)
         others = [*ITEM_EDITS, *COMMANDS, "old commit"]
-        steps = [*project_edits()[seed % HISTORIES :: HISTORIES], others[seed % len(others)], "meddle"]
+        steps = [*project_edits()[seed % HISTORIES :: HISTORIES], others[seed % len(others)], "meddle", "account", "request"]
         chance.shuffle(steps)
         user = Member(self, team_project(), chance)
         user.checks_predictions, user.ci_share, user.ctrl_c_share = True, 0.5, 0.3
         for step in copy.deepcopy(steps):
             if step == "meddle":
                 user.meddle()
+            elif step == "account":
+                user.change_account(ACCOUNT_CHANGES[seed % len(ACCOUNT_CHANGES)])
+            elif step == "request":
+                user.request(REQUESTS[seed % len(REQUESTS)])
             elif step == "old commit":
                 user.return_to_old_commit()
             elif step in COMMANDS:
