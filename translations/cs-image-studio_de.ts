@@ -635,6 +635,10 @@
         <source>Show the permissions to ask for</source>
         <translation>Zu erbittende Berechtigungen anzeigen</translation>
     </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation>%1 in %2 umbenennen</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws</name>
@@ -1467,10 +1471,6 @@
         <translation>identity export-gids: Auf der Standardeingabe wird ein JSON-Objekt von höchstens 1 MiB erwartet, mit identity_type &quot;okta&quot;, api_host, team und groups</translation>
     </message>
     <message>
-        <source>markers &quot;record&quot; requires a record store. Set `records` in %1, or pass --records.</source>
-        <translation>markers &quot;record&quot; erfordert eine Datensatzablage. Setzen Sie `records` in %1 oder übergeben Sie --records.</translation>
-    </message>
-    <message>
         <source>encryption.project: %1 is not a project with `encryption.recipients`. Correct the path, or add the keys there.</source>
         <translation>encryption.project: %1 ist kein Projekt mit `encryption.recipients`. Korrigieren Sie den Pfad oder tragen Sie die Schlüssel dort ein.</translation>
     </message>
@@ -1617,10 +1617,6 @@
     <message>
         <source>  `internet: false`  gives an instance internet access; `bootstrap` then removes the endpoints</source>
         <translation>  `internet: false`  gibt einer Instanz Internetzugang; `bootstrap` entfernt dann die Endpunkte</translation>
-    </message>
-    <message>
-        <source>  `home: none`       moves its homes to a volume with backups; run `bootstrap` first</source>
-        <translation>  `home: none`       verschiebt ihre Home-Verzeichnisse auf ein Volume mit Backups; führen Sie zuerst `bootstrap` aus</translation>
     </message>
     <message>
         <source>There is no part %1; the last is --part %2.</source>
@@ -2014,6 +2010,18 @@
         <source>Your SSH public key file, or none</source>
         <translation>Die Datei mit Ihrem öffentlichen SSH-Schlüssel, oder none</translation>
     </message>
+    <message>
+        <source>markers &quot;record&quot; requires a record store. Set `records` in %1, pass --records, or create one with --init-records.</source>
+        <translation>markers &quot;record&quot; erfordert eine Datensatzablage. Setzen Sie `records` in %1, übergeben Sie --records, oder legen Sie mit --init-records eine an.</translation>
+    </message>
+    <message>
+        <source>This project was shut down with `destroy`. To create its resources again, run `%1`.</source>
+        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen wieder anzulegen, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>  `home: none`       moves its homes to a volume with backups</source>
+        <translation>  `home: none`       verschiebt ihre Home-Verzeichnisse auf ein Volume mit Backups</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2076,10 +2084,6 @@
     <message>
         <source>Cannot access the state bucket (%1). If another account owns that name, choose a different one.</source>
         <translation>Kein Zugriff auf den Zustands-Bucket (%1). Gehört der Name einem anderen Konto, wählen Sie einen anderen.</translation>
-    </message>
-    <message>
-        <source>AWS bills interface endpoints by the hour, and they carry the SSM traffic of the whole VPC. Use --no-endpoints to skip them.</source>
-        <translation>AWS berechnet Schnittstellenendpunkte pro Stunde, und der SSM-Verkehr der ganzen VPC läuft über sie. --no-endpoints lässt sie weg.</translation>
     </message>
     <message>
         <source>it is not a regular file</source>
@@ -2220,10 +2224,6 @@
     <message>
         <source>the list of file systems has too many pages</source>
         <translation>die Liste der Dateisysteme hat zu viele Seiten</translation>
-    </message>
-    <message>
-        <source>This project uses endpoints that it did not create: %1. If their owner removes them, run bootstrap again.</source>
-        <translation>Dieses Projekt verwendet Endpunkte, die es nicht erstellt hat: %1. Wenn ihr Besitzer sie entfernt, führen Sie bootstrap erneut aus.</translation>
     </message>
     <message>
         <source>The instance profile or the security group is still used by %1. Remove the project&apos;s instances and file systems first.</source>
@@ -2442,28 +2442,8 @@
         <translation>Niemand könnte sich bei %1 anmelden, weil Subnetz %2 keine Route zu Systems Manager hat. Erstellen Sie mit `%3` Endpunkte oder setzen Sie `internet: true`.</translation>
     </message>
     <message>
-        <source>AWS does not have this `monthly_budget` and `budget_email` yet. Run `%1`.</source>
-        <translation>AWS hat diese Werte von `monthly_budget` und `budget_email` noch nicht. Führen Sie `%1` aus.</translation>
-    </message>
-    <message>
         <source>The project&apos;s buckets are named after its account, but csis.yaml has no `account_id`. Add it, or run `%1`, which does.</source>
         <translation>Die Buckets des Projekts sind nach seinem Konto benannt, aber csis.yaml hat keine `account_id`. Ergänzen Sie sie oder führen Sie `%1` aus, das dies erledigt.</translation>
-    </message>
-    <message>
-        <source>`access` does not change the role %1, which `bootstrap` did not create. Give its owner the output of `%2`.</source>
-        <translation>`access` ändert die Rolle %1 nicht, weil `bootstrap` sie nicht erstellt hat. Geben Sie ihrem Eigentümer die Ausgabe von `%2`.</translation>
-    </message>
-    <message>
-        <source>The role %1 lacks %2. Run `%3`.</source>
-        <translation>Der Rolle %1 fehlt %2. Führen Sie `%3` aus.</translation>
-    </message>
-    <message>
-        <source>The role %1 does not match %2. Run `%3`.</source>
-        <translation>Die Rolle %1 entspricht nicht %2. Führen Sie `%3` aus.</translation>
-    </message>
-    <message>
-        <source>The role %1 still has access to s3://%2. Run `%3` to take it away.</source>
-        <translation>Die Rolle %1 hat noch Zugriff auf s3://%2. Führen Sie `%3` aus, um ihn zu entziehen.</translation>
     </message>
     <message>
         <source>The instance role cannot be read, so `%1` may not be in effect.</source>
@@ -2488,10 +2468,6 @@
     <message>
         <source>AWS does not have this `monthly_budget` and `budget_email` yet.</source>
         <translation>AWS hat diese Werte von `monthly_budget` und `budget_email` noch nicht.</translation>
-    </message>
-    <message>
-        <source>The project&apos;s buckets are named after its account. Preparing the account adds its ID to csis.yaml.</source>
-        <translation>Die Buckets des Projekts sind nach seinem Konto benannt. Das Vorbereiten des Kontos trägt dessen ID in csis.yaml ein.</translation>
     </message>
     <message>
         <source>`access` does not change the role %1, which this project did not create. Give its owner the policy.</source>
@@ -2532,6 +2508,62 @@
     <message>
         <source>Profile &apos;%1&apos; does not exist. Create it with `%2`.</source>
         <translation>Das Profil &apos;%1&apos; existiert nicht. Legen Sie es mit `%2` an.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 has no versioning.</source>
+        <translation>Der Zustands-Bucket %1 hat keine Versionierung.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 does not block public access.</source>
+        <translation>Der Zustands-Bucket %1 sperrt den öffentlichen Zugriff nicht.</translation>
+    </message>
+    <message>
+        <source>These VPC endpoints of the project do not exist: %1.</source>
+        <translation>Diese VPC-Endpunkte des Projekts existieren nicht: %1.</translation>
+    </message>
+    <message>
+        <source>the settings of the state bucket</source>
+        <translation>die Einstellungen des Zustands-Buckets</translation>
+    </message>
+    <message>
+        <source>the endpoints</source>
+        <translation>die Endpunkte</translation>
+    </message>
+    <message>
+        <source>These roles do not exist: %1.</source>
+        <translation>Diese Rollen existieren nicht: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is running, but its SSM agent has not connected</source>
+        <translation>%1 läuft, aber der SSM-Agent hat sich nicht verbunden</translation>
+    </message>
+    <message>
+        <source>This project uses endpoints that it did not create: %1. If their owner removes them, run `%2`.</source>
+        <translation>Dieses Projekt verwendet Endpunkte, die es nicht erstellt hat: %1. Wenn ihr Besitzer sie entfernt, führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s buckets are named after its account. An apply adds its ID to csis.yaml.</source>
+        <translation>Die Buckets des Projekts sind nach seinem Konto benannt. Das Anwenden trägt dessen ID in csis.yaml ein.</translation>
+    </message>
+    <message>
+        <source>its place in the instance profile</source>
+        <translation>ihr Platz im Instanzprofil</translation>
+    </message>
+    <message>
+        <source>Run `%1`.</source>
+        <translation>Führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>`access` does not change the role %1, which this project did not create. Give its owner the output of `%2`.</source>
+        <translation>`access` ändert die Rolle %1 nicht, weil dieses Projekt sie nicht erstellt hat. Geben Sie ihrem Eigentümer die Ausgabe von `%2`.</translation>
+    </message>
+    <message>
+        <source>The role %1 has the tag of the project&apos;s former ID.</source>
+        <translation>Die Rolle %1 trägt das Tag der früheren ID des Projekts.</translation>
+    </message>
+    <message>
+        <source>AWS bills interface endpoints by the hour, and they carry the SSM traffic of the whole VPC. An instance with `internet: true` needs none.</source>
+        <translation>AWS berechnet Schnittstellenendpunkte pro Stunde, und der SSM-Verkehr der ganzen VPC läuft über sie. Eine Instanz mit `internet: true` braucht keine.</translation>
     </message>
 </context>
 <context>
@@ -9541,6 +9573,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>tag %1 was added; the next apply removes it unless it is in the runtime&apos;s `ignore_tags`</source>
         <translation>das Tag %1 wurde hinzugefügt; das nächste Anwenden entfernt es, wenn es nicht in `ignore_tags` steht</translation>
     </message>
+    <message>
+        <source>Drift of the account: %1</source>
+        <translation>Abweichung im Konto: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::EffectResolver</name>
@@ -9793,6 +9829,25 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The volume of %1 existed already, but this plan would let an instance format it. The volume is recorded now, so plan again.</source>
         <translation>Das Volume von %1 existierte bereits, aber dieser Plan würde einer Instanz erlauben, es zu formatieren. Das Volume ist jetzt erfasst, planen Sie also erneut.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::operations::ResizedItem</name>
+    <message>
+        <source>Instance %1 is a %2 in AWS, but %3 was applied.</source>
+        <translation>Die Instanz %1 ist in AWS eine %2, angewendet wurde aber %3.</translation>
+    </message>
+    <message>
+        <source>Storage %1 has %2 GiB in AWS, but %3 GiB were applied.</source>
+        <translation>Der Speicher %1 hat in AWS %2 GiB, angewendet wurden aber %3 GiB.</translation>
+    </message>
+    <message>
+        <source>It costs %1 instead of %2.</source>
+        <translation>Das kostet %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>The difference in cost is unknown.</source>
+        <translation>Der Kostenunterschied ist unbekannt.</translation>
     </message>
 </context>
 <context>
@@ -11050,6 +11105,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>open to the project&apos;s instances on %1</source>
         <translation>für die Instanzen des Projekts offen auf %1</translation>
+    </message>
+    <message>
+        <source>That waits, because the run was blocked.</source>
+        <translation>Das wartet, weil der Lauf blockiert wurde.</translation>
     </message>
 </context>
 <context>
@@ -14449,10 +14508,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>ob Instanzen SSM erreichen können (--no-endpoints)</translation>
     </message>
     <message>
-        <source>If your own DNS points to the endpoints, use --no-endpoints.</source>
-        <translation>Wenn Ihr eigenes DNS auf die Endpunkte zeigt, verwenden Sie --no-endpoints.</translation>
-    </message>
-    <message>
         <source>whether the existing instance profile %1 allows SSM and the project&apos;s buckets</source>
         <translation>ob das vorhandene Instanzprofil %1 SSM und die Buckets des Projekts erlaubt</translation>
     </message>
@@ -15265,10 +15320,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Was bootstrap erstellt hat, bleibt erhalten. %1</translation>
     </message>
     <message>
-        <source>Nothing was removed: no resource has the tags of this project&apos;s bootstrap, and %1 has no state with resources.</source>
-        <translation>Es wurde nichts entfernt: Keine Ressource hat die Bootstrap-Tags dieses Projekts, und %1 enthält keinen Zustand mit Ressourcen.</translation>
-    </message>
-    <message>
         <source>Before you deploy this project again, remove %1 from addl_security_groups in %2.</source>
         <translation>Bevor Sie dieses Projekt erneut bereitstellen, entfernen Sie %1 aus addl_security_groups in %2.</translation>
     </message>
@@ -15855,10 +15906,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Die Instanz %1 ist %2 und kann daher nicht neu starten. Verwenden Sie `%3`.</translation>
     </message>
     <message>
-        <source>The role %1 does not exist, so the backups or schedules of %2 do not run. Run `%3`, and then `%4`.</source>
-        <translation>Die Rolle %1 existiert nicht, daher laufen die Backups oder Zeitpläne von %2 nicht. Führen Sie `%3` und dann `%4` aus.</translation>
-    </message>
-    <message>
         <source>The backup policy %1 of storage &apos;%2&apos; is in error (%3), so it takes and deletes no snapshots. Fix the cause, and run `%4` to enable it again.</source>
         <translation>Die Sicherungsrichtlinie %1 von Speicher &apos;%2&apos; ist fehlerhaft (%3) und erstellt und löscht daher keine Snapshots. Beheben Sie die Ursache und führen Sie `%4` aus, um sie wieder zu aktivieren.</translation>
     </message>
@@ -16195,20 +16242,12 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Der Meta-State hat für %1 keine Ressource, die bleiben könnte. Hat jemand anderes sie angewendet, aktualisieren Sie zuerst den Meta-State.</translation>
     </message>
     <message>
-        <source>status: instance &apos;%1&apos; and its builder are not declared</source>
-        <translation>status: Die Instanz &apos;%1&apos; und ihr Builder sind nicht deklariert</translation>
-    </message>
-    <message>
         <source>no commit of this checkout has that access, so a colleague may have given it. Get their changes first</source>
         <translation>kein Commit dieses Checkouts enthält diesen Zugriff, daher kann ihn jemand aus dem Team gewährt haben. Holen Sie zuerst dessen Änderungen</translation>
     </message>
     <message>
         <source>the backend has no record of the account&apos;s settings yet, so apply again from here: %1</source>
         <translation>das Backend kennt die Einstellungen des Kontos noch nicht; wenden Sie daher von hier aus erneut an: %1</translation>
-    </message>
-    <message>
-        <source>These roles do not exist: %1.</source>
-        <translation>Diese Rollen existieren nicht: %1.</translation>
     </message>
     <message>
         <source>AWS rejected the change of the budget.</source>
@@ -16301,6 +16340,94 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>it depends on a step that did not succeed</source>
         <translation>er hängt von einem Schritt ab, der nicht gelungen ist</translation>
+    </message>
+    <message>
+        <source>builder &apos;%1&apos; is not declared, or has no AWS runtime</source>
+        <translation>Der Builder &apos;%1&apos; ist nicht deklariert oder hat keine AWS-Laufzeit</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 to accept connections.</source>
+        <translation>Es wird gewartet, bis %1 Verbindungen annimmt.</translation>
+    </message>
+    <message>
+        <source>connect: %1. To see why, run `%2`.</source>
+        <translation>connect: %1. Um den Grund zu sehen, führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because this checkout lacks what a colleague has applied: %1.</source>
+        <translation>Es wurde nichts geändert, weil diesem Checkout fehlt, was jemand aus dem Team angewendet hat: %1.</translation>
+    </message>
+    <message>
+        <source>Pull their changes. If that does not help, run `%1`.</source>
+        <translation>Holen Sie diese Änderungen. Wenn das nicht hilft, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>Get their changes first.</source>
+        <translation>Holen Sie zuerst diese Änderungen.</translation>
+    </message>
+    <message>
+        <source>The configuration has an error, so this goes by the records alone: %1</source>
+        <translation>Die Konfiguration hat einen Fehler, daher gelten nur die Aufzeichnungen: %1</translation>
+    </message>
+    <message>
+        <source>This checkout lacks changes that another has applied. Pull them before you apply.</source>
+        <translation>Diesem Checkout fehlen Änderungen, die ein anderer angewendet hat. Holen Sie sie, bevor Sie anwenden.</translation>
+    </message>
+    <message>
+        <source>You may not read the backend, so pull if a colleague has replaced it.</source>
+        <translation>Sie dürfen das Backend nicht lesen. Holen Sie daher die Änderungen, falls jemand aus dem Team sie ersetzt hat.</translation>
+    </message>
+    <message>
+        <source>this checkout has no record of instance &apos;%1&apos;, and you may not read the backend; pull, or ask your administrator</source>
+        <translation>Dieser Checkout hat keine Aufzeichnung der Instanz &apos;%1&apos;, und Sie dürfen das Backend nicht lesen; holen Sie die Änderungen, oder fragen Sie Ihre Administration</translation>
+    </message>
+    <message>
+        <source>The role %1 does not exist, so the backups or schedules of %2 do not run. Run `%3`.</source>
+        <translation>Die Rolle %1 existiert nicht, daher laufen die Backups oder Zeitpläne von %2 nicht. Führen Sie `%3` aus.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) has this project&apos;s tag, but this checkout has no record of it. Pull to get that.</source>
+        <translation>%1 (%2) trägt das Tag dieses Projekts, aber dieser Checkout hat keine Aufzeichnung davon. Holen Sie die Änderungen, um sie zu erhalten.</translation>
+    </message>
+    <message>
+        <source>Run `%1`.</source>
+        <translation>Führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>To create it empty, run `%1`.</source>
+        <translation>Um ihn leer anzulegen, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>The reviewed run has no plan for the account.</source>
+        <translation>Der geprüfte Lauf hat keinen Plan für das Konto.</translation>
+    </message>
+    <message>
+        <source>The input has no answer for the account.</source>
+        <translation>Die Eingabe hat keine Antwort für das Konto.</translation>
+    </message>
+    <message>
+        <source>The change of the account was not approved.</source>
+        <translation>Die Änderung des Kontos wurde nicht freigegeben.</translation>
+    </message>
+    <message>
+        <source>To apply only its changes, run `%1`.</source>
+        <translation>Um nur seine Änderungen anzuwenden, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>If your own DNS points to the endpoints, run `%1`.</source>
+        <translation>Wenn Ihr eigenes DNS auf die Endpunkte zeigt, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>Nothing was removed: no resource has the tags of this project&apos;s bootstrap.</source>
+        <translation>Es wurde nichts entfernt: Keine Ressource hat die Bootstrap-Tags dieses Projekts.</translation>
+    </message>
+    <message>
+        <source>This configuration gives %1, which the role %2 does not have in AWS. That entry is not newer than the last apply, so a colleague may have withdrawn it.</source>
+        <translation>Diese Konfiguration gewährt %1, was die Rolle %2 in AWS nicht hat. Der Eintrag ist nicht neuer als das letzte Anwenden, daher hat ihn vielleicht jemand aus dem Team entzogen.</translation>
+    </message>
+    <message>
+        <source>Get your colleagues&apos; changes, or remove that access here too.</source>
+        <translation>Holen Sie die Änderungen Ihres Teams, oder entfernen Sie diesen Zugang auch hier.</translation>
     </message>
 </context>
 <context>
@@ -17391,8 +17518,8 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Dieses Konto verwenden</translation>
     </message>
     <message>
-        <source>Prepare the account once. Then review and apply the project.</source>
-        <translation>Bereiten Sie das Konto einmal vor. Prüfen Sie dann das Projekt und wenden Sie es an.</translation>
+        <source>Review and apply the project. That also creates its roles in the account.</source>
+        <translation>Prüfen Sie das Projekt und wenden Sie es an. Das legt auch seine Rollen im Konto an.</translation>
     </message>
 </context>
 <context>
@@ -18454,6 +18581,18 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <source>User</source>
         <translation>Benutzer</translation>
     </message>
+    <message>
+        <source>%1 (applied: %2)</source>
+        <translation>%1 (angewendet: %2)</translation>
+    </message>
+    <message>
+        <source>%1 GiB (applied: %2)</source>
+        <translation>%1 GiB (angewendet: %2)</translation>
+    </message>
+    <message>
+        <source>Review it, because it was changed in AWS</source>
+        <translation>Prüfen Sie das, weil es in AWS geändert wurde</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::DeployedView</name>
@@ -18557,6 +18696,10 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>What your colleagues have applied could not be read.</source>
         <translation>Was andere im Team angewendet haben, konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>This project was shut down. A review offers to deploy it again.</source>
+        <translation>Dieses Projekt wurde stillgelegt. Eine Prüfung bietet an, es wieder bereitzustellen.</translation>
     </message>
 </context>
 <context>
@@ -21468,10 +21611,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Auf gemeinsamen Zustand umstellen…</translation>
     </message>
     <message>
-        <source>The state will be kept in S3. With the Cloud target, prepare the account to create the bucket.</source>
-        <translation>Der Zustand liegt künftig in S3. Bereiten Sie mit dem Ziel Cloud das Konto vor, um den Bucket anzulegen.</translation>
-    </message>
-    <message>
         <source>Migrate the state…</source>
         <translation>Zustand migrieren…</translation>
     </message>
@@ -21514,6 +21653,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Use S3</source>
         <translation>S3 verwenden</translation>
+    </message>
+    <message>
+        <source>The state will be kept in S3. With the Cloud target, the next apply creates the bucket.</source>
+        <translation>Der Zustand liegt künftig in S3. Mit dem Ziel Cloud legt das nächste Anwenden den Bucket an.</translation>
     </message>
 </context>
 <context>
@@ -22286,10 +22429,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Depending on its value, `%1` needs --records</source>
         <translation>Je nach Wert braucht `%1` die Option --records</translation>
-    </message>
-    <message>
-        <source>This would ignore changes to the ownership tags; list single keys, such as tags[&quot;Owner&quot;]</source>
-        <translation>Das würde Änderungen der Besitz-Tags ignorieren; nennen Sie einzelne Schlüssel, etwa tags[&quot;Owner&quot;]</translation>
     </message>
     <message>
         <source>it is nested too deeply</source>
@@ -23083,6 +23222,22 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Run again with --upgrade-providers.</source>
         <translation>Wiederholen Sie den Lauf mit --upgrade-providers.</translation>
     </message>
+    <message>
+        <source>%1: %2 is tagged as %3. If you renamed the block, rename the resource too.</source>
+        <translation>%1: %2 trägt das Tag von %3. Wenn Sie den Block umbenannt haben, benennen Sie auch die Ressource um.</translation>
+    </message>
+    <message>
+        <source>This would ignore changes to the ownership tags; list single keys, such as tags[&quot;Owner&quot;], or name the resource or its module in a markers &quot;record&quot; block of your settings</source>
+        <translation>Das würde Änderungen der Besitz-Tags ignorieren; nennen Sie einzelne Schlüssel, etwa tags[&quot;Owner&quot;], oder nennen Sie die Ressource oder ihr Modul in einem Block markers &quot;record&quot; Ihrer Einstellungen</translation>
+    </message>
+    <message>
+        <source>The record store of %1 is older than its resources: it is an old copy, or an apply is running or was killed. Enter the current store, if there is one.</source>
+        <translation>Die Datensatzablage von %1 ist älter als die Ressourcen: Sie ist eine alte Kopie, oder ein Anwenden läuft oder wurde abgebrochen. Geben Sie die aktuelle Ablage an, falls es eine gibt.</translation>
+    </message>
+    <message>
+        <source>The state and the record store have different values for %1. Keep those that are newer. The others are not kept in the store.</source>
+        <translation>Der Zustand und die Datensatzablage haben verschiedene Werte für %1. Behalten Sie die neueren. Die anderen bleiben nicht in der Ablage.</translation>
+    </message>
 </context>
 <context>
     <name>csis::stateless::AdoptionTab</name>
@@ -23303,6 +23458,25 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::stateless::FolderRemedies</name>
+    <message>
+        <source>Upgrade the providers</source>
+        <translation>Provider aktualisieren</translation>
+    </message>
+    <message>
+        <source>Use the outdated records</source>
+        <translation>Veraltete Datensätze verwenden</translation>
+    </message>
+    <message>
+        <source>Keep the state&apos;s values</source>
+        <translation>Werte des Zustands behalten</translation>
+    </message>
+    <message>
+        <source>Keep the record store&apos;s values</source>
+        <translation>Werte der Datensatzablage behalten</translation>
+    </message>
+</context>
+<context>
     <name>csis::stateless::FolderWindow</name>
     <message>
         <source>Problems</source>
@@ -23515,6 +23689,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Set up records and apply…</source>
         <translation>Ablage einrichten und anwenden …</translation>
+    </message>
+    <message>
+        <source>The resource has its new address. Plan again.</source>
+        <translation>Die Ressource hat ihre neue Adresse. Planen Sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -23759,6 +23937,14 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Lost</source>
         <translation>Verloren</translation>
+    </message>
+    <message>
+        <source>State server</source>
+        <translation>Zustandsserver</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
     </message>
 </context>
 <context>
