@@ -52,10 +52,12 @@ class Repairs(AccountTest):
         drift = self.cli("drift", "--strict", code=1).text
         for text in ("lacks the policy csis-parameters", "monthly_budget", "has no versioning"):
             self.assertIn(text, drift)
-        self.assertNotIn("bootstrap", drift)
+        self.assertEqual(drift.count("bootstrap"), 1)  # for the bucket
         self.apply()
         self.assertNotIn("Drift", self.cli("review").stdout)
         self.cli("drift", "--strict")
+        with self.denying("s3:GetBucketTagging"):
+            self.assertIn("the parts of the account that could not be read", self.cli("drift", "--strict").text)
         self.commit()
 
     def renamed(self):

@@ -10,6 +10,7 @@
 #include "workers/cloud/readinesscheck.h"
 #include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/say.h"
+#include "workers/process/hints.h"
 
 #include <QUrl>
 
@@ -35,9 +36,9 @@ Result<live::Element> bucketSetting(const AwsClient &client, const QString &buck
 Missing missingInBucket(const AwsClient &client, const aws::BootstrapInputs &needs, const QString &bucket)
 {
     const Result<live::AwsTags> tags = bucketTags(client, bucket);
-    if (!tags && tags.error().code != "AccessDenied"_L1)
+    if (!tags)
         return std::unexpected(tags.error());
-    if (!tags || !needs.hasCreated(*tags))
+    if (!needs.hasCreated(*tags))
         return QStringList();
     auto versioningRead =
         std::async(std::launch::async, bucketSetting, std::cref(client), bucket, u"versioning"_s);
@@ -104,15 +105,22 @@ live::Readiness AccountComparison::all() const
 live::Readiness AccountComparison::unfinishedParts() const
 {
     live::Readiness found;
-    const auto take = [&](const QString &what, const Missing &missing) {
+    const auto take = [&](const QString &what, const Missing &missing, const Remedy &remedy) {
         if (!missing)
             found.unchecked.append(u"%1 (%2)"_s.arg(what, missing.error().message));
         for (const QString &sentence : missing.value_or(QStringList()))
-            found.shortfalls.append(repairable(live::Shortfall::Kind::Unfinished, sentence, true));
+            found.shortfalls.append({live::Shortfall::Kind::Unfinished,
+                                     sentence + u' ' + tr("Run `%1`.").arg(process::mention(remedy)),
+                                     true,
+                                     {sentence}});
     };
-    for (const QString &bucket : readsBuckets && !needs.lacksAccountId ? needs.stateBuckets : QStringList())
-        take(tr("the settings of the state bucket"), missingInBucket(client, needs, bucket));
-    take(tr("the endpoints"), missingEndpoints(client, runtime, needs));
+    for (const QString &bucket : readsBuckets && !needs.lacksAccountId ? needs.stateBuckets : QStringList()) {
+        // Only `bootstrap` always looks at them.
+        if (const Missing missing = missingInBucket(client, needs, bucket);
+            missing || reportsDenial || missing.error().code != "AccessDenied"_L1)
+            take(tr("the settings of the state bucket"), missing, Remedies::prepareAccount());
+    }
+    take(tr("the endpoints"), missingEndpoints(client, runtime, needs), Remedies::review());
     return found;
 }
 

@@ -19,6 +19,7 @@ struct AccountComparison
     /// The everyday policy may not read the settings of a state bucket, so a run asks for them only until
     /// some plan has finished the account.
     bool readsBuckets = false;
+    bool reportsDenial = false; ///< of that, as something unchecked
 
     /// The roles, the budget and unfinishedParts().
     live::Readiness all() const;

@@ -30,7 +30,7 @@ std::optional<live::Readiness> compareAccount(const LoadedTree &tree, const mode
         return std::nullopt;
     aws::BootstrapInputs needs = aws::bootstrapNeeds(configuration, runtime);
     needs.account = *account;
-    live::Readiness found = cloud::AccountComparison{*client, runtime, needs, true}.all();
+    live::Readiness found = cloud::AccountComparison{*client, runtime, needs, true, true}.all();
     if (!found.roles)
         return std::nullopt;
     if (const auto absent = cloud::absentRoles(*found.roles, needs,
@@ -53,7 +53,9 @@ void addAccountDrift(operations::StateReport &report, const LoadedTree &tree,
         if (!found || !found->unchecked.isEmpty() ||
             std::ranges::contains(found->shortfalls, live::Shortfall::Kind::UnreadBudget,
                                   &live::Shortfall::kind))
-            report.notCompared.append(u"the roles, state bucket, endpoints and budget of the account"_s);
+            report.notCompared.append(
+                found ? u"the parts of the account that could not be read"_s
+                      : u"the roles, state bucket, endpoints and budget of the account"_s);
         for (const live::Shortfall &shortfall : found ? found->shortfalls : QList<live::Shortfall>()) {
             const auto &opened = tree.configuration->opened;
             if (shortfall.isRepairedByApply())
