@@ -46,6 +46,7 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     m_progress->setAccessibleName(tr("The command is running"));
     auto *buttons = new QHBoxLayout;
     m_hidesOutput = !request.applyPrompt.isEmpty();
+    m_isCheck = request.isCheck;
     m_showLog->setText(tr("Show the log"));
     m_showLog->setCheckable(true);
     m_showLog->setAutoDefault(false);
@@ -146,7 +147,7 @@ void CommandDialog::setFinished(int exitCode, bool stopped)
     if (stopped)
         m_result->showMessage(Info, tr("Stopped."), {}, false);
     else if (exitCode == 0)
-        m_result->showMessage(Ok, tr("Finished."), {}, false);
+        m_result->showMessage(m_isCheck ? Info : Ok, tr("Finished."), {}, false);
     else if (m_hidesOutput)
         showProblem(result);
     else

@@ -61,6 +61,7 @@ private:
     QPushButton *m_save = nullptr;
     QPushButton *m_showLog = new QPushButton;
     bool m_hidesOutput = false;
+    bool m_isCheck = false;
     QByteArray m_resultBytes;
     QStringDecoder m_decoder{QStringDecoder::Utf8};
     std::optional<int> m_exitCode;

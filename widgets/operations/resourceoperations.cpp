@@ -111,12 +111,15 @@ void ResourceOperations::start(Operation operation, const model::ItemRef &item)
         break;
     case Operation::Verify:
         Q_EMIT m_workspace->commandAsked(
-            {tr("Verify instance %1").arg(item.name),
-             m_workspace->target() == run::Target::Sandbox
-                 ? tr("Sandbox instances do not boot, so this check is simulated. It does not count toward a "
-                      "release.")
-                 : tr("Checks that the instance booted the expected build and finished its launch script."),
-             {u"verify"_s, u"instance"_s, item.name}});
+            {.title = tr("Verify instance %1").arg(item.name),
+             .explanation = m_workspace->target() == run::Target::Sandbox
+                                ? tr("Sandbox instances do not boot, so this check is simulated. It does not "
+                                     "count toward a "
+                                     "release.")
+                                : tr("Checks that the instance booted the expected build and finished its "
+                                     "launch script."),
+             .arguments = {u"verify"_s, u"instance"_s, item.name},
+             .isCheck = true});
         break;
     }
 }

@@ -33,9 +33,11 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
                        {u"sandbox"_s, u"start"_s}}));
     QAction *drift =
         command(u"state.drift"_s, u"compare"_s,
-                {tr("Check for drift"),
-                 tr("Compares the meta-state with the resources in the account. No resource is changed."),
-                 {u"state"_s, u"query"_s}});
+                {.title = tr("Check for drift"),
+                 .explanation =
+                     tr("Compares the meta-state with the resources in the account. No resource is changed."),
+                 .arguments = {u"state"_s, u"query"_s},
+                 .isCheck = true});
     QAction *sync =
         command(u"state.sync"_s, u"refresh"_s,
                 {tr("Update meta-state"),

@@ -69,6 +69,7 @@ struct CommandRequest
     QString snapshotOption = {};
     QString newStorageOption = {};
     QString proposedInstance = {};
+    bool isCheck = false; ///< its output has the result, and exit code 0 does not mean that all is well
 };
 
 } // namespace csis::shell
