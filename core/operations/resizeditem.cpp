@@ -26,6 +26,11 @@ std::optional<double> monthlyOf(const cost::Estimate &estimate, const model::Ite
 
 } // namespace
 
+QString ResizedItem::key() const
+{
+    return sizeKeyOf(item);
+}
+
 QString ResizedItem::text() const
 {
     const QString difference =

@@ -26,6 +26,8 @@ public:
     std::optional<double> appliedMonthly = {}; ///< this and the next: nothing if a price is unknown
     std::optional<double> monthly = {};
 
+    /// The key of its entry that sets that.
+    QString key() const;
     /// The difference and its cost, in sentences.
     QString text() const;
     QJsonObject toJson() const;

@@ -129,6 +129,44 @@ private Q_SLOTS:
         QTRY_VERIFY(!visibleText(studio.window()).contains("'extra'"_L1));
     }
 
+    void aResizedInstanceShowsItsRealCostAndCanBeKept()
+    {
+        Studio studio;
+        open(studio);
+        operations::DeploymentStatus status = usualStatus();
+        status.resized = {{{u"instances"_s, u"notebook"_s}, u"t3.medium"_s, u"g5.12xlarge"_s, 36.0, 4146.0}};
+        report(studio, status);
+        click(studio.window(), u"Refresh"_s);
+        QTRY_VERIFY(deployedCell(studio, u"notebook"_s, Column::Cost).startsWith("$4,146"_L1));
+        CSIS_SHOWS(studio.window(),
+                   u"Instance notebook is a g5.12xlarge in AWS, but t3.medium was applied."_s);
+        keepPictures(&studio.window(), u"resized"_s);
+        click(studio.window(), u"Keep g5.12xlarge for notebook"_s);
+        QTRY_COMPARE(studio.window().workspace()->configuration()->instance(u"notebook"_s)->machineType,
+                     u"g5.12xlarge"_s);
+
+        status.resized.clear();
+        status.isShutDown = true;
+        status.age = u"This is what was deployed last year."_s;
+        report(studio, status);
+        press(studio.window(), Qt::Key_4, Qt::ControlModifier);
+        click(studio.window(), u"Refresh"_s);
+        CSIS_SHOWS(studio.window(), u"This project was shut down."_s);
+        QVERIFY(!visibleText(studio.window()).contains("was applied."_L1));
+        QVERIFY(!visibleText(studio.window()).contains("could not be read"_L1));
+    }
+
+    void anInstanceCanBeStoppedWhileTheYamlHasAnError()
+    {
+        Studio studio;
+        studio.write(u"cfg/_config.yml"_s, studio.read(u"cfg/_config.yml"_s) + "broken: [\n");
+        open(studio);
+        selectDeployed(studio, u"notebook"_s);
+        click(studio.window(), u"Stop…"_s);
+        click(*dialog(studio), u"Stop"_s);
+        QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes notebook --target cloud --json\n");
+    }
+
     void nothingIsReadDuringARun()
     {
         Studio studio;

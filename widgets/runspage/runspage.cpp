@@ -152,6 +152,11 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
         else
             applyRemedy({remedy});
     });
+    connect(
+        workspace, &Workspace::valueAsked, this,
+        [this](const model::ItemRef &item, const QString &key, const QString &value, const QString &title) {
+            applyRemedy({{Remedy::Kind::EditItem, {}, title}, item, {}, {key}, value});
+        });
     connectCurrentRun();
     connectHistory();
 }
@@ -362,10 +367,14 @@ void RunsPage::startIfValid(run::Mode mode)
 {
     run::RunChoice choice = m_runView->choice();
     choice.mode = mode;
-    if (m_workspace->verdict()->count(Severity::Error) > 0) {
+    const rules::VerdictPtr verdict = m_workspace->verdict();
+    // The run itself adds what the account lacks.
+    const auto error = std::ranges::find_if(verdict->diagnostics, [](const Diagnostic &problem) {
+        return problem.severity == Severity::Error && !problem.advice.remedies.contains(Remedies::review());
+    });
+    if (error != verdict->diagnostics.end()) {
         m_workspace->action(u"view.problems"_s)->trigger();
-        const Diagnostic &first =
-            *std::ranges::find(m_workspace->verdict()->diagnostics, Severity::Error, &Diagnostic::severity);
+        const Diagnostic &first = *error;
         m_workspace->showMessage(look::MessageBar::Kind::Warning,
                                  first.advice.remedies.isEmpty() ? tr("Fix the errors in the project first.")
                                                                  : first.message,

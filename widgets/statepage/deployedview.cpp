@@ -7,6 +7,7 @@
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 #include "widgets/statepage/columnfitter.h"
+#include "widgets/statepage/resizedbar.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -74,6 +75,7 @@ DeployedView::DeployedView(Workspace *workspace) : m_workspace(workspace)
     layout->setSpacing(0);
     layout->addWidget(m_colleague);
     layout->addWidget(m_problems);
+    layout->addWidget(new ResizedBar(workspace));
     layout->addWidget(makeActionBar());
     layout->addLayout(m_stack, 3);
     layout->addWidget(m_report);
@@ -264,11 +266,12 @@ void DeployedView::connectTo(const QString &instance)
 
 void DeployedView::readIfDue()
 {
-    if (!m_due || m_runActive || !m_workspace->configuration())
+    if (!m_due || m_runActive || !m_workspace->verdict())
         return;
+    const config::ConfigurationPtr project = m_workspace->configuration(); // null after some errors
     const bool readsBackend = std::exchange(m_awaitsBackend, false) &&
-                              m_workspace->target() == run::Target::Cloud &&
-                              hasSharedBackend(*m_workspace->configuration());
+                              m_workspace->target() == run::Target::Cloud && project &&
+                              hasSharedBackend(*project);
     if (!isVisible() && !m_isWatched && !readsBackend)
         return;
     const meta::MetaState &meta = m_workspace->verdict()->meta;
@@ -328,7 +331,8 @@ void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
         m_problems->showMessage(Warning, firstSentences(status->warnings));
     else
         m_problems->dismiss();
-    if (status && !status->age.isEmpty() && m_workspace->verdict() &&
+    // It is no problem that a member may not read the backend.
+    if (status && !status->age.isEmpty() && !status->problems.isEmpty() && m_workspace->verdict() &&
         !m_workspace->verdict()->meta.files.isEmpty())
         m_workspace->message(Topic::Backend)
             ->showMessage(Warning,

@@ -152,6 +152,9 @@ Q_SIGNALS:
     void saveBytesAsked(const QString &name, const QByteArray &bytes);
     void commandAsked(const csis::shell::CommandRequest &request);
     void remedyAsked(const csis::Remedy &remedy);
+    /// To write a value into an entry, as an edit with that title.
+    void valueAsked(const csis::model::ItemRef &item, const QString &key, const QString &value,
+                    const QString &title);
     void runAsked(const csis::run::RunChoice &choice);
     void migrationAsked(const QString &rootModule);
 
