@@ -20754,6 +20754,13 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::ResizedBar</name>
+    <message>
+        <source>Keep %1 for %2</source>
+        <translation>%1 für %2 behalten</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::ResourceOperations</name>
     <message>
         <source>Verify instance %1</source>
