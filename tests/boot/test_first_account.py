@@ -93,8 +93,8 @@ class FirstAccount(StrictAccount):
         since = len(self.requests)
         self.cli("state", "query", "--strict")
         # It can do without the settings of the state bucket, which the everyday policy may not read.
-        optional = ("s3:GetBucketTagging", "s3:GetBucketVersioning", "s3:GetBucketPublicAccessBlock")
-        self.requests[since:] = [one for one in self.requests[since:] if one.action not in optional]
+        optional = ("Tagging", "Versioning", "PublicAccessBlock")
+        self.requests[since:] = [one for one in self.requests[since:] if not one.action.endswith(optional)]
         (rule,) = self.aws("s3").get_bucket_lifecycle_configuration(Bucket="lab-123456789012-us-east-2-state")["Rules"]
         self.assertEqual(rule["NoncurrentVersionExpiration"], {"NoncurrentDays": 90})
         self.assertEqual(rule["Expiration"], {"ExpiredObjectDeleteMarker": True})
@@ -127,6 +127,8 @@ class FirstAccount(StrictAccount):
 
     def check_bootstrap_state(self):
         """Neither a damaged nor an encrypted state passes for one without resources."""
+        self.assertEqual(list(self.project.glob("_bootstrap/*/terraform.tfstate")), [])
+        self.cli("bootstrap", "--plan")  # only an apply deletes it
         (state,) = self.project.glob("_bootstrap/*/terraform.tfstate")
         plain = state.read_bytes()
         state.write_bytes(plain[:100])
@@ -140,6 +142,7 @@ class FirstAccount(StrictAccount):
         (empty / state.name).replace(state)
         self.assertIn("encrypted_data", state.read_text())
         self.assertIn("still used by i-", self.cli("bootstrap", "--remove", "--yes", code=1).text)
+        self.assertEqual(self.cli("bootstrap").stdout, "Nothing is missing.\n")
         del self.env["TF_ENCRYPTION"]
         state.write_bytes(plain)
 
