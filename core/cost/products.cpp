@@ -110,7 +110,7 @@ const QList<ProductQuery> &productQueries()
     return queries;
 }
 
-Result<QString> addProducts(PriceTable &table, const ProductQuery &query, const QByteArray &response)
+Result<void> addProducts(PriceTable &table, const ProductQuery &query, const QByteArray &response)
 {
     const auto unreadable = [] {
         return failure(u"prices.response"_s,
@@ -129,7 +129,7 @@ Result<QString> addProducts(PriceTable &table, const ProductQuery &query, const 
         if (meter && rate)
             table.rates[meter->first].insert(meter->second, *rate);
     }
-    return page["NextToken"_L1].toString();
+    return {};
 }
 
 } // namespace csis::cost

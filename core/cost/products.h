@@ -20,8 +20,8 @@ struct ProductQuery
 /// The searches that together find the rates of all meters.
 const QList<ProductQuery> &productQueries();
 
-/// Adds the rates in a GetProducts response to `table`, and returns the token of the next page, if any.
+/// Adds the rates in a GetProducts response to `table`.
 /// A tiered price counts with its first tier. Error "prices.response".
-Result<QString> addProducts(PriceTable &table, const ProductQuery &query, const QByteArray &response);
+Result<void> addProducts(PriceTable &table, const ProductQuery &query, const QByteArray &response);
 
 } // namespace csis::cost

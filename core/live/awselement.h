@@ -45,7 +45,6 @@ template<class T> Result<Page<T>> readPage(const QByteArray &xml, QLatin1StringV
             return noId(id);
         page.items.append(make(item));
     }
-    page.next = (*answer)[QLatin1StringView("nextToken")].text;
     return page;
 }
 

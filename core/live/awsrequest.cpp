@@ -17,4 +17,16 @@ QByteArray formBody(const AwsRequest &request)
     return body;
 }
 
+AwsCall queryCall(const AwsRequest &request)
+{
+    return {.service = request.service, .name = request.action, .method = "POST", .body = formBody(request),
+            .contentType = "application/x-www-form-urlencoded; charset=utf-8", .isRepeatable = request.isRepeatable};
+}
+
+AwsCall jsonCall(const QString &service, const QString &target, const QByteArray &json)
+{
+    return {.service = service, .name = target.section(u'.', -1), .method = "POST", .body = json,
+            .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()};
+}
+
 } // namespace csis::live

@@ -14,6 +14,7 @@ struct AwsRequest {
     QString service; ///< "ec2", "sts"
     QString action;
     QList<QPair<QString, QString>> parameters;
+    bool isRepeatable = true; ///< see AwsCall
 };
 
 /// The body of the POST: Action, Version and the parameters, percent-encoded as the signature wants them.
@@ -30,6 +31,13 @@ struct AwsCall {
     QByteArray target; ///< X-Amz-Target, of those that have one path for everything
     QList<QByteArray> headers; ///< each as "Name: value"
     QString region; ///< if it is not the client's
+    /// Otherwise it is not sent again after a timeout or a server error, because it may have taken effect.
+    bool isRepeatable = true;
 };
+
+/// A request to a service that speaks the query protocol.
+AwsCall queryCall(const AwsRequest &request);
+/// A request to a service that speaks JSON; `target` as in "AmazonSSM.SendCommand".
+AwsCall jsonCall(const QString &service, const QString &target, const QByteArray &json);
 
 } // namespace csis::live

@@ -10,10 +10,9 @@
 
 namespace csis::live {
 
-/// One page of a list, and the token that asks for the next; empty on the last.
+/// One page of a list. nextPageToken() finds the next.
 template<class T> struct Page {
     QList<T> items;
-    QString next;
 };
 
 // Answers of the EC2 and STS query APIs. Errors: "aws.answer", for whatever is not the whole answer to that question:

@@ -52,7 +52,6 @@ Result<Page<Machine>> readMachines(const QByteArray &xml)
                                item["stateReason"_L1]["code"_L1].text, item["launchTime"_L1].text, item["instanceLifecycle"_L1].text == "spot"_L1});
         }
     }
-    page.next = (*answer)["nextToken"_L1].text;
     return page;
 }
 
@@ -108,7 +107,6 @@ Result<Page<Resource>> readFileSystems(const QByteArray &json)
                           {u"mount_targets"_s, value["NumberOfMountTargets"_L1].toInt() > 0 ? u"existing"_s : u"create"_s}};
         page.items.append(found);
     }
-    page.next = (*answer)["NextMarker"_L1].toString();
     return page;
 }
 

@@ -5,6 +5,7 @@
 #include "core/live/awstables.h"
 #include "core/live/awsxml.h"
 #include "core/live/executables.h"
+#include "core/live/nextpage.h"
 #include "core/live/sessions.h"
 #include "tests/support/testmain.h"
 
@@ -126,7 +127,7 @@ private Q_SLOTS:
         const auto page = live::readVpcs(vpcsText);
         QVERIFY(page.has_value());
         QCOMPARE(page->items, (QList<live::Vpc>{{u"vpc-1"_s, false}, {u"vpc-2"_s, true}}));
-        QCOMPARE(page->next, u"more+/="_s);
+        QCOMPARE(live::nextPageToken(vpcsText), u"more+/="_s);
         const live::Vpc *found = nullptr;
         const Result<QList<live::Vpc>> list = page->items;
         QCOMPARE(live::presenceOf(list, u"vpc-2"_s, &found), live::Presence::There);
@@ -165,7 +166,7 @@ private Q_SLOTS:
     {
         const auto page = live::readVpcs("<DescribeVpcsResponse><vpcSet/></DescribeVpcsResponse>");
         QVERIFY(page.has_value());
-        QVERIFY(page->items.isEmpty() && page->next.isEmpty());
+        QVERIFY(page->items.isEmpty());
     }
 
     void faults()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/awsclient.h"
 
+#include "core/live/nextpage.h"
 #include "workers/cloud/requests.h"
 #include "workers/cloud/say.h"
 
@@ -39,18 +40,25 @@ Result<QList<T>> pages(const AwsClient &client, live::AwsRequest request, Result
 
 Result<QByteArray> AwsClient::call(const live::AwsCall &call) const
 {
+    Result<QByteArray> body = callForPage(call);
+    if (body && !live::nextPageToken(*body).isEmpty())
+        return failure(u"aws.answer"_s, tr("%1: the response is incomplete").arg(call.name));
+    return body;
+}
+
+Result<QByteArray> AwsClient::callForPage(const live::AwsCall &call) const
+{
     const Result<net::Response> response = m_connection.send(call, m_stop);
     if (!response)
         return std::unexpected(response.error());
-    if (response->status == 200)
+    if (response->status == 200 || response->status == 204)
         return response->body;
     return std::unexpected(m_connection.errorIn(*response, call.name));
 }
 
 Result<QByteArray> AwsClient::ask(const live::AwsRequest &request) const
 {
-    return call({.service = request.service, .name = request.action, .method = "POST", .body = live::formBody(request),
-                 .contentType = "application/x-www-form-urlencoded; charset=utf-8"});
+    return call(live::queryCall(request));
 }
 
 Result<live::Element> AwsClient::query(const live::AwsRequest &request) const
@@ -60,8 +68,7 @@ Result<live::Element> AwsClient::query(const live::AwsRequest &request) const
 
 Result<QByteArray> AwsClient::call(const QString &service, const QString &target, const QByteArray &json) const
 {
-    return call({.service = service, .name = target.section(u'.', -1), .method = "POST", .body = json,
-                 .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()});
+    return call(live::jsonCall(service, target, json));
 }
 
 Result<QByteArray> AwsClient::get(const QString &service, const QString &path) const
@@ -106,7 +113,7 @@ Result<QList<live::SecurityGroup>> AwsClient::securityGroups() const
 Result<QList<live::Zone>> AwsClient::zones() const
 {
     // All at once: this question knows no pages.
-    return readPages<live::Zone>(*this, {u"ec2"_s, u"DescribeAvailabilityZones"_s, {}}, live::readZones);
+    return readPages<live::Zone>(*this, live::AwsRequest{u"ec2"_s, u"DescribeAvailabilityZones"_s, {}}, live::readZones);
 }
 
 Result<QList<live::Machine>> AwsClient::machinesNamed(const QString &name) const
@@ -126,20 +133,7 @@ Result<QList<live::Resource>> AwsClient::snapshotsNamed(const QString &name) con
 
 Result<QList<live::Resource>> AwsClient::fileSystems() const
 {
-    QList<live::Resource> all;
-    QString marker;
-    for (int page = 0; page < mostPages; ++page) {
-        const QString more = marker.isEmpty() ? QString() : u"?Marker="_s + QString::fromLatin1(QUrl::toPercentEncoding(marker));
-        const Result<QByteArray> body = get(u"efs"_s, u"2015-02-01/file-systems"_s + more);
-        const auto answer = body ? live::readFileSystems(*body) : std::unexpected(body.error());
-        if (!answer)
-            return std::unexpected(answer.error());
-        all += answer->items;
-        if (answer->next.isEmpty() || answer->next == marker)
-            return all;
-        marker = answer->next;
-    }
-    return failure(u"aws.answer"_s, tr("the list of file systems has too many pages"));
+    return readPages<live::Resource>(*this, efsPages(u"file-systems"_s), live::readFileSystems);
 }
 
 Result<void> AwsClient::deregisterImage(const QString &id) const

@@ -25,8 +25,11 @@ public:
     /// Returns false if the client was stopped before the time had passed.
     bool pause(std::chrono::milliseconds time) const { return waitFor(time, m_stop); }
 
-    /// The body of a successful response. Errors: those of AwsConnection::send and errorIn.
+    /// The body of a successful response. Errors: those of AwsConnection::send and errorIn, and "aws.answer" if
+    /// the response is only the first page of a list. requests.h reads lists.
     Result<QByteArray> call(const live::AwsCall &call) const;
+    /// The same for a caller that asks for the next page.
+    Result<QByteArray> callForPage(const live::AwsCall &call) const;
     /// The same of a service that speaks the query protocol.
     Result<QByteArray> ask(const live::AwsRequest &request) const;
     /// The parsed response of such a service.

@@ -211,7 +211,9 @@ Result<net::Response> AwsConnection::send(const live::AwsCall &call, const std::
                 return std::unexpected(expired);
             continue;
         }
-        const int attempts = kind == Failure::Throttled ? m_retries.throttledAttempts : m_retries.attempts;
+        const int attempts = kind == Failure::Throttled ? m_retries.throttledAttempts
+                             : call.isRepeatable        ? m_retries.attempts
+                                                        : 1;
         if (kind == Failure::None || attempt++ >= attempts || (sink && !sink->reset()))
             return response.transform_error([&](const Error &error) {
                 return Error{error.id, call.name + u": "_s + withoutKeys(error.message)};

@@ -3,6 +3,7 @@
 #include "workers/cloud/budget.h"
 
 #include "core/live/awstables.h"
+#include "workers/cloud/requests.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -63,10 +64,11 @@ Result<QStringList> budgetSubscribers(const AwsClient &client, const aws::Bootst
     request.insert("Notification"_L1, QJsonObject{{u"NotificationType"_s, u"ACTUAL"_s},
                                                   {u"ComparisonOperator"_s, u"GREATER_THAN"_s},
                                                   {u"Threshold"_s, 100}});
-    return askBudgets(client, u"DescribeSubscribersForNotification"_s, request)
-        .transform([](const QJsonDocument &response) {
+    const QString target = u"AWSBudgetServiceGateway.DescribeSubscribersForNotification"_s;
+    return readJsonList(client, jsonPages(u"budgets"_s, target, request), "Subscribers"_L1)
+        .transform([](const QList<QJsonObject> &subscribers) {
             QStringList addresses;
-            for (const QJsonValue subscriber : response["Subscribers"_L1].toArray())
+            for (const QJsonObject &subscriber : subscribers)
                 addresses.append(subscriber["Address"_L1].toString());
             addresses.sort();
             return addresses;

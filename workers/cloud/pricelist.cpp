@@ -6,6 +6,7 @@
 #include "core/cost/products.h"
 #include "core/live/awstables.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/requests.h"
 #include "workers/cloud/say.h"
 #include "workers/files/atomic.h"
 
@@ -19,7 +20,6 @@ namespace csis::cloud {
 namespace {
 
 constexpr int daysUntilPricesAreOld = 7;
-constexpr int mostPricePages = 200;
 constexpr qint64 largestPriceFile = 4LL * 1024 * 1024;
 
 QDir priceCache()
@@ -36,25 +36,15 @@ bool isRecent(const cost::PriceTable *table)
 
 Result<void> fetchProducts(cost::PriceTable &table, const cost::ProductQuery &query, const AwsClient &client)
 {
-    QString token;
-    for (int page = 0; page < mostPricePages; ++page) {
-        // Only three regions serve the Price List, each with the prices of all regions.
-        const live::AwsCall call{.service = u"pricing"_s,
-                                 .name = u"GetProducts"_s,
-                                 .method = "POST",
-                                 .body = query.request(table.region, token),
-                                 .contentType = "application/x-amz-json-1.1",
-                                 .target = "AWSPriceListService.GetProducts",
-                                 .region = u"us-east-1"_s};
-        const Result<QString> next = client.call(call).and_then(
-            [&](const QByteArray &body) { return cost::addProducts(table, query, body); });
-        if (!next)
-            return std::unexpected(next.error());
-        if (next->isEmpty())
-            return {};
-        token = *next;
-    }
-    return failure(u"prices.response"_s, tr("the response has too many pages"));
+    // Only three regions serve the Price List, each with the prices of all regions.
+    const Pages pages([&](const QString &token) {
+        live::AwsCall call = live::jsonCall(u"pricing"_s, u"AWSPriceListService.GetProducts"_s,
+                                            query.request(table.region, token));
+        call.region = u"us-east-1"_s;
+        return call;
+    });
+    return forEachPage(client, pages,
+                       [&](const QByteArray &body) { return cost::addProducts(table, query, body); });
 }
 
 Result<cost::PriceTable> fetchPrices(const model::AwsRuntime &runtime, const QProcessEnvironment &environment,

@@ -5,6 +5,8 @@
 #include "core/live/awsxml.h"
 #include "workers/cloud/awsclient.h"
 
+#include <QJsonObject>
+
 // The one way to list resources, and the one way to wait for them. Both end when the client is stopped.
 namespace csis::cloud {
 
@@ -14,21 +16,40 @@ using QueryParameters = QList<std::pair<QString, QString>>;
 /// A service that always has another page must not keep its caller forever.
 inline constexpr int mostPages = 500;
 
-/// Passes each page to `take`, which returns the token of the next.
-Result<void> forEachPage(const AwsClient &client, const live::AwsRequest &request,
-                         const std::function<Result<QString>(const QByteArray &)> &take);
+/// The request for each page of one list.
+class Pages
+{
+public:
+    using CallFor = std::function<live::AwsCall(const QString &token)>;
 
-template<class T>
-Result<QList<T>> readPages(const AwsClient &client, const live::AwsRequest &request, const auto &read)
+    /// The token of the first page is empty.
+    explicit Pages(CallFor callFor) : m_callFor(std::move(callFor)) {}
+    /// A list of EC2 or IAM.
+    Pages(const live::AwsRequest &request); // NOLINT(google-explicit-constructor)
+
+    live::AwsCall operator()(const QString &token) const { return m_callFor(token); }
+
+private:
+    CallFor m_callFor;
+};
+
+/// `path` follows the API's version, and can have a query. `parameter` is the name of the list's token.
+Pages efsPages(const QString &path, const QString &parameter = QStringLiteral("Marker"));
+Pages jsonPages(const QString &service, const QString &target, const QJsonObject &request);
+
+Result<void> forEachPage(const AwsClient &client, const Pages &pages,
+                         const std::function<Result<void>(const QByteArray &)> &take);
+
+template<class T> Result<QList<T>> readPages(const AwsClient &client, const Pages &pages, const auto &read)
 {
     QList<T> all;
-    const auto keep = [&](const live::Page<T> &page) {
-        all += page.items;
-        return page.next;
-    };
-    return forEachPage(client, request, [&](const QByteArray &body) { return read(body).transform(keep); })
+    const auto keep = [&](const live::Page<T> &page) { all += page.items; };
+    return forEachPage(client, pages, [&](const QByteArray &body) { return read(body).transform(keep); })
         .transform([&] { return all; });
 }
+
+/// The entries of the array `list` on all pages of a JSON service.
+Result<QList<QJsonObject>> readJsonList(const AwsClient &client, const Pages &pages, QLatin1StringView list);
 
 /// `Filter.N` parameters, from pairs of filter name and value.
 QueryParameters ec2Filters(const QueryParameters &filters);

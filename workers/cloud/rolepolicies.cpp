@@ -7,6 +7,7 @@
 #include "core/aws/serviceroles.h"
 #include "core/base/remedies.h"
 #include "core/live/awstables.h"
+#include "workers/cloud/requests.h"
 #include "workers/cloud/say.h"
 #include "workers/process/hints.h"
 
@@ -233,14 +234,18 @@ aws::Boundary Role::boundaryFor(const QString &declared) const
 
 Result<QStringList> attachedPolicies(const AwsClient &client, const QString &role)
 {
-    return askAboutRole(client, u"ListAttachedRolePolicies"_s, role)
-        .transform([](const live::Element &answer) {
-            QStringList arns;
-            for (const live::Element &policy :
-                 answer["ListAttachedRolePoliciesResult"_L1]["AttachedPolicies"_L1].children)
-                arns.append(policy["PolicyArn"_L1].text);
-            return arns;
-        });
+    QStringList arns;
+    const auto take = [&arns](const live::Element &page) {
+        for (const live::Element &policy :
+             page["ListAttachedRolePoliciesResult"_L1]["AttachedPolicies"_L1].children)
+            arns.append(policy["PolicyArn"_L1].text);
+    };
+    const Result<void> listed = forEachPage(
+        client, live::AwsRequest{u"iam"_s, u"ListAttachedRolePolicies"_s, {{u"RoleName"_s, role}}},
+        [&take](const QByteArray &body) { return live::parse(body, {}).transform(take); });
+    if (!listed && listed.error().code != "NoSuchEntity"_L1)
+        return std::unexpected(listed.error());
+    return arns;
 }
 
 live::Shortfall repairable(live::Shortfall::Kind kind, const QString &sentence, bool isWarning,
