@@ -121,6 +121,7 @@ class Power(LaunchedInstance):
             return 200, f"<DescribeInstancesResponse>{items}</DescribeInstancesResponse>"
 
         states = ["stopped", "stopped", "pending", "stopped", "running", "terminated"]
+        self.ec2.stop_instances(InstanceIds=[self.instance])
         self.intercept(lambda request: "DescribeInstances" in request and describe(states.pop(0)))
         self.assertIn("InvalidKMSKey", self.cli("start", "analysis", code=1).text)
         self.assertIn("terminated", self.cli("stop", "analysis", "--yes", code=1).text)

@@ -56,8 +56,13 @@ public:
                 parameter(u"RoleName"_s).toHtmlEscaped());
         if (action == "DescribeInstanceTypeOfferings"_L1)
             return u"<instanceTypeOfferingSet><item><location>us-east-2a</location></item><item><location>us-east-2b</location></item></instanceTypeOfferingSet>"_s;
-        if (action == "StopInstances"_L1 || action == "StartInstances"_L1)
-            return change(u"instance_state"_s, action == "StopInstances"_L1 ? u"stopped"_s : u"running"_s);
+        if (action == "StopInstances"_L1 || action == "StartInstances"_L1) {
+            const QString before = filledIn(
+                u"<instancesSet><item><previousState><name>{instance_state}</name></previousState></item></instancesSet>"_s,
+                m_account.find(instanceType, instance));
+            change(u"instance_state"_s, action == "StopInstances"_L1 ? u"stopped"_s : u"running"_s);
+            return before;
+        }
         if (action == "ModifyInstanceAttribute"_L1 && m_query.hasQueryItem(u"InstanceType.Value"_s))
             return change(u"instance_type"_s, parameter(u"InstanceType.Value"_s));
         if (action == "ModifyInstanceAttribute"_L1) {

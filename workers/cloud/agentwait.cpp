@@ -3,6 +3,7 @@
 #include "workers/cloud/agentwait.h"
 
 #include "workers/cloud/machinesession.h"
+#include "workers/cloud/powerchange.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/cloud/say.h"
 

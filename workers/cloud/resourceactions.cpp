@@ -33,23 +33,6 @@ Result<live::Element> askS3(const AwsClient &client, const live::AwsCall &call)
     return client.call(call).and_then([](const QByteArray &body) { return live::parse(body, {}); });
 }
 
-struct InstanceState
-{
-    QString name;
-    QString reason; ///< for the last stop
-    QDateTime started;
-};
-
-Result<InstanceState> stateOfInstance(const AwsClient &client, const QString &instance)
-{
-    return describeInstances(client, {{u"InstanceId.1"_s, instance}}).transform([](const auto &found) {
-        const live::Element item = found.value(0);
-        return InstanceState{item["instanceState"_L1]["name"_L1].text,
-                             item["stateReason"_L1]["message"_L1].text,
-                             QDateTime::fromString(item["launchTime"_L1].text, Qt::ISODate)};
-    });
-}
-
 // S3 reports an error for each key that it did not delete, and expects the transient ones to be retried.
 Result<qsizetype> countRetryable(const live::Element &result, const QString &bucket, bool mayRetry)
 {
@@ -193,78 +176,10 @@ Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot)
     return {};
 }
 
-Result<bool> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress)
-{
-    const Error timeout{
-        u"instance.timeout"_s,
-        tr("Instance %1 did not stop within 15 minutes. Stop it in the AWS console, then run again.")
-            .arg(instance)};
-    bool requested = false;
-    QString state;
-    const auto hasEnded = [&](const InstanceState &found) -> Result<bool> {
-        state = found.name;
-        if (state == "stopped"_L1 || state == "terminated"_L1)
-            return true;
-        if (state == "running"_L1 && !requested)
-            return askEc2(client, u"StopInstances"_s, {{u"InstanceId.1"_s, instance}})
-                .transform([&](const auto &) {
-                    requested = true;
-                    return false;
-                });
-        progress(tr("Instance %1 is %2").arg(instance, state));
-        return false;
-    };
-    return waitUntil(client, {15min, timeout, progress},
-                     [&] { return stateOfInstance(client, instance).and_then(hasEnded); })
-        .transform([&] { return state == "stopped"_L1; });
-}
-
-Result<void> startInstance(const AwsClient &client, const QString &instance, const Progress &progress)
-{
-    // EC2 can report the old state for a moment after the request. It also accepts a start that then fails,
-    // as when a volume's key cannot be used.
-    std::optional<QDeadlineTimer> becomesVisible;
-    bool hasBegun = false;
-    const Error timeout{
-        u"instance.timeout"_s,
-        tr("Instance %1 did not start within 15 minutes. Check it in the AWS console.").arg(instance)};
-    return waitUntil(client, {15min, timeout, progress}, [&]() -> Result<bool> {
-        const Result<InstanceState> state = stateOfInstance(client, instance);
-        if (!state)
-            return std::unexpected(state.error());
-        if (state->name == "running"_L1)
-            return true;
-        const bool isStopped = state->name == "stopped"_L1;
-        hasBegun = hasBegun || state->name == "pending"_L1;
-        if (state->name == "terminated"_L1 ||
-            (isStopped && (hasBegun || (becomesVisible && becomesVisible->hasExpired()))))
-            return failure(u"instance.not-started"_s,
-                           tr("Instance %1 did not start and is %2. AWS gives this reason: %3")
-                               .arg(instance, state->name, state->reason));
-        if (isStopped && !becomesVisible) {
-            if (const auto starting = askEc2(client, u"StartInstances"_s, {{u"InstanceId.1"_s, instance}});
-                !starting)
-                return std::unexpected(starting.error());
-            becomesVisible.emplace(1min);
-            return false;
-        }
-        progress(tr("Instance %1 is %2").arg(instance, state->name));
-        return false;
-    });
-}
-
 Result<void> rebootInstance(const AwsClient &client, const QString &instance)
 {
     return askEc2(client, u"RebootInstances"_s, {{u"InstanceId.1"_s, instance}})
         .transform([](const live::Element &) {});
-}
-
-Result<bool> hasJustStarted(const AwsClient &client, const QString &instance)
-{
-    return stateOfInstance(client, instance).transform([](const InstanceState &state) {
-        return (state.name == "pending"_L1 || state.name == "running"_L1) && state.started.isValid() &&
-               std::chrono::abs(QDateTime::currentDateTimeUtc() - state.started) < 3min;
-    });
 }
 
 Result<QString> consoleOutputOf(const AwsClient &client, const QString &instance)

@@ -22,15 +22,8 @@ Result<QString> startSnapshot(const AwsClient &client, const QString &volume, co
 /// Waits as long as the snapshot takes, which can be hours.
 Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress);
 Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot);
-/// Shuts an instance down cleanly and waits up to 15 minutes for it. Returns false if it is terminated
-/// instead.
-Result<bool> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress);
-/// Starts an instance and waits up to 15 minutes until it runs.
-Result<void> startInstance(const AwsClient &client, const QString &instance, const Progress &progress);
 /// Only requests the reboot, because EC2 reports no progress of one.
 Result<void> rebootInstance(const AwsClient &client, const QString &instance);
-/// Whether the instance started so recently that its SSM agent may not have registered yet.
-Result<bool> hasJustStarted(const AwsClient &client, const QString &instance);
 /// Up to 64 KB of what the instance wrote to its serial console.
 Result<QString> consoleOutputOf(const AwsClient &client, const QString &instance);
 /// The user data of an instance.

@@ -7,6 +7,7 @@
 #include "core/gate/datalesstypes.h"
 #include "core/operations/liveupdate.h"
 
+#include "workers/cloud/powerchange.h"
 #include "workers/process/hints.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"

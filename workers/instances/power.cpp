@@ -4,70 +4,51 @@
 
 #include "core/base/remedies.h"
 #include "core/live/refusals.h"
+#include "workers/cloud/powerchange.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/process/hints.h"
 #include "workers/runs/say.h"
-#include <QDeadlineTimer>
+
+#include <algorithm>
+#include <ranges>
+#include <vector>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
 
-Result<void> stop(const FoundInstance &found, const cloud::Progress &progress)
+Error withAdvice(Error error, const QString &instance)
 {
-    return cloud::stopInstance(found.access.client, found.machine.id, progress)
-        .and_then([&](bool isStopped) -> Result<void> {
-            if (isStopped)
-                return {};
-            return failure(u"instance.terminated"_s,
-                           tr("instance %1 was terminated in the meantime").arg(found.machine.id));
-        });
-}
-
-Result<void> start(const FoundInstance &found, const cloud::Progress &progress)
-{
-    return cloud::startInstance(found.access.client, found.machine.id, progress)
-        .transform_error([&found](Error error) {
-            if (const QString advice =
-                    live::adviceAfter(error.message, found.access.instance->name, process::hints());
-                !advice.isEmpty()) {
-                error.advice = live::remediesAfter(error.message, found.access.instance->name);
-                error.advice.sentence.prepend(error.message + u'\n');
-                error.message += u'\n' + advice;
-            }
-            return error;
-        });
-}
-
-Result<void> reboot(const FoundInstance &found, const cloud::Progress &)
-{
-    return cloud::rebootInstance(found.access.client, found.machine.id);
+    if (const QString advice = live::adviceAfter(error.message, instance, process::hints());
+        !advice.isEmpty()) {
+        error.advice = live::remediesAfter(error.message, instance);
+        error.advice.sentence.prepend(error.message + u'\n');
+        error.message += u'\n' + advice;
+    }
+    return error;
 }
 
 /// What differs between the actions.
-struct PowerChange
+struct PowerWords
 {
     QString command;
-    QString goal; ///< the state in which there is nothing to do
+    QString goal; ///< the state in which it ends
     QString done;
     QString planned;
-    Result<void> (*perform)(const FoundInstance &, const cloud::Progress &);
 };
 
-PowerChange changeFor(PowerRequest::Action action)
+PowerWords wordsFor(PowerRequest::Action action)
 {
     if (action == PowerRequest::Action::Start)
-        return {u"start"_s, u"running"_s, tr("Instance %1 is running."), tr("Would start instance %1."),
-                start};
+        return {u"start"_s, u"running"_s, tr("Instance %1 is running."), tr("Would start instance %1.")};
     if (action == PowerRequest::Action::Stop)
         return {u"stop"_s, u"stopped"_s, tr("Instance %1 is stopped. AWS still bills for its volumes."),
-                tr("Would stop instance %1."), stop};
+                tr("Would stop instance %1.")};
     return {u"reboot"_s,
             {},
             tr("Requested a reboot of instance %1. `console-log` shows its progress."),
-            tr("Would reboot instance %1."),
-            reboot};
+            tr("Would reboot instance %1.")};
 }
 
 QString labelOf(const FoundInstance &found)
@@ -91,11 +72,37 @@ QString question(PowerRequest::Action action, const QList<FoundInstance> &instan
         .arg(labels.join(u", "_s));
 }
 
+// The results are in the order of the instances.
+QList<Result<void>> perform(const PowerRequest &request, const QList<FoundInstance> &instances)
+{
+    using Goal = cloud::PowerChange::Goal;
+    const bool starts = request.action == PowerRequest::Action::Start;
+    QList<Result<void>> results;
+    std::vector<cloud::PowerChange> changes;
+    for (const FoundInstance &found : instances) {
+        if (request.action == PowerRequest::Action::Reboot) {
+            results.append(cloud::rebootInstance(found.access.client, found.machine.id));
+            continue;
+        }
+        const QString waiting = tr("Waiting until AWS has capacity for instance %1.").arg(labelOf(found));
+        changes.emplace_back(found.access.client, found.machine.id, starts ? Goal::Running : Goal::Stopped,
+                             request.progress, request.wait,
+                             [&request, waiting] { request.progress(waiting); });
+    }
+    cloud::PowerChange::completeAll(changes);
+    for (const cloud::PowerChange &change : changes) {
+        const QString &name = instances[results.size()].access.instance->name;
+        results.append(change.result().transform_error(
+            [&](const Error &error) { return starts ? withAdvice(error, name) : error; }));
+    }
+    return results;
+}
+
 } // namespace
 
 CommandAnswer changePower(const DeployedProject &project, const PowerRequest &request)
 {
-    const auto [command, goal, done, planned, perform] = changeFor(request.action);
+    const auto [command, goal, done, planned] = wordsFor(request.action);
     if (const auto failed = project.failure())
         return *failed;
     InstanceFinder finder(command, project, SessionUse::None);
@@ -124,29 +131,22 @@ CommandAnswer changePower(const DeployedProject &project, const PowerRequest &re
                             process::mention(Remedies::start(found->access.instance->name))),
                    {tr("%1 is not running, so it cannot restart.").arg(name),
                     {Remedies::start(found->access.instance->name)}});
-        else if (found->machine.state == goal)
-            answer.out.append(done.arg(labelOf(*found)));
         else if (request.dryRun)
-            answer.out.append(planned.arg(labelOf(*found)));
+            answer.out.append((found->machine.state == goal ? done : planned).arg(labelOf(*found)));
         else
             changing.append(*found);
     }
-    if (request.action != PowerRequest::Action::Start && !changing.isEmpty() &&
-        !request.approves(question(request.action, changing))) {
+    // If one that is listed as stopped has in fact just started, it has no session to end yet.
+    const auto needsApproval = [&goal](const FoundInstance &found) { return found.machine.state != goal; };
+    QList<FoundInstance> disturbed;
+    std::ranges::copy_if(changing, std::back_inserter(disturbed), needsApproval);
+    if (request.action != PowerRequest::Action::Start && !disturbed.isEmpty() &&
+        !request.approves(question(request.action, disturbed))) {
         answer.err.append(tr("Not approved; nothing was changed. Use --yes to skip the prompt."));
         changing.clear();
     }
-    const QDeadlineTimer deadline(request.wait);
-    for (const FoundInstance &found : std::as_const(changing)) {
-        Result<void> changed = perform(found, request.progress);
-        for (int seconds = 2; !changed && changed.error().code.endsWith("InsufficientInstanceCapacity"_L1) &&
-                              !deadline.hasExpired();
-             seconds = std::min(2 * seconds, 60)) {
-            request.progress(tr("Waiting until AWS has capacity for instance %1.").arg(labelOf(found)));
-            if (!found.access.client.pause(std::chrono::seconds(seconds)))
-                break;
-            changed = perform(found, request.progress);
-        }
+    const QList<Result<void>> results = perform(request, changing);
+    for (const auto &[found, changed] : std::views::zip(std::as_const(changing), results)) {
         const QString prefix = request.instances.size() == 1 ? command : command + u' ' + labelOf(found);
         if (changed)
             answer.out.append(done.arg(labelOf(found)));

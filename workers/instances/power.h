@@ -19,7 +19,7 @@ struct PowerRequest
     std::chrono::minutes wait{0}; ///< for capacity
 };
 
-/// Handles the instances in turn, and waits until EC2 reports each start or stop. A failure of one does not
+/// Changes the instances together, and waits until EC2 reports each start or stop. A failure of one does not
 /// keep the others from changing.
 CommandAnswer changePower(const DeployedProject &project, const PowerRequest &request);
 

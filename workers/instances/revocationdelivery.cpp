@@ -7,6 +7,7 @@
 #include "core/operations/verification.h"
 #include "workers/cloud/accountparameters.h"
 #include "workers/cloud/machinesession.h"
+#include "workers/cloud/powerchange.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/runs/say.h"

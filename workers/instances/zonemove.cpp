@@ -11,6 +11,7 @@
 #include "core/lifecycle/intent.h"
 #include "core/meta/resources.h"
 #include "core/model/singlefile.h"
+#include "workers/cloud/powerchange.h"
 #include "workers/cloud/readinesscheck.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/files/system.h"
@@ -165,11 +166,9 @@ private:
         // A launch that failed has left no instance.
         const Result<FoundInstance> found =
             InstanceFinder(u"move"_s, m_request.project, SessionUse::None).find(m_instance.name);
-        Result<void> status = found
-                                  .and_then([&](const FoundInstance &one) {
-                                      return cloud::stopInstance(*client, one.machine.id, m_request.progress);
-                                  })
-                                  .transform([](bool) {});
+        Result<void> status = found.and_then([&](const FoundInstance &one) {
+            return cloud::stopInstances(*client, {one.machine.id}, m_request.progress);
+        });
         if (!found &&
             (found.error().id == "machine.absent"_L1 || found.error().id == "machine.not-launched"_L1))
             status = {};

@@ -15,6 +15,7 @@
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/instancechanges.h"
 #include "workers/cloud/lookups.h"
+#include "workers/cloud/powerchange.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/instances/instanceupdater.h"
@@ -216,7 +217,7 @@ private:
             });
         }
         case Stop:
-            return cloud::stopInstance(client, id, m_progress).transform([](bool) {});
+            return cloud::stopInstances(client, {id}, m_progress);
         case Empty:
             return cloud::emptyBucket(client, id, account, m_progress);
         case Snapshot:
