@@ -25,6 +25,12 @@ Remedy Remedies::start(const QString &instance)
                    instance);
 }
 
+Remedy Remedies::reboot(const QString &instance)
+{
+    return forTask(task::reboot, Remedy::command(tr("Restart %1").arg(instance), {u"reboot"_s, instance}),
+                   instance);
+}
+
 Remedy Remedies::connect(const QString &instance)
 {
     return forTask(task::connect,

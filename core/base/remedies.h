@@ -12,6 +12,7 @@ namespace csis {
 /// The values of Remedy::task. A command without one only edits the project's files.
 namespace task {
 inline constexpr QLatin1StringView start{"start"};
+inline constexpr QLatin1StringView reboot{"reboot"};
 inline constexpr QLatin1StringView connect{"connect"};
 inline constexpr QLatin1StringView replace{"replace"};
 inline constexpr QLatin1StringView move{"move"};
@@ -51,6 +52,7 @@ class Remedies
 
 public:
     static Remedy start(const QString &instance);
+    static Remedy reboot(const QString &instance);
     static Remedy connect(const QString &instance);
     static Remedy replace(const QString &instance);
     static Remedy move(const QString &instance, const QString &zone = QStringLiteral("ZONE"));

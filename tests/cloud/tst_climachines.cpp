@@ -256,7 +256,7 @@ private Q_SLOTS:
                                           << u"unmount: instance 'nope' is not declared"_s;
         QTest::newRow("stopped") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("stopped") << 1 << failed + u"the instance is stopped;"_s;
         QTest::newRow("no agent") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("no agent") << 1
-                                  << failed + u"no agent of Systems Manager answers for i-0a1;"_s;
+                                  << failed + u"no agent of Systems Manager answers for i-0a1 (it may be asleep after a failed attempt, and `cs-image-system reboot analysis"_s;
         QTest::newRow("several") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("several") << 1
                                  << failed + u"several instances are named 'analysis' (i-0a1, i-0a2), and the records name none of them;"_s;
         QTest::newRow("cut off") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("timed out") << 1

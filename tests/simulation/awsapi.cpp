@@ -63,6 +63,12 @@ public:
             change(u"instance_state"_s, action == "StopInstances"_L1 ? u"stopped"_s : u"running"_s);
             return before;
         }
+        if (action == "RebootInstances"_L1) {
+            // That wakes the agent.
+            const QJsonObject tags = m_account.find(instanceType, instance).value(u"tags").toObject();
+            m_account.refuse(u"commands to "_s + tags[u"Name"].toString(), {});
+            return QString();
+        }
         if (action == "ModifyInstanceAttribute"_L1 && m_query.hasQueryItem(u"InstanceType.Value"_s))
             return change(u"instance_type"_s, parameter(u"InstanceType.Value"_s));
         if (action == "ModifyInstanceAttribute"_L1) {

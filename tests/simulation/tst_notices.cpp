@@ -612,6 +612,8 @@ private Q_SLOTS:
         widenAws();
         VERIFY_HAS(PASTE(silent, bootMessages, (u"web"_s)).all(), "no route to SSM");
         VERIFY_HAS(PASTE(silent, checkAccount, ()).all(), "account 123456789012");
+        CSIS_ENDS_WITH(PASTE(silent, reboot, (u"web"_s), {{u"+"_s, u"--yes"_s}}), 0);
+        VERIFY_HAS(applyInPipe(project).err, "Everything is in effect.");
     }
 
     void remediesForWhatIsGone()

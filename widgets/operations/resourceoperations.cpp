@@ -174,6 +174,11 @@ void ResourceOperations::perform(const Remedy &remedy)
                                           .arguments = remedy.arguments,
                                           .confirmation = tr("Start"),
                                           .applyPrompt = tr("%1 is running.").arg(remedy.itemName)});
+    else if (remedy.task == task::reboot)
+        Q_EMIT m_workspace->commandAsked({.title = remedy.title,
+                                          .explanation = tr("This ends all sessions and programs there."),
+                                          .arguments = remedy.arguments + QStringList{u"--yes"_s},
+                                          .confirmation = tr("Restart")});
     else
         Q_EMIT m_workspace->commandAsked(
             {.title = remedy.title,

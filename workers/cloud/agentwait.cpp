@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/agentwait.h"
 
-#include "workers/cloud/machinesession.h"
+#include "workers/cloud/instancecommand.h"
 #include "workers/cloud/powerchange.h"
-#include "workers/cloud/resourceactions.h"
 #include "workers/cloud/say.h"
 
 #include <QJsonDocument>
@@ -28,7 +27,11 @@ Result<bool> doesAgentAnswer(const AwsClient &client, const QString &instance)
 {
     constexpr int seconds = 30;
     const Result<live::Invocation> answer =
-        runOnMachine(client, instance, u"true"_s, seconds, u"csis connect"_s);
+        runOnInstance(client, {.id = instance,
+                               .script = [](const QDateTime &) { return u"true"_s; },
+                               .seconds = seconds,
+                               .comment = u"csis connect"_s,
+                               .longestAgentWait = std::chrono::seconds(0)});
     if (!answer &&
         (answer.error().id == "machine.unreachable"_L1 || answer.error().id == "machine.timeout"_L1))
         return false;
@@ -38,7 +41,7 @@ Result<bool> doesAgentAnswer(const AwsClient &client, const QString &instance)
 } // namespace
 
 // An administrator's policy allows only the first of these two checks, and a member's only the second.
-Result<void> awaitStartingAgent(const AwsClient &client, const QString &instance,
+Result<void> awaitStartingAgent(const AwsClient &client, const QString &name, const QString &instance,
                                 const std::function<void()> &onWait)
 {
     if (!hasJustStarted(client, instance).value_or(false))
@@ -50,9 +53,9 @@ Result<void> awaitStartingAgent(const AwsClient &client, const QString &instance
         if (*isConnected)
             return {};
         onWait();
-        const Wait wait{std::chrono::minutes(5),
-                        Error{u"machine.unreachable"_s,
-                              tr("%1 is running, but its SSM agent has not connected").arg(instance)}};
+        const Wait wait{
+            std::chrono::minutes(5),
+            silentAgent(tr("%1 is running, but its SSM agent has not connected").arg(instance), name)};
         return waitUntil(client, wait, [&] { return check(client, instance); });
     }
     return {};

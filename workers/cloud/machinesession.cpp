@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/machinesession.h"
 
-#include "workers/cloud/requests.h"
 #include "workers/cloud/say.h"
 
 
@@ -11,23 +10,6 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::cloud {
-namespace {
-
-Result<live::Invocation> awaitCommand(const AwsClient &client, const QString &machine, const QString &command, int seconds)
-{
-    const Wait wait{std::chrono::seconds(qint64(seconds) + live::deliverySeconds),
-                    Error{u"machine.timeout"_s, tr("the command on %1 did not end within %2 s").arg(machine).arg(seconds)}};
-    Result<live::Invocation> answer;
-    return waitUntil(client, wait, [&]() -> Result<bool> {
-        answer = client.call(u"ssm"_s, u"AmazonSSM.GetCommandInvocation"_s, live::invocationBody(command, machine)).and_then(live::readInvocation);
-        // Systems Manager can give either answer for a command that it has just accepted.
-        if (!answer && (answer.error().code == "InvocationDoesNotExist"_L1 || answer.error().code == "InvalidPluginName"_L1))
-            return false;
-        return answer.transform(&live::Invocation::isOver);
-    }).and_then([&] { return answer; });
-}
-
-} // namespace
 
 Result<live::Machine> machineAmong(const QList<live::Machine> &all, const QString &name, const QString &recorded)
 {
@@ -52,31 +34,6 @@ Result<live::Machine> machineNamed(const AwsClient &client, const QString &name,
 {
     const Result<QList<live::Machine>> all = client.machinesNamed(recorded.isEmpty() ? name : QString());
     return all ? machineAmong(*all, name, recorded) : std::unexpected(all.error());
-}
-
-QDateTime commandDeadline(int seconds)
-{
-    return QDateTime::currentDateTimeUtc().addSecs(qint64(seconds) + live::deliverySeconds);
-}
-
-Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &machine, const QString &script, int seconds,
-                                      const QString &comment)
-{
-    const Result<QByteArray> sent = client.call(u"ssm"_s, u"AmazonSSM.SendCommand"_s, live::sendCommandBody(machine, script, seconds, comment));
-    if (!sent && sent.error().code == "InvalidInstanceId"_L1)
-        return failure(u"machine.unreachable"_s, tr("no agent of Systems Manager answers for %1").arg(machine));
-    const Result<QString> command = sent ? live::readCommandId(*sent) : std::unexpected(sent.error());
-    if (!command)
-        return std::unexpected(command.error());
-
-    Result<live::Invocation> answer = awaitCommand(client, machine, *command, seconds);
-    if (answer)
-        return answer;
-    // An agent that reconnects would otherwise run a command that was reported as failed.
-    if (const auto cancelled = client.stoppedBy({}).call(u"ssm"_s, u"AmazonSSM.CancelCommand"_s, live::cancelCommandBody(*command)); !cancelled)
-        answer.error().message =
-            tr("%1. Command %2 may still run, because cancelling it failed: %3").arg(answer.error().message, *command, cancelled.error().message);
-    return answer;
 }
 
 } // namespace csis::cloud

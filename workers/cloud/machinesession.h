@@ -15,13 +15,4 @@ Result<live::Machine> machineAmong(const QList<live::Machine> &all, const QStrin
 /// The same, asked for. Errors besides: those of AwsClient.
 Result<live::Machine> machineNamed(const AwsClient &client, const QString &name, const QString &recorded);
 
-/// When runOnMachine() gives up on a command that is sent now.
-QDateTime commandDeadline(int seconds);
-
-/// Runs a shell script on a machine through Systems Manager, as root, and waits for its end. Errors: "machine.unreachable"
-/// (no agent answers for it, now), "machine.timeout" (it went on for longer than `seconds`), those of AwsClient.
-/// After any error, it cancels a command that it has sent.
-Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &machine, const QString &script, int seconds,
-                                      const QString &comment);
-
 } // namespace csis::cloud

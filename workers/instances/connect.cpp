@@ -83,14 +83,16 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
                 tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
                     .arg(program));
     }
-    const Result<void> reached = cloud::awaitStartingAgent(found->access.client, found->machine.id, [&] {
-        request.progress(tr("Waiting for %1 to accept connections.").arg(request.instance));
-    });
+    const Result<void> reached =
+        cloud::awaitStartingAgent(found->access.client, request.instance, found->machine.id, [&] {
+            request.progress(tr("Waiting for %1 to accept connections.").arg(request.instance));
+        });
     if (!reached) {
         const Remedy messages = Remedies::bootMessages(request.instance);
         return refusal(
             tr("connect: %1. To see why, run `%2`.").arg(reached.error().message, process::mention(messages)),
-            {reached.error().message + u'.', {messages}});
+            {reached.error().advice.sentenceOr(reached.error().message) + u'.',
+             reached.error().advice.remedies + QList{messages}});
     }
     // By itself, the AWS CLI would renew a login in the region of the session.
     const Result<int> code = cloud::withCliProfiles(command.environment, found->access.runtime->region)

@@ -7,7 +7,7 @@
 #include "core/gate/datalesstypes.h"
 #include "core/operations/liveupdate.h"
 
-#include "workers/cloud/powerchange.h"
+#include "workers/cloud/instancecommand.h"
 #include "workers/process/hints.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
@@ -66,47 +66,44 @@ struct InstanceUpdater::Job
 
     bool isFirstBoot() const { return known.hasReconciler && known.report.time.isEmpty(); }
 
-    bool isUnreachable() const
-    {
-        return answer ? answer->exit < 0 && answer->out.isEmpty()
-                      : answer.error().id == "machine.unreachable"_L1 ||
-                            answer.error().id == "machine.timeout"_L1;
-    }
+    bool isUnreachable() const { return cloud::isUndelivered(answer); }
 
     /// Repeats the update while something may still succeed by itself.
     void run(const cloud::AwsClient &client, const cloud::Progress &progress)
     {
         constexpr int commandSeconds = 300;
-        const auto limit = reportWaitLimit().value_or(std::chrono::seconds(isFirstBoot() ? 600 : 90));
-        const QDeadlineTimer longestInstallation(reportWaitLimit() ? std::chrono::hours(0)
-                                                                   : std::chrono::hours(1));
+        const auto limit = cloud::reportWaitLimit().value_or(std::chrono::seconds(isFirstBoot() ? 600 : 90));
+        const QDeadlineTimer longestInstallation(cloud::reportWaitLimit() ? std::chrono::hours(0)
+                                                                          : std::chrono::hours(1));
         const qint64 attempt = QDateTime::currentMSecsSinceEpoch();
         QDeadlineTimer deadline(limit);
         progress((isFirstBoot() ? tr("Waiting for the report of instance %1 (%2)")
                                 : tr("Updating instance %1 (%2)"))
                      .arg(name, id));
         QString shown;
+        const cloud::Progress show = [&](const QString &text) {
+            if (std::exchange(shown, text) != text)
+                progress(text);
+        };
         std::ignore = cloud::waitUntil(client, {.firstPause = std::chrono::seconds(3)}, [&] {
-            const QDateTime now = QDateTime::currentDateTimeUtc();
-            answer = cloud::runOnMachine(client, id,
-                                         update.script(now, cloud::commandDeadline(commandSeconds), attempt),
-                                         commandSeconds, u"update "_s + name);
+            QDateTime now;
+            const auto script = [&](const QDateTime &givesUp) {
+                now = QDateTime::currentDateTimeUtc();
+                return update.script(now, givesUp, attempt);
+            };
+            answer =
+                cloud::runOnInstance(client, {name, id, script, commandSeconds, u"update "_s + name, show});
             outcome = update.outcome(answer ? answer->out : QString(), now);
             if (outcome.isInstalling && !longestInstallation.hasExpired())
                 deadline.setRemainingTime(limit);
             if (answer && answer->status == "TimedOut"_L1 && !isUnreachable() && !outcome.hasReport)
                 outcome.awaited.append(tr("Systems Manager reports %1").arg(answer->status));
-            // EC2 reports an instance as running before its agent has registered.
-            const bool isStarting =
-                isUnreachable() && (isFirstBoot() || cloud::hasJustStarted(client, id).value_or(false));
-            const bool isBounded = isStarting && !isFirstBoot() && !reportWaitLimit(); // by hasJustStarted()
-            if ((!isStarting && outcome.awaited.isEmpty()) || (deadline.hasExpired() && !isBounded))
+            // A first boot can take longer to reach its agent than a start does.
+            const bool isStarting = isUnreachable() && isFirstBoot();
+            if ((!isStarting && outcome.awaited.isEmpty()) || deadline.hasExpired())
                 return true;
-            const QString text =
-                isStarting ? tr("Instance %1 has just started. Waiting for its SSM agent.").arg(name)
-                           : tr("Waiting for instance %1: %2").arg(name, outcome.awaited.join(u"; "_s));
-            if (std::exchange(shown, text) != text)
-                progress(text);
+            show(isStarting ? tr("Instance %1 has just started. Waiting for its SSM agent.").arg(name)
+                            : tr("Waiting for instance %1: %2").arg(name, outcome.awaited.join(u"; "_s)));
             return false;
         });
     }
@@ -243,6 +240,7 @@ Result<void> InstanceUpdater::finish(const Job &job)
             answer ? job.outcome.awaited.value(0, tr("Systems Manager reports %1").arg(answer->status) +
                                                       u' ' + answer->err.simplified().right(500))
                    : answer.error().message;
+        const QList<Remedy> remedies = answer ? QList<Remedy>() : answer.error().advice.remedies;
         if (job.isFirstBoot())
             return failureWith(
                 u"live.failed"_s,
@@ -251,9 +249,9 @@ Result<void> InstanceUpdater::finish(const Job &job)
                              process::mention(Remedies::checkAccount())) +
                     (job.hasBoundary ? u' ' + tr("The permissions boundary must allow Systems Manager too.")
                                      : QString()),
-                {{}, {Remedies::bootMessages(job.name), Remedies::checkAccount()}});
+                {{}, remedies + QList{Remedies::bootMessages(job.name), Remedies::checkAccount()}});
         if (job.revokesAccess || !job.isUnreachable())
-            return failure(u"live.failed"_s, cause);
+            return failureWith(u"live.failed"_s, cause, {{}, remedies});
         m_progress(tr("Instance %1 stays pending: %2").arg(job.name, cause));
         return {};
     }
@@ -274,13 +272,6 @@ Result<void> InstanceUpdater::finish(const Job &job)
         m_progress((report.simulated ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
                        .arg(job.name));
     return {};
-}
-
-std::optional<std::chrono::seconds> reportWaitLimit()
-{
-    bool isSet = false;
-    const std::chrono::seconds limit(qEnvironmentVariableIntValue("CSIS_REPORT_WAIT", &isSet));
-    return isSet ? std::optional(limit) : std::nullopt;
 }
 
 QString mistakenVolumeMessage(const QString &instance, const QString &storage)

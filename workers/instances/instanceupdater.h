@@ -39,9 +39,6 @@ private:
     cloud::Progress m_progress;
 };
 
-/// The value of CSIS_REPORT_WAIT.
-std::optional<std::chrono::seconds> reportWaitLimit();
-
 /// See aws::couldMistakeAtBoot().
 QString mistakenVolumeMessage(const QString &instance, const QString &storage);
 

@@ -4,6 +4,7 @@
 
 #include "core/identity/altnames.h"
 #include "workers/cloud/awsconnection.h"
+#include "workers/cloud/instancecommand.h"
 #include "workers/cloud/machinesession.h"
 #include "workers/cloud/oktaclient.h"
 #include "workers/cloud/requests.h"
@@ -20,14 +21,14 @@ namespace {
 using identity::RegisteredServer;
 
 // A new instance needs a few minutes until its Systems Manager agent answers.
-Result<live::Invocation> sendNames(const cloud::AwsClient &client, const QString &id,
+Result<live::Invocation> sendNames(const cloud::AwsClient &client, const QString &instance, const QString &id,
                                    const QStringList &names)
 {
     constexpr int waitSeconds = 300;
     Result<live::Invocation> answer;
     const auto isDelivered = [&] {
-        answer = cloud::runOnMachine(client, id, identity::altNamesScript(names, waitSeconds),
-                                     2 * waitSeconds, u"add AltNames"_s);
+        const auto script = [&](const QDateTime &) { return identity::altNamesScript(names, waitSeconds); };
+        answer = cloud::runOnInstance(client, {instance, id, script, 2 * waitSeconds, u"add AltNames"_s});
         return answer || answer.error().id != "machine.unreachable"_L1;
     };
     return cloud::waitUntil(client, {.limit = std::chrono::seconds(waitSeconds), .firstPause = 3s},
@@ -122,8 +123,9 @@ Result<void> OktaAltNames::writeTo(const QString &instance, const Pending &pendi
     if (names.isEmpty())
         return {};
     m_inputs.session.console.say(tr("Instance %1: waiting until it has enrolled in Okta").arg(instance));
-    const Result<live::Invocation> answer =
-        process::aside([&] { return sendNames(access->client.stoppedBy(stop), machine->id, names); });
+    const Result<live::Invocation> answer = process::aside([&] {
+        return sendNames(access->client.stoppedBy(stop), access->instance->name, machine->id, names);
+    });
     if (!answer)
         return std::unexpected(answer.error());
     if (!answer->isGood())

@@ -6,8 +6,7 @@
 #include "core/operations/liveupdate.h"
 #include "core/operations/verification.h"
 #include "workers/cloud/accountparameters.h"
-#include "workers/cloud/machinesession.h"
-#include "workers/cloud/powerchange.h"
+#include "workers/cloud/instancecommand.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/runs/say.h"
@@ -59,7 +58,8 @@ RevocationResult readRevocationReport(const live::Invocation &answer, const aws:
     return {Confirmed};
 }
 
-RevocationResult revokeInside(const cloud::AwsClient &client, const lifecycle::AccessLoss &loss)
+RevocationResult revokeInside(const cloud::AwsClient &client, const lifecycle::AccessLoss &loss,
+                              bool awaitsAgent)
 {
     constexpr int commandSeconds = 120;
     QJsonArray grants;
@@ -69,28 +69,17 @@ RevocationResult revokeInside(const cloud::AwsClient &client, const lifecycle::A
                               {u"grants"_s, grants},
                               {u"mounts"_s, QString()},
                               {u"awaits_launch"_s, loss.contents.report.time.isEmpty()}};
-    const auto answer =
-        cloud::runOnMachine(client, loss.contents.instance,
-                            aws::reconcilerCommand(request, cloud::commandDeadline(commandSeconds)),
-                            commandSeconds, u"revoke on "_s + loss.instance);
-    if (!answer && answer.error().id == "machine.unreachable"_L1 &&
-        cloud::hasJustStarted(client, loss.contents.instance).value_or(false))
+    const auto answer = cloud::runOnInstance(
+        client, {.name = loss.instance,
+                 .id = loss.contents.instance,
+                 .script = std::bind_front(aws::reconcilerCommand, request),
+                 .seconds = commandSeconds,
+                 .comment = u"revoke on "_s + loss.instance,
+                 .longestAgentWait = awaitsAgent ? std::nullopt : std::optional(std::chrono::seconds(0))});
+    if (!answer && answer.error().code == cloud::agentIsStarting && !awaitsAgent)
         return {RevocationResult::State::Starting, answer.error().message};
     return answer ? readRevocationReport(*answer, loss.grants)
                   : RevocationResult{.problem = answer.error().message};
-}
-
-RevocationResult revokeOnceStarted(const cloud::AwsClient &client, const lifecycle::AccessLoss &loss)
-{
-    using enum RevocationResult::State;
-    RevocationResult result{Starting, tr("stopped")};
-    // Without a limit, hasJustStarted() ends the wait.
-    std::ignore =
-        cloud::waitUntil(client, {.limit = reportWaitLimit(), .firstPause = std::chrono::seconds(3)}, [&] {
-            result = revokeInside(client, loss);
-            return result.state != Starting;
-        });
-    return result.state == Starting ? RevocationResult{Failed, result.problem} : result;
 }
 
 } // namespace
@@ -106,7 +95,7 @@ RevocationResult deliverRevocation(const cloud::AwsClient &client, const lifecyc
     if (state.isEmpty() || state == "terminated"_L1)
         return {Gone};
     if (!state.startsWith("stop"_L1))
-        return awaitsAgent ? revokeOnceStarted(client, loss) : revokeInside(client, loss);
+        return revokeInside(client, loss, awaitsAgent);
     if (!loss.contents.fetchesAccounts)
         return {Failed, tr("it is stopped, and does not fetch its accounts at boot")};
     return published ? RevocationResult{AtNextStart} : RevocationResult{Failed, published.error().message};

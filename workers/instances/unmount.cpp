@@ -7,6 +7,7 @@
 #include "core/operations/unmount.h"
 #include "core/secrets/markers.h"
 #include "core/secrets/opener.h"
+#include "workers/cloud/instancecommand.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
@@ -115,7 +116,12 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
                                              u"--mount-point"_s, request.mountPoint, u"--workdir"_s, QDir(request.workdir).absolutePath()});
         return refusal(tr("unmount of %1 on %2 failed: %3; if it is already unmounted, run `%4`").arg(request.mountPoint, request.instance, why, confirm));
     };
-    const Result<live::Machine> machine = access->machine(tree->meta);
+    Result<live::Machine> machine;
+    const auto isSettled = [&] {
+        machine = access->machine(tree->meta);
+        return machine.transform([](const live::Machine &one) { return one.state != "pending"_L1 && one.state != "stopping"_L1; });
+    };
+    std::ignore = cloud::waitUntil(access->client, {.limit = std::chrono::minutes(15)}, isSettled);
     if (!machine)
         return failed(machine.error().message);
     const bool isDroppedAtBoot = machine->state == "stopped"_L1 && aws::updatesMountsAtBoot(*tree->configuration, tree->meta, request.instance);
@@ -136,11 +142,14 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
         receipt.method = u"stopped"_s;
         return keepReceipt(path, receipt, tr("%1 is stopped, and updates its mounts when it starts").arg(request.instance));
     }
-    const Result<live::Invocation> answer =
-        cloud::runOnMachine(access->client, machine->id, operations::unmountScript(opened, id, cloud::commandDeadline(request.timeout)), request.timeout,
-                            u"unmount %1 of %2"_s.arg(request.storage, request.instance));
-    if (!answer)
-        return failed(answer.error().message);
+    const auto script = [&](const QDateTime &deadline) { return operations::unmountScript(opened, id, deadline); };
+    const Result<live::Invocation> answer = cloud::runOnInstance(
+        access->client, {request.instance, machine->id, script, request.timeout, u"unmount %1 of %2"_s.arg(request.storage, request.instance), request.progress});
+    if (!answer) {
+        CommandAnswer refused = failed(answer.error().message);
+        refused.advice.remedies = answer.error().advice.remedies;
+        return refused;
+    }
     receipt.ok = answer->isGood() && operations::saysUnmounted(answer->out, *mountPoint);
     receipt.method = tree->target == Target::Sandbox ? u"simulated"_s : u"session"_s;
     receipt.runtime = access->runtime->name;

@@ -14,6 +14,7 @@ struct UnmountRequest {
     QString workdir;    ///< the root's folder: the receipt is written below it
     bool confirm = false; ///< take the caller's word that nothing is mounted
     int timeout = 300;    ///< seconds
+    std::function<void(const QString &)> progress;
 };
 
 /// Makes a machine let go of a storage and leaves the receipt that the gate asks for. A receipt that stood there is gone

@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/operations/liveupdate.h"
 #include "core/operations/verification.h"
+#include "workers/cloud/instancecommand.h"
 #include "workers/files/system.h"
 #include "workers/instances/images.h"
 #include "workers/instances/instanceupdater.h"
@@ -43,8 +44,10 @@ Result<Heard> hear(const cloud::AwsClient &client, const live::Machine &machine,
     clock.start();
     for (;;) {
         const QDateTime now = QDateTime::currentDateTimeUtc();
-        const QString script = operations::verificationScript(expectation) + u"echo\n"_s + report.script(now, cloud::commandDeadline(questionSeconds));
-        const Result<live::Invocation> answer = cloud::runOnMachine(client, machine.id, script, questionSeconds, u"verify "_s + request.instance);
+        const auto script = [&](const QDateTime &deadline) { return operations::verificationScript(expectation) + u"echo\n"_s + report.script(now, deadline); };
+        // --timeout limits the wait for the agent too.
+        const Result<live::Invocation> answer = cloud::runOnInstance(
+            client, {request.instance, machine.id, script, questionSeconds, u"verify "_s + request.instance, {}, std::chrono::seconds(0)});
         if (!answer && answer.error().id != "machine.unreachable"_L1)
             return std::unexpected(answer.error());
         if (answer)
@@ -63,12 +66,12 @@ Result<Heard> hear(const cloud::AwsClient &client, const live::Machine &machine,
     }
 }
 
-QString whyUnheard(const Heard &heard)
+QString whyUnheard(const Heard &heard, const QString &instance)
 {
     if (!heard.status.isEmpty())
         return u"SSM reports %1 for the command, with no output"_s.arg(heard.status);
     return u"it never connected within %1s; the instance needs a role that allows SSM, and a route to SSM through NAT or VPC endpoints "
-           "with private DNS (see `bootstrap --plan` and `validate --account`)"_s.arg(heard.seconds);
+           "with private DNS (see `bootstrap --plan` and `validate --account`); after fixing either, `reboot %2` wakes the agent"_s.arg(QString::number(heard.seconds), instance);
 }
 
 void addReport(operations::Verification &verification, const operations::Expectation &expectation, const Heard &heard)
@@ -148,7 +151,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     verification.ephemeral = instance.ephemeral;
     verification.time = recordTime();
     verification.simulated = tree->target == Target::Sandbox || operations::isSimulated(heard->output);
-    verification.checks = heard->output.isEmpty() ? operations::unreachedChecks(expectation, whyUnheard(*heard), machine->image)
+    verification.checks = heard->output.isEmpty() ? operations::unreachedChecks(expectation, whyUnheard(*heard, request.instance), machine->image)
                                                   : operations::judge(expectation, heard->output, heard->outcome.mountPoints, machine->image, heard->seconds);
     verification.evidence = heard->output.split(u'\n', Qt::SkipEmptyParts);
     verification.hasTests = !expectation.tests.isEmpty() && !heard->output.isEmpty();

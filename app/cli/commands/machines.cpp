@@ -38,6 +38,7 @@ public:
     {
         m_request.tree = deployedWithWarnings(global).options;
         m_request.workdir = absolutePath(m_request.workdir);
+        m_request.progress = complain;
         return tell(global, runs::unmountStorage(m_request, QProcessEnvironment::systemEnvironment()));
     }
 
