@@ -7,7 +7,6 @@
 #include "workers/cloud/say.h"
 
 #include <QCryptographicHash>
-#include <QDateTime>
 #include <QDeadlineTimer>
 #include <QUrl>
 
@@ -31,6 +30,17 @@ bool isNotFound(const Error &error)
 Result<live::Element> askS3(const AwsClient &client, const live::AwsCall &call)
 {
     return client.call(call).and_then([](const QByteArray &body) { return live::parse(body, {}); });
+}
+
+// A failed snapshot is not the one that the request began.
+Result<QString> snapshotNamed(const AwsClient &client, const QString &volume, const QString &name)
+{
+    return describe(client, u"DescribeSnapshots"_s, "snapshotSet"_L1,
+                    ec2Filters({{u"volume-id"_s, volume}, {u"tag:Name"_s, name}}))
+        .transform([](QList<live::Element> found) {
+            found.removeIf([](const live::Element &one) { return one["status"_L1].text == "error"_L1; });
+            return found.value(0)["snapshotId"_L1].text;
+        });
 }
 
 // S3 reports an error for each key that it did not delete, and expects the transient ones to be retried.
@@ -102,22 +112,22 @@ Result<void> detachVolume(const AwsClient &client, const QString &volume, const 
             return detached.transform([] { return true; });
         if (requested)
             return false;
-        return askEc2(client, u"DetachVolume"_s, {{u"VolumeId"_s, volume}, {u"InstanceId"_s, instance}})
-            .transform([&](const live::Element &) {
-                requested = true;
-                return false;
-            });
+        // After an unclear answer, the next round looks at the volume first. EC2 gives IncorrectState for a
+        // volume that has become free since.
+        const Result<QByteArray> answer = client.ask(
+            {u"ec2"_s, u"DetachVolume"_s, {{u"VolumeId"_s, volume}, {u"InstanceId"_s, instance}}, false});
+        requested = answer || answer.error().code == "IncorrectState"_L1;
+        return requested ? Result<bool>(false) : std::unexpected(answer.error());
     });
 }
 
 Result<void> requireRestored(const AwsClient &client, const QString &snapshot)
 {
-    const Result<live::Element> answer =
-        askEc2(client, u"DescribeVolumes"_s,
-               {{u"Filter.1.Name"_s, u"snapshot-id"_s}, {u"Filter.1.Value.1"_s, snapshot}});
-    if (!answer)
-        return std::unexpected(answer.error());
-    for (const live::Element &volume : (*answer)["volumeSet"_L1].children) {
+    const auto volumes =
+        describe(client, u"DescribeVolumes"_s, "volumeSet"_L1, ec2Filters({{u"snapshot-id"_s, snapshot}}));
+    if (!volumes)
+        return std::unexpected(volumes.error());
+    for (const live::Element &volume : *volumes) {
         if (volume["status"_L1].text == "available"_L1 || volume["status"_L1].text == "in-use"_L1)
             return {};
     }
@@ -137,10 +147,35 @@ Result<QString> startSnapshot(const AwsClient &client, const QString &volume, co
         parameters.append({tag + u"Key"_s, key});
         parameters.append({tag + u"Value"_s, value});
     }
-    return askEc2(client, u"CreateSnapshot"_s, parameters).and_then([](const live::Element &answer) {
-        const QString &id = answer["snapshotId"_L1].text;
-        return id.isEmpty() ? Result<QString>(live::noId("snapshotId"_L1)) : id;
-    });
+    // CreateSnapshot has no client token. After an unclear answer, it is sent again only if the snapshot has
+    // not appeared in the time that EC2 may need to list it.
+    const auto listingDelay =
+        std::min<std::chrono::milliseconds>(10s, client.connection().retries().longestPause);
+    std::optional<QDeadlineTimer> appears;
+    Result<QString> id = QString();
+    const auto isStarted = [&]() -> Result<bool> {
+        if (appears) {
+            id = snapshotNamed(client, volume, tags.value(u"Name"_s));
+            if (id != QString() || !appears->hasExpired())
+                return id.transform([](const QString &found) { return !found.isEmpty(); });
+        }
+        id = client.query({u"ec2"_s, u"CreateSnapshot"_s, parameters, false})
+                 .and_then([](const live::Element &answer) {
+                     const QString &made = answer["snapshotId"_L1].text;
+                     return made.isEmpty() ? Result<QString>(live::noId("snapshotId"_L1)) : made;
+                 });
+        // EC2 allows a volume one snapshot in about 15 seconds, and a backup may just have taken that.
+        if (!id && id.error().code == "SnapshotCreationPerVolumeRateExceeded"_L1)
+            return false;
+        if (!id && isTransient(id.error()))
+            appears.emplace(listingDelay);
+        return id.transform([](const QString &) { return true; });
+    };
+    const Error timeout{u"snapshot.failed"_s,
+                        tr("EC2 did not start a snapshot of %1 within two minutes. The volume is untouched; "
+                           "run again to retry.")
+                            .arg(volume)};
+    return waitUntil(client, {2min, timeout}, isStarted).and_then([&] { return id; });
 }
 
 Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress)

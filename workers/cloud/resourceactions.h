@@ -17,7 +17,7 @@ Result<void> detachVolume(const AwsClient &client, const QString &volume, const 
                           const Progress &progress);
 /// Fails unless a usable volume was created from the snapshot.
 Result<void> requireRestored(const AwsClient &client, const QString &snapshot);
-/// Starts a snapshot and returns its ID.
+/// Starts a snapshot and returns its ID. No other snapshot of the volume may have the same Name tag.
 Result<QString> startSnapshot(const AwsClient &client, const QString &volume, const live::AwsTags &tags);
 /// Waits as long as the snapshot takes, which can be hours.
 Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress);
