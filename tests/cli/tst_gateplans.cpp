@@ -24,8 +24,17 @@ private Q_SLOTS:
         writeBytes(tree + u"/instances/instances.yaml"_s, "instances: []\n");
         const QString tool = path(u"applytool"_s);
         const QByteArray shown = path(u"asked.json"_s).toUtf8();
-        writeBytes(tool, "#!/bin/sh\ncase \"$1\" in\n--version|version) echo '{\"terraform_version\":\"1.11.0\"}';;\nplan) echo \"plan $$\" > tfplan;;\nshow) cat '" + shown + "';;\napply) [ -f '"
-                             + path(u"may-apply"_s).toUtf8() + "' ];;\nesac\n");
+        writeBytes(tool, "#!/bin/sh\nplan='" + shown + "' allowed='" + path(u"may-apply"_s).toUtf8() + "'\n" R"(
+case "$PWD" in */lease) state=$plan.lease;; *) state=$plan.state;; esac
+case "$1 $2" in
+--version* | version*) echo '{"terraform_version":"1.11.0"}';;
+plan*) echo "plan $$" > tfplan;;
+show*) cat "$plan";;
+apply*) [ -f "$allowed" ] && echo '{"version":4,"serial":1,"lineage":"one"}' > "$state";;
+"state push") cat > "$state";;
+"state pull") [ ! -f "$state" ] || cat "$state";;
+esac
+)");
         QFile::setPermissions(tool, QFile::ReadOwner | QFile::ExeOwner);
         QVERIFY(edit(tree + u"/cfg/tools.yml"_s, "binary: tofu", "binary: " + tool.toUtf8()));
         const QByteArray first = head + change("module.storage_results.aws_ebs_volume.this", R"(["create"])", R"(,"before":null,"after":{"size":20})") + "]}";

@@ -212,6 +212,9 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
         outcome == Outcome::Unchanged ? m_backend.checkUnchanged() : m_backend.refresh();
     if (!read && outcome == Outcome::Unchanged)
         return failure(u"run.stale"_s, read.error().message);
+    // The marker stays, so the next run records what the state has by then.
+    if (!read && read.error().id == "state.absent"_L1)
+        return failure(read.error().id, tr("%1. Apply again from here.").arg(read.error().message));
     if (m_backend.isOvertaken()) {
         QFile::remove(m_folder + applyMarker);
         return failureWith(u"run.stale"_s,

@@ -4,28 +4,11 @@
 
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
+#include "workers/team/lockblock.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
-namespace {
-
-QString describeLock(const QString &root, const StateLock &lock)
-{
-    return tr("The state of %1 is locked (%2).").arg(root, lock.holder.isEmpty() ? lock.id : lock.holder);
-}
-
-} // namespace
-
-events::Blocked lockBlock(const QString &root, const StateLock &lock)
-{
-    return {
-        u"locked"_s,
-        describeLock(root, lock) + u' ' +
-            tr("Wait for that run. If it was killed, run again with --release-lock %1.").arg(lock.id),
-        {gate::Remedy::runAgain(tr("That run was killed: release its lock"), {u"--release-lock"_s, lock.id})},
-        describeLock(tr("this project"), lock) + u' ' + tr("Wait for that run, unless it was killed.")};
-}
 
 StageResult releaseLeftLocks(RunContext &run, ApplyRecorder &recorder)
 {

@@ -10,7 +10,4 @@ namespace csis::runs {
 /// names or the user confirms. It first takes the lease, which an apply that is still running would hold.
 StageResult releaseLeftLocks(RunContext &run, ApplyRecorder &recorder);
 
-/// Names a lock that is in the way, and offers to release it.
-events::Blocked lockBlock(const QString &root, const StateLock &lock);
-
 } // namespace csis::runs

@@ -18,15 +18,16 @@
 #include "core/terraform/effectkind.h"
 #include "workers/pipeline/firstreports.h"
 #include "workers/pipeline/initstamp.h"
-#include "workers/pipeline/lockrelease.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
+#include "workers/pipeline/stateexpectation.h"
 #include "workers/pipeline/testedprovider.h"
 #include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
+#include "workers/team/lockblock.h"
 #include "workers/team/sharedbackend.h"
 
 #include <QDir>
@@ -94,6 +95,10 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
         if (const std::optional<QByteArray> state = backend->lastState())
             m_context.runner->providers().expectState(step.process.folder, *state);
     }
+    if (const auto &backend = m_recorder.backend().backend())
+        repeatIfStateIsMissed(
+            step, backend,
+            lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, m_root).isEmpty());
     if (!guarded || step.kind != StepKind::Apply)
         return guarded;
     m_termination.lift();
@@ -214,6 +219,15 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
     m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
     m_hasSentUpdates |= RootPass::carriesOut(step, events::EffectKind::UpdateInstances);
     goOnAfter(step, outcome.ok());
+    const auto &backend = m_recorder.backend().backend();
+    if (backend && step.kind == StepKind::Apply)
+        expectAppliedState(*backend, m_gatedPlan, outcome.ok());
+    if (backend && step.kind == StepKind::Plan && outcome.ok() && hasMissedState(*backend, folder()))
+        return failure(
+            u"state.absent"_s,
+            tr("OpenTofu finds no state for %1, although this run has read one. Nothing was changed "
+               "there. Run again.")
+                .arg(lifecycle::shownName(*m_context.emitted, name())));
     return {};
 }
 

@@ -43,7 +43,7 @@ void preferTestedProvider(RunContext &run, PlannedStep &init)
     if (init.kind != events::StepKind::Init || run.request.upgradeProviders ||
         (QFile::exists(path) && !isProposal()) || !files::replaceFile(path, proposedLockFile()))
         return;
-    init.repeats = [&run, path, isProposal](const QString &log) {
+    init.repeats = [&run, path, isProposal](const QString &log, bool hasFailed) {
         if (!isProposal() || !QFile::remove(path))
             return false;
         const QString text = unwrappedLog(log);
@@ -57,7 +57,8 @@ void preferTestedProvider(RunContext &run, PlannedStep &init)
                         "is tested. The project uses "
                         "the newest allowed version instead.")
                          .arg(testedProviderVersion));
-        return isUnavailable || text.contains("does not match configured version constraint"_L1);
+        return hasFailed &&
+               (isUnavailable || text.contains("does not match configured version constraint"_L1));
     };
 }
 

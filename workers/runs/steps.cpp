@@ -42,7 +42,7 @@ QList<process::Outcome> StepRunner::runAll(const QList<PlannedStep> &steps)
         RunningStep &running = started.emplace_back(steps[i], m_events, m_console, m_opened, steps.size() > 1);
         connect(this, &StepRunner::stopRequested, &running, &RunningStep::stop);
         connect(&running, &RunningStep::finished, &loop, [&, i](const process::Outcome &outcome, const QString &reason) {
-            if (steps[i].repeats && steps[i].repeats(QString::fromUtf8(contentsOf(m_folder.log(steps[i].id)))) && !outcome.ok() && !m_stopped)
+            if (steps[i].repeats && steps[i].repeats(QString::fromUtf8(contentsOf(m_folder.log(steps[i].id))), !outcome.ok()) && !m_stopped)
                 return start(i);
             outcomes[i] = outcome;
             end(steps[i], outcome.exitCode, outcome.milliseconds, reason, outcome.advice);

@@ -19,8 +19,8 @@ struct PlannedStep : events::Step {
     /// Done in this process instead of a command. Returns the exit code; an error counts as 1.
     std::function<Result<int>()> work = {};
     bool isKilledOnStop = false; ///< it gets no chance to save anything
-    /// Called with the step's log when the command has ended. If it returns true, a failed command runs again.
-    std::function<bool(const QString &log)> repeats = {};
+    /// Called with the step's log when the command has ended. If it returns true, the command runs again.
+    std::function<bool(const QString &log, bool hasFailed)> repeats = {};
 };
 
 /// Where a run talks to people.

@@ -13,6 +13,7 @@
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/team/githistory.h"
+#include "workers/team/lockblock.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
@@ -72,7 +73,7 @@ QString BackendGuard::leaseProblem()
             return store->get(m_backend->keyPrefix() + u"/lease.json"_s).transform([](const auto &) {});
         });
     });
-    if (!usable && usable.error().id != leaseIsHeld)
+    if (!usable && usable.error().id != leaseIsHeld && !StateLock::in(usable.error().message))
         return concealed(usable.error()).message;
     m_isLeasePromised = true;
     return m_backend->hasLocking() ? QString() : tr("its backend has no state locking; set `use_lockfile`");
@@ -120,7 +121,11 @@ Result<void> BackendGuard::acquire()
         if (taken)
             return {};
         const Error error = concealed(taken.error());
-        if (error.id != leaseIsHeld && !m_isLeasePromised) {
+        if (const std::optional<StateLock> lock = StateLock::in(error.message)) {
+            const events::Blocked locked = lockBlock(m_name, *lock);
+            return failureWith(u"state.locked"_s, locked.message, {locked.sentence, locked.remedies});
+        }
+        if (error.id != leaseIsHeld && error.id != "state.absent"_L1 && !m_isLeasePromised) {
             m_hasNoLease = true;
             events::Note note = events::makeNote(
                 Notice::NoLease, tr("warning: %1 is applied without a lease: %2").arg(m_name, error.message),

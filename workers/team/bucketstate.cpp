@@ -97,6 +97,16 @@ Result<QByteArray> BucketState::get(const QString &path, const std::stop_token &
     return !body && body.error().code == "NoSuchKey"_L1 ? QByteArray() : body;
 }
 
+// S3 can deny for a while that a new object exists.
+Result<QByteArray> BucketState::getExisting(const QString &path)
+{
+    using namespace std::chrono_literals;
+    Result<QByteArray> body = get(path, {});
+    for (auto pause = 200ms; body && body->isEmpty() && pause < 2s && cloud::waitFor(pause, {}); pause *= 2)
+        body = get(path, {});
+    return body;
+}
+
 // Writes cannot be cancelled: an interrupted run must still release its lock and its lease.
 Result<void> BucketState::put(const QString &path, const QByteArray &body, QByteArrayList headers)
 {
@@ -134,7 +144,8 @@ Result<bool> BucketState::lock()
     if (created)
         return true;
     // The lock can exist although its answer was lost, and a repeated request then conflicts with it.
-    const Result<QByteArray> found = get(lockPath(), {});
+    const Result<QByteArray> found =
+        created.error().code == "AccessDenied"_L1 ? get(lockPath(), {}) : getExisting(lockPath());
     if (found && !found->isEmpty())
         return *found == holder;
     return std::unexpected(created.error());
@@ -144,10 +155,17 @@ Result<BucketState::Write> BucketState::replace(const QByteArray &expected, cons
 {
     if (const Result<bool> isOurs = m_locks ? lock() : true; !isOurs.value_or(false))
         return isOurs.transform([](bool) { return Write::Locked; });
-    Result<Write> written = read({}).and_then([&](const QByteArray &stored) -> Result<Write> {
+    const Result<QByteArray> current = expected.isEmpty() ? read({}) : getExisting(m_path);
+    Result<Write> written = current.and_then([&](const QByteArray &stored) -> Result<Write> {
         if (stored != expected)
             return Write::Outdated;
-        return put(m_path, state).transform([] { return Write::Done; });
+        // A backend with lock files has conditional writes.
+        const Result<void> done =
+            put(m_path, state,
+                m_locks && stored.isEmpty() ? QByteArrayList{"If-None-Match: *"} : QByteArrayList());
+        if (!done && done.error().code == "PreconditionFailed"_L1)
+            return Write::Outdated;
+        return done.transform([] { return Write::Done; });
     });
     if (const Result<QByteArray> unlocked = m_locks ? send("DELETE", lockPath(), {}, {}, {}) : QByteArray();
         !unlocked)

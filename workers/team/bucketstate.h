@@ -35,6 +35,7 @@ private:
     Result<QByteArray> send(const QByteArray &method, const QString &path, const QByteArray &body,
                             QByteArrayList headers, const std::stop_token &stop);
     Result<QByteArray> get(const QString &path, const std::stop_token &stop);
+    Result<QByteArray> getExisting(const QString &path);
     Result<void> put(const QString &path, const QByteArray &body, QByteArrayList headers = {});
     Result<bool> lock();
     QString lockPath() const { return m_path + QStringLiteral(".tflock"); }

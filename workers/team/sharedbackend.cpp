@@ -6,6 +6,7 @@
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/gate/storedvalue.h"
+#include "core/meta/applied.h"
 #include "core/model/statelessbackend.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/cloud/toolsignin.h"
@@ -52,6 +53,8 @@ QList<std::shared_ptr<SharedBackend>> SharedBackend::ofProject(const LoadedTree 
             lifecycle::Root{
                 .lifecycle = lifecycle, .name = builder.name, .runtime = runtime->name, .location = location},
             options));
+        if (!meta::appliedRoots(tree.meta).value(builder.name).lineage.isEmpty())
+            backends.last()->expectState(StateStore::Expected::Probably);
     };
     if (tree.target == Target::Sandbox || !sealed.settings.config.useStateBackends)
         return {};
@@ -160,6 +163,12 @@ Result<void> SharedBackend::open()
                {superSafeName(m_root.name), runtime.region, runtime.credentials.profileName},
                m_options.environment, 0)
         .transform([this](const auto &opened) { m_records = m_leases = opened; });
+}
+
+void SharedBackend::expectState(StateStore::Expected expected)
+{
+    if (!isStateless() && open())
+        m_state->expect(expected);
 }
 
 std::optional<QByteArray> SharedBackend::lastState() const

@@ -35,6 +35,8 @@ public:
     bool hasLocking() const;
 
     Result<lifecycle::BackendView> read(const std::stop_token &stop = {});
+    /// For the next read(). A stateless builder ignores it.
+    void expectState(StateStore::Expected expected);
     /// Identifies what read() last returned. Nothing before the first.
     const std::optional<QString> &version() const { return m_version; }
     /// The OpenTofu state of that time. Nothing for a stateless builder.

@@ -12,6 +12,12 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
+bool isAbsentState(const QByteArray &json)
+{
+    const Result<TofuState> state = readTofuState(json);
+    return state && state->serial == 0 && state->resources.isEmpty() && state->outputs.isEmpty();
+}
+
 StateStore::StateStore(std::unique_ptr<BucketState> bucket, Connect connect, QLatin1StringView resource,
                        Sharing sharing, int lockTimeoutSeconds)
     : m_bucket(std::move(bucket)), m_usesBucket(m_bucket != nullptr), m_connect(std::move(connect)),
@@ -42,6 +48,38 @@ Result<QByteArray> StateStore::pull(const std::stop_token &stop)
     return client(stop).and_then([&](const BackendClient &tool) { return tool.pull(stop); });
 }
 
+void StateStore::expect(Expected expected)
+{
+    const std::scoped_lock lock(m_mutex);
+    m_expected = std::max(m_expected, expected);
+}
+
+Result<QByteArray> StateStore::pullExpected(const std::stop_token &stop)
+{
+    using namespace std::chrono_literals;
+    std::unique_lock lock(m_mutex);
+    const Expected expected = m_expected;
+    const QByteArray known = m_state;
+    lock.unlock();
+    for (auto pause = 200ms;; pause *= 2) {
+        Result<QByteArray> state = pull(stop);
+        const bool isAbsent = state && isAbsentState(*state);
+        const bool isLate =
+            isAbsent ? expected != Expected::Anything : expected == Expected::Newer && state == known;
+        if (!isLate || (expected == Expected::Probably && pause > 500ms)) {
+            lock.lock();
+            if (state)
+                m_expected = isAbsent ? Expected::Anything : Expected::Existing;
+            return state;
+        }
+        if (pause > 7s || !cloud::waitFor(pause, stop))
+            return failure(u"state.absent"_s,
+                           isAbsent
+                               ? tr("the backend has no state, although this run has read or written one")
+                               : tr("the backend still has the state from before the apply"));
+    }
+}
+
 // OpenTofu waits for a lock, and names its holder.
 Result<void> StateStore::push(const QByteArray &expected, const QByteArray &state)
 {
@@ -65,7 +103,7 @@ Result<void> StateStore::waitForLock(const std::stop_token &stop)
 
 Result<stateless::RecordStore::Value> StateStore::read(const std::stop_token &stop)
 {
-    const Result<QByteArray> state = pull(stop);
+    const Result<QByteArray> state = pullExpected(stop);
     const Result<gate::StoredValue> stored =
         state.and_then([this](const QByteArray &json) { return gate::readStoredValue(json, m_resource); });
     if (!stored)
@@ -95,6 +133,7 @@ Result<bool> StateStore::putIf(const QString &, const QByteArray &bytes, const Q
     const Result<void> pushed =
         gate::withStoredValue(expected, m_resource, bytes, QUuid::createUuid().toString(QUuid::WithoutBraces))
             .and_then([&](const QByteArray &state) { return push(expected, state); });
+    expect(pushed ? Expected::Existing : Expected::Probably);
     if (pushed)
         return true;
     // OpenTofu's exit code is the same for a conflict, a denied write and a lost response.

@@ -23,7 +23,17 @@ public:
     Result<Value> get(const QString &) override { return read({}); }
     Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override;
 
+    /// S3 can deny for a while that a new object exists, so a state that is known to exist is read again.
+    /// Error "state.absent" if it does not appear.
     Result<Value> read(const std::stop_token &stop);
+    /// What the next read should find, beyond a state that this store has seen.
+    enum class Expected {
+        Anything,
+        Probably, ///< a state; one that stays absent is no error
+        Existing,
+        Newer ///< than the last one that was read
+    };
+    void expect(Expected expected);
     /// The whole state, as last read.
     QByteArray state() const;
     /// Waits until nobody holds the state lock. The error names the holder.
@@ -31,6 +41,7 @@ public:
 
 private:
     Result<QByteArray> pull(const std::stop_token &stop);
+    Result<QByteArray> pullExpected(const std::stop_token &stop);
     Result<void> push(const QByteArray &expected, const QByteArray &state);
     Result<BackendClient> client(const std::stop_token &stop);
 
@@ -44,6 +55,10 @@ private:
     mutable std::mutex m_mutex;
     QByteArray m_state;
     QString m_version;
+    Expected m_expected = Expected::Anything;
 };
+
+/// Whether this is what a backend gives for a state that was never written.
+bool isAbsentState(const QByteArray &json);
 
 } // namespace csis::runs
