@@ -399,6 +399,10 @@ void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
     using enum ChangeRow::State;
     row.state = stateOf(row, subject);
     row.status = statusOf(row, subject);
+    if (row.state == Planned && m_review.activity.contains(row.item)) {
+        row.state = Running;
+        row.status = m_review.activity[row.item];
+    }
     if (row.state == Done || row.state == Running)
         row.remedies.clear();
     if (const auto found = std::ranges::find(m_review.resources, row.item, &DeployedResource::item);

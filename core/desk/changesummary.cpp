@@ -46,6 +46,9 @@ QString ChangeSummary::irreversiblePart(const SummaryLine &line, bool keepsSnaps
 {
     const bool isInstance = line.item.kind == "instances"_L1;
     if (line.action == ReviewAction::Destroy || line.action == ReviewAction::Replace) {
+        if (keepsSnapshot && isInstance && line.action == ReviewAction::Replace)
+            return tr("Its root volume is deleted after a snapshot.") + u' ' +
+                   ChangeText::offDuringSnapshot();
         if (keepsSnapshot)
             return isInstance ? tr("Its root volume is deleted after a snapshot.")
                               : tr("Its volume is deleted after a snapshot.");

@@ -180,9 +180,10 @@ struct Review
     /// Of the changes in `totals`. Nothing until their plans are read.
     std::optional<cost::Difference> cost = {};
     QStringList priceSources = {};
-    bool hasUnplannedRoots = false;  ///< whose changes `cost` lacks
-    QList<SummaryLine> summary = {}; ///< only for a project
-    QStringList access = {};         ///< who gains or loses access, in sentences
+    QHash<model::ItemRef, QString> activity; ///< the progress of a side effect, such as a snapshot
+    bool hasUnplannedRoots = false;          ///< whose changes `cost` lacks
+    QList<SummaryLine> summary = {};         ///< only for a project
+    QStringList access = {};                 ///< who gains or loses access, in sentences
     /// The forecast for the root modules that are not planned yet. Nothing if the run sent no forecast.
     std::optional<QList<events::PendingItem>> expected = {};
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name

@@ -64,6 +64,12 @@ bool ReviewBuilder::addEvent(const events::Event &event)
         QString &tail = m_errorOutput[output->step];
         tail = (tail + output->text).right(errorOutputLimit);
     }
+    if (const auto *output = event.as<events::Output>();
+        output && output->stream == "stdout"_L1 &&
+        m_steps.value(output->step).kind == events::StepKind::Transition) {
+        m_activity = {m_steps.value(output->step), output->text.trimmed().section(u'\n', -1)};
+        return true;
+    }
     return events::deliver(event, *this);
 }
 
@@ -117,6 +123,7 @@ void ReviewBuilder::take(const events::StepFinished &finished)
 {
     const events::Step step = m_steps.value(finished.step);
     const QString output = m_errorOutput.take(finished.step);
+    m_activity.reset();
     const int exitCode = finished.exit.value_or(0);
     const bool isReportedAsBlock = exitCode == gateBlockedExitCode &&
                                    (finished.advice.isEmpty() || step.kind == events::StepKind::ListEffects);
@@ -545,6 +552,12 @@ Review ReviewBuilder::build() const
     if (m_remaining && !m_remaining->unchecked.isEmpty())
         review.notices.append(events::makeNote(events::Notice::SettingsUnknown,
                                                review::ChangeText::unknown(m_remaining->unchecked)));
+    for (const events::Gate &gate : m_activity ? review.gates : QList<events::Gate>()) {
+        for (const events::SideEffect &effect : gate.sideEffects) {
+            if (gate.root == m_activity->step.root && effect.item.name == m_activity->step.item)
+                review.activity.insert(effect.item, m_activity->line);
+        }
+    }
     if (review.kind == events::RunKind::Project || review.kind == events::RunKind::Bootstrap)
         ChangeRows::addTo(review, m_forecast.value_or(m_expected));
     return review;

@@ -81,6 +81,13 @@ private:
     QMap<QString, RootReport> m_roots;
     QHash<QString, events::Step> m_steps;
     QHash<QString, QString> m_errorOutput; ///< the end of each step's standard error
+    /// A side effect that is under way, and what it printed last.
+    struct Activity
+    {
+        events::Step step;
+        QString line;
+    };
+    std::optional<Activity> m_activity;
     QList<Diagnostic> m_validationErrors;
     QList<events::Note> m_notices;
     bool m_hasApproval = false;

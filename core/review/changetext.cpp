@@ -242,4 +242,10 @@ bool isApplicable(const PendingItem &item)
             }));
 }
 
+QString ChangeText::offDuringSnapshot()
+{
+    return tr("It stays off until that is complete, which can take hours. `final_snapshot: false` avoids the "
+              "wait.");
+}
+
 } // namespace csis::review

@@ -23,6 +23,8 @@ public:
     static QString setting(const SettingChange &change);
     /// The settings, and then the work that they cause.
     static QStringList phrases(const events::PendingItem &item);
+    /// Follows the sentence on the snapshot of an instance that is replaced.
+    static QString offDuringSnapshot();
     /// The main settings of a new item.
     static QStringList creationPhrases(const events::PendingItem &item);
     /// Why an apply does not do all of it, and the next step, in sentences. Empty if an apply does.

@@ -150,9 +150,12 @@ QList<ChangeLine> RowText::fate(const events::PendingItem &item, const QStringLi
                                : ChangeLine{tr("The files on its root volume are lost."), Loss};
         if (verb == Verb::Delete)
             return {root};
-        return {{tr("It is terminated before the new one is launched, which will be running. Its storages "
-                    "are kept.")},
-                root};
+        QList<ChangeLine> lines{{tr("It is terminated before the new one is launched, which will be running. "
+                                    "Its storages are kept.")},
+                                root};
+        if (item.keepsSnapshot)
+            lines.append({ChangeText::offDuringSnapshot()});
+        return lines;
     }
     if (verb == Verb::Move)
         return {{tr("Its data moves with it.")}};
@@ -160,6 +163,7 @@ QList<ChangeLine> RowText::fate(const events::PendingItem &item, const QStringLi
         return {{tr("Its data goes back to %1.").arg(snapshotInWords(*item.setting(u"snapshot_id"))),
                  Irreversible},
                 {tr("A new snapshot keeps the current data.")},
+                {tr("It is unavailable until that is complete, which can take hours.")},
                 {mountedOn.isEmpty()
                      ? tr("This ends any programs that use it.")
                      : tr("This ends the programs that use it on %1.").arg(ChangeText::names(mountedOn))}};

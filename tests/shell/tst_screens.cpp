@@ -114,12 +114,17 @@ class ScreensTest : public QObject
         await(status);
     }
 
-    // It fails if the run asks a second time.
-    void approve(Status status = Status::Applied)
+    void pushApply()
     {
         if (auto *names = control<QLineEdit>(window(), u"confirmation"_s))
             QTest::keyClicks(names, window().runsPage()->review()->review().namesToConfirm().join(u", "_s));
         push("Apply");
+    }
+
+    // It fails if the run asks a second time.
+    void approve(Status status = Status::Applied)
+    {
+        pushApply();
         await(status);
     }
 
@@ -471,6 +476,28 @@ private Q_SLOTS:
         VERIFY_HAS(question,
                    "Storage data: the volume is replaced. Allowed, because you requested the rollback.");
         QCOMPARE(volumeOf("web-home").value(u"availability_zone"), u"us-east-2b"_s);
+    }
+
+    void aRowShowsTheProgressOfItsSnapshot()
+    {
+        chooseFromMenu(m_web, "Replace the instance…");
+        finishDialog("Mark for replacement");
+        review();
+        const QString question = screen();
+        picture("replacement");
+        const QString volume =
+            SimulatedAccount()
+                .find(u"aws_instance"_s, instanceId("web"))[u"root_block_device"][0][u"volume_id"]
+                .toString();
+        SimulatedAccount().put(u"slow_volume"_s, volume, {{u"id"_s, volume}});
+        pushApply();
+        const bool isShown = QTest::qWaitFor([this] { return screen().contains(": 42%"_L1); }, patience);
+        picture("snapshot-progress");
+        SimulatedAccount().put(u"slow_volume"_s, volume, {});
+        await(Status::Applied);
+        VERIFY_HAS(question, "It stays off until that is complete");
+        QVERIFY(isShown);
+        QVERIFY(!screen().contains("42%"_L1));
     }
 
     void aRestoreProposesTheInstanceOfItsOriginal()

@@ -99,10 +99,14 @@ public:
                       [this](const QJsonObject &one) { return volumeForm(one); }));
         if (action == "DescribeSnapshots"_L1)
             return u"<snapshotSet>%1</snapshotSet>"_s.arg(
-                items(snapshotType, u"SnapshotId"_s, [](const QJsonObject &) {
-                    return u"<snapshotId>{id}</snapshotId><status>completed</status><volumeId>{volume_id}</"
-                           u"volumeId><volumeSize>{size}</volumeSize>"
-                           "<encrypted>{encrypted}</encrypted><startTime>{time}</startTime>"_s;
+                items(snapshotType, u"SnapshotId"_s, [this](const QJsonObject &one) {
+                    // A test holds up the snapshots of a volume with an entry of this type.
+                    const bool isPending =
+                        !m_account.find(u"slow_volume"_s, one[u"volume_id"].toString()).isEmpty();
+                    return u"<snapshotId>{id}</snapshotId><status>%1</status><progress>%2</progress>"
+                           "<volumeId>{volume_id}</volumeId><volumeSize>{size}</volumeSize>"
+                           "<encrypted>{encrypted}</encrypted><startTime>{time}</startTime>"_s.arg(
+                               isPending ? u"pending"_s : u"completed"_s, isPending ? u"42%"_s : u"100%"_s);
                 }));
         for (const QJsonObject &one : m_account.all(u"aws_volume_attachment"_s)) {
             if (action == "DetachVolume"_L1 && one[u"volume_id"] == parameter(u"VolumeId"_s) &&

@@ -238,24 +238,25 @@ Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QStri
     return found;
 }
 
-CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
-                             const cloud::Progress &progress)
+std::expected<AwaitSnapshot, CommandAnswer> createSnapshot(const TreeOptions &options, const QString &storage,
+                                                           const cloud::Progress &progress)
 {
     const Clock::Instant now = files::SystemClock().now();
     const Result<LoadedTree> tree = loadTree(options, now);
     if (const auto failed = loadFailure(tree))
-        return *failed;
+        return std::unexpected(*failed);
     const model::EbsBuilder *builder = volumeBuilderOf(*tree, storage);
     if (!builder)
-        return refusal(notAVolume(storage).error());
+        return std::unexpected(refusal(notAVolume(storage).error()));
     const QString volume = meta::Resources(tree->meta).find(aws::storagesKind, storage).id;
     const QString state = tree->meta.storageState.value(storage).state;
     if (state != "active"_L1 && state != "retained"_L1)
-        return refusal(tr("Storage '%1' is %2, so it has no volume.").arg(storage, state));
+        return std::unexpected(refusal(tr("Storage '%1' is %2, so it has no volume.").arg(storage, state)));
     if (volume.isEmpty())
-        return refusal(tr("Meta-state has no volume ID for storage '%1'. Run `%2` to record it.")
-                           .arg(storage, process::mention(Remedies::review())),
-                       {tr("The volume of %1 is not recorded yet. Apply first.").arg(storage)});
+        return std::unexpected(
+            refusal(tr("Meta-state has no volume ID for storage '%1'. Run `%2` to record it.")
+                        .arg(storage, process::mention(Remedies::review())),
+                    {tr("The volume of %1 is not recorded yet. Apply first.").arg(storage)}));
 
     const Result<cloud::AwsClient> client = clientOfBuilder(*tree, *builder);
     const QString name = u"csis-%1-manual-%2"_s.arg(hclLabel(storage), runId(now));
@@ -266,14 +267,16 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
                                                  {aws::storagesKind, storage}, name));
     });
     if (!id)
-        return refusal(id.error());
+        return std::unexpected(refusal(id.error()));
     progress(tr("Started snapshot %1. It continues in AWS if you stop waiting.").arg(*id));
-    if (const Result<void> completed = cloud::awaitSnapshot(*client, *id, progress); !completed)
-        return refusal(completed.error());
-    return {0,
-            {tr("Snapshot %1 of storage '%2' (%3) is complete. It is kept until you delete it.")
-                 .arg(*id, storage, volume)},
-            {}};
+    return [=]() -> CommandAnswer {
+        if (const Result<void> completed = cloud::awaitSnapshot(*client, *id, progress); !completed)
+            return refusal(completed.error());
+        return {0,
+                {tr("Snapshot %1 of storage '%2' (%3) is complete. It is kept until you delete it.")
+                     .arg(*id, storage, volume)},
+                {}};
+    };
 }
 
 CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapshot, const QString &name)

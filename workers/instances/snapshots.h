@@ -37,9 +37,11 @@ operations::EntryKeys restoreKeys(const StorageSnapshot &source, const model::St
 /// Whether AWS says that the volume of an active storage does not exist.
 Result<bool> isVolumeLost(const LoadedTree &tree, const QString &storage);
 
-/// `snapshot create`: waits until the snapshot is complete.
-CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
-                             const cloud::Progress &progress);
+/// Waits until the snapshot is complete.
+using AwaitSnapshot = std::function<CommandAnswer()>;
+/// `snapshot create`: only starts the snapshot, so that several can be under way at once.
+std::expected<AwaitSnapshot, CommandAnswer> createSnapshot(const TreeOptions &options, const QString &storage,
+                                                           const cloud::Progress &progress);
 
 /// `snapshot restore`: declares a new storage that the next apply restores from the snapshot.
 CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapshot, const QString &name);

@@ -19,9 +19,9 @@
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/instances/instanceupdater.h"
-#include "workers/instances/snapshots.h"
 #include "workers/instances/zonemove.h"
 #include "workers/pipeline/applycheck.h"
+#include "workers/pipeline/plansnapshots.h"
 #include "workers/process/command.h"
 #include "workers/providers/reuse.h"
 #include "workers/runs/accountcheck.h"
@@ -79,6 +79,7 @@ private:
     {
         constexpr int showTimeoutMs = 600000;
         QFile::remove(sideEffectsFile);
+        QFile::remove(PlanSnapshots::file);
         const process::Command show{
             m_request.tool, {u"show"_s, u"-json"_s, u"tfplan"_s}, QDir::currentPath()};
         const Result<QByteArray> json =
@@ -162,7 +163,7 @@ private:
             return failure(
                 u"side-effect.unlisted"_s,
                 tr("No side effects were listed for this plan. Start the runner script from the beginning."));
-        QList<events::SideEffect> effects = events::sideEffectsFrom(listed["effects"_L1]);
+        QList<events::SideEffect> effects = m_listed = events::sideEffectsFrom(listed["effects"_L1]);
         effects.removeIf([&](const events::SideEffect &effect) { return effect.step != step.step(); });
         if (effects.isEmpty()) {
             // That step only deletes an archive. The plan itself restores the volume.
@@ -195,16 +196,17 @@ private:
         for (const events::SideEffect &effect : std::as_const(effects)) {
             m_item = effect.item.name;
             m_progress(effect.text);
-            if (Result<void> done = act(*client, step.kind, effect.id, *account); !done)
+            if (Result<void> done = act(*client, step.kind, effect, *account); !done)
                 return done;
         }
         return {};
     }
 
-    Result<void> act(const cloud::AwsClient &client, EffectKind kind, const QString &id,
+    Result<void> act(const cloud::AwsClient &client, EffectKind kind, const events::SideEffect &effect,
                      const QString &account)
     {
         using enum EffectKind;
+        const QString &id = effect.id;
         switch (kind) {
         case CheckDetached:
             return checkDetached(client, id);
@@ -217,20 +219,21 @@ private:
             });
         }
         case Stop:
-            return cloud::stopInstances(client, {id}, m_progress);
+            return stop(client, id);
         case Empty:
             return cloud::emptyBucket(client, id, account, m_progress);
         case Snapshot:
         case FinalSnapshot:
-            return takeSnapshot(client, id, kind == FinalSnapshot);
         case RootSnapshot:
-            return takeRootSnapshot(client, id);
+            return snapshots(client).take(effect, m_listed);
         case Restore:
             return cloud::requireRestored(client, id).and_then([&] {
-                return act(client, DeleteSnapshot, id, account);
+                return act(client, DeleteSnapshot, effect, account);
             });
         case DeleteSnapshot:
-            return cloud::deleteSnapshot(client, id).and_then([this] { return recordSnapshot({}); });
+            return cloud::deleteSnapshot(client, id).and_then([&] {
+                return snapshots(client).record(m_item, {});
+            });
         case SetTypes:
             if (const model::Instance *instance = m_tree.configuration->instance(m_item))
                 return cloud::setInstanceType(client, id,
@@ -258,55 +261,21 @@ private:
                            .arg(m_item, instances.join(u", "_s)));
     }
 
-    // The volume may have been written to since an earlier attempt, so that snapshot is never reused. The new
-    // one is incremental.
-    Result<void> takeSnapshot(const cloud::AwsClient &client, const QString &volume, bool isFinal)
+    // Each instance has a step of its own, but the first stops all of them.
+    Result<void> stop(const cloud::AwsClient &client, const QString &id) const
     {
-        const meta::SnapshotRecord earlier =
-            meta::Resources(m_tree.meta).find(aws::storagesKind, m_item).snapshot;
-        const QString name = u"csis-%1-%2-%3-%4"_s.arg(hclLabel(m_item), isFinal ? u"final"_s : u"archive"_s,
-                                                       volume, runId(files::SystemClock().now()));
-        const Result<QString> id = cloud::startSnapshot(
-            client, volume,
-            snapshotTags(*m_tree.configuration, m_runtime, {aws::storagesKind, m_item}, name));
-        if (!id)
-            return std::unexpected(id.error());
-        m_progress(tr("Started snapshot %1").arg(*id));
-        return recordSnapshot({*id, name, volume, false, isFinal})
-            .and_then([&] { return cloud::awaitSnapshot(client, *id, m_progress); })
-            .and_then([&] { return recordSnapshot({*id, name, volume, true, isFinal}); })
-            .and_then([&] {
-                return earlier.volume == volume ? cloud::deleteSnapshot(client, earlier.id) : Result<void>();
-            });
+        QStringList ids{id};
+        for (const events::SideEffect &effect : m_listed) {
+            if (effect.kind == EffectKind::Stop && effect.id != id)
+                ids.append(effect.id);
+        }
+        const auto first = std::ranges::find(m_listed, EffectKind::Stop, &events::SideEffect::kind);
+        return cloud::stopInstances(client, first->id == id ? ids : QStringList{id}, m_progress);
     }
 
-    // Only its tags record it.
-    Result<void> takeRootSnapshot(const cloud::AwsClient &client, const QString &volume) const
+    PlanSnapshots snapshots(const cloud::AwsClient &client) const
     {
-        const QString name =
-            u"csis-%1-root-%2-%3"_s.arg(hclLabel(m_item), volume, runId(files::SystemClock().now()));
-        return cloud::startSnapshot(
-                   client, volume,
-                   snapshotTags(*m_tree.configuration, m_runtime, {aws::instancesKind, m_item}, name))
-            .and_then([&](const QString &id) {
-                m_progress(tr("Started snapshot %1").arg(id));
-                return cloud::awaitSnapshot(client, id, m_progress);
-            });
-    }
-
-    Result<void> recordSnapshot(const meta::SnapshotRecord &snapshot)
-    {
-        const CommandAnswer answer = changeRecords(
-            m_tree, m_request.tree.root, {}, [&](const LoadedTree &tree, const lifecycle::Occasion &) {
-                meta::Resources resources(tree.meta);
-                meta::ResourceRecord record = resources.find(aws::storagesKind, m_item);
-                record.snapshot = snapshot;
-                if (!snapshot.volume.isEmpty())
-                    record.id = snapshot.volume;
-                resources.set(aws::storagesKind, m_item, record);
-                return operations::RecordChange{{{meta::file::resources, resources.encode()}}, {}};
-            });
-        return answer.exit == 0 ? Result<void>() : failure(u"records.refused"_s, answer.err.join(u'\n'));
+        return {m_tree, m_runtime, client, m_progress};
     }
 
     const SideEffectRequest &m_request;
@@ -316,6 +285,7 @@ private:
     cloud::Progress m_progress;
     QString m_planDigest;
     QString m_item;
+    QList<events::SideEffect> m_listed;
 };
 
 } // namespace

@@ -94,10 +94,13 @@ private:
         for (const QString &name : m_names)
             storages.append(safeName(model::parseItemName(name, {u"storages"_s}).name));
         storages.removeDuplicates();
+        QList<std::expected<runs::AwaitSnapshot, runs::CommandAnswer>> started;
+        for (const QString &storage : std::as_const(storages))
+            started.append(runs::createSnapshot(deployedWithWarnings(global).options, storage, complain));
         runs::CommandAnswer all;
         for (const QString &storage : std::as_const(storages)) {
-            const runs::CommandAnswer one =
-                runs::createSnapshot(deployedWithWarnings(global).options, storage, complain);
+            const auto snapshot = started.takeFirst();
+            const runs::CommandAnswer one = snapshot ? (*snapshot)() : snapshot.error();
             all.exit = std::max(all.exit, one.exit);
             all.out += one.out;
             for (const QString &line : one.err)
