@@ -51,7 +51,12 @@ void RunController::connectClient()
     connect(&m_client, &RunClient::stopping, follower, &run::RunFollower::stopStage);
     connect(&m_client, &RunClient::finished, follower, &run::RunFollower::childEnded);
     // The result is known only when the follower has read the last of the output.
-    connect(follower, &run::RunFollower::finished, this, [this] {
+    connect(follower, &run::RunFollower::finished, this, [this, follower] {
+        // The editor shows these on their lines, with their fixes, once it has asked the account itself.
+        if (std::ranges::any_of(follower->review().validationErrors(), [](const Diagnostic &error) {
+                return error.id == "account.snapshot"_L1 || error.id == "account.ami"_L1;
+            }))
+            m_window->workspace()->action(u"tools.account"_s)->trigger();
         if (m_afterRun)
             QTimer::singleShot(0, this, std::exchange(m_afterRun, nullptr));
     });

@@ -92,6 +92,8 @@ template<class T> Presence presenceOf(const Result<QList<T>> &list, const QStrin
 struct AccountLook {
     QMap<QString, AccountFacts> runtimes;
     qint64 now = 0; ///< seconds since 1970
+    QMap<QString, Result<QStringList>> absentSources = {}; ///< the IDs of snapshots and AMIs that do not exist; never cached
+    bool hasOnlySources = false;                           ///< nothing else was asked
 };
 
 /// "just asked", "3 min old", "2 h old", "4 d old".

@@ -24,7 +24,7 @@ using live::Presence;
 // Calls `judge` for every AWS runtime with what its account answered; null when it was not asked, or as another one.
 template<class Judge> void eachRuntime(const Subject &subject, Judge judge)
 {
-    if (!subject.account)
+    if (!subject.account || subject.account->hasOnlySources)
         return;
     for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration)) {
         const auto facts = subject.account->runtimes.constFind(runtime->name);

@@ -25,6 +25,7 @@ QList<Rule> pendingChangeRules();
 QList<Rule> uidHistoryRules();
 QList<Rule> unusedKeyRules();
 QList<Rule> misleadingInputRules();
+QList<Rule> launchSourceRules();
 QList<Rule> unbuiltRules();
 QList<Rule> policyRules();
 QList<Rule> placementRules();

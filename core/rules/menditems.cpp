@@ -43,6 +43,17 @@ void removeHere(Mending &m)
         m.removeKey(FixWords::tr("Remove `%1`").arg(path.last().key), path.first(path.size() - 1), path.last().key);
 }
 
+void removeSnapshot(Mending &m)
+{
+    const model::Storage *storage = m.itemAs<model::Storage>();
+    if (!storage)
+        return;
+    m.offer(FixWords::tr("Do not use the snapshot"), [&](config::ProjectEdit &project) {
+        for (const QString &key : {u"replaces_volume"_s, u"snapshot_id"_s})
+            project.remove(project.entry(storage->ref()) / key);
+    });
+}
+
 void removeEntry(Mending &m)
 {
     m.removeItem(FixWords::tr("Remove this entry"), m.entryPath());
@@ -398,6 +409,7 @@ const QHash<QString, Mend> &itemMends()
         {u"schema.missing-key"_s, mendMissing},
         {u"instance.machine-type"_s, mendMachineType},
         {u"instance.default-size"_s, mendDefaultSize},
+        {u"account.snapshot"_s, removeSnapshot},
         {u"instance.min-size"_s, removeHere},
         {u"instance.mapping-aliases"_s, removeHere},
         {u"instance.storage-twice"_s, removeEntry},

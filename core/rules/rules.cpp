@@ -68,7 +68,7 @@ const QList<Rule> &allRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingChangeRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
         + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules() + institutionRules()
-        + misleadingInputRules();
+        + misleadingInputRules() + launchSourceRules();
     return rules;
 }
 

@@ -255,6 +255,7 @@ private Q_SLOTS:
     void everyQuickFixWasTriedWithoutItsMessage()
     {
         QStringList untried = rules::itemMends().keys() + rules::builderMends().keys();
+        untried.removeAll(u"account.snapshot"_s); // these cases ask no account; tst_studiotext.cpp tries it
         untried.removeIf([this](const QString &rule) { return m_reworded.contains(rule); });
         QCOMPARE(untried.join(u' '), QString());
     }

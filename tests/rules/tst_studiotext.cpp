@@ -7,6 +7,7 @@
 #include "core/model/singlefile.h"
 #include "core/rules/fixes.h"
 #include "core/secrets/opener.h"
+#include "core/yaml/edits.h"
 #include "tests/rules/factsfile.h"
 #include "tests/rules/treefixture.h"
 #include "tests/support/screenwords.h"
@@ -273,6 +274,39 @@ private Q_SLOTS:
         for (const Diagnostic &problem : verdict.diagnostics)
             offered += problem.id == rule ? problem.advice.remedies : QList<Remedy>();
         QVERIFY(offered == remedies);
+    }
+
+    void whatTheAccountLacks()
+    {
+        const QByteArray lines =
+            "storages:\n  - {name: data, snapshot_id: snap-0123abcd, replaces_volume: vol-0123abcd}\n"
+            "instances:\n  - {name: web}\n";
+        QMap<QString, QByteArray> files = singleFileWith(lines);
+        files.insert(u"meta-state/pins.yaml"_s, "instances: {web: ami-0123abcd}");
+        files.insert(u"meta-state/lineage.yaml"_s,
+                     "builds: [{build_id: ami-0123abcd, series: linux, runtime: aws, origin: registered}]");
+        const auto answered = [&](const Result<QStringList> &absent) {
+            const live::AccountLook look{.absentSources = {{u"aws"_s, absent}}, .hasOnlySources = true};
+            return validated(files, {{}, std::make_shared<live::AccountLook>(look)});
+        };
+        const auto find = [this](const rules::Verdict &verdict, const QString &rule) {
+            m_accountRules.insert(rule);
+            const auto found = std::ranges::find(verdict.diagnostics, rule, &Diagnostic::id);
+            return found == verdict.diagnostics.end() ? Diagnostic() : *found;
+        };
+        const rules::Verdict lacking = answered(QStringList{u"snap-0123abcd"_s, u"ami-0123abcd"_s});
+        QVERIFY2(faultsOf(lacking).isEmpty(), qPrintable(faultsOf(lacking)));
+        QVERIFY(find(lacking, u"account.ami"_s).advice.remedies == QList{Remedies::upgradeImage(u"web"_s)});
+        Diagnostic snapshot = find(lacking, u"account.snapshot"_s);
+        snapshot.message = u"placeholder"_s;
+        const QList<Fix> fixes = rules::fixesOf({lacking.loaded, files, lacking.meta}, snapshot);
+        QCOMPARE(fixes.size(), 1);
+        QVERIFY(yaml::apply({u"csis.yaml"_s, files[u"csis.yaml"_s]}, fixes.first().edits.first().edits)
+                    .contains("  - {name: data}\n"));
+
+        const rules::Verdict unanswered = answered(failure(u"aws.fault"_s, u"AccessDenied"_s));
+        QVERIFY(find(unanswered, u"account.snapshot"_s).id.isEmpty());
+        QVERIFY(find(unanswered, u"account.sources-unchecked"_s).message.contains("AccessDenied"_L1));
     }
 
     void everyRuleOfTheAccountHasACase()

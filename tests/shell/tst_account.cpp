@@ -98,13 +98,14 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s),
                                   (QStringList{u"info: Answers of account 123456789012 in us-east-2: just asked."_s,
                                                u"info: Not checked: the instances, their routes and quotas (DescribeInstances: status 400)"_s,
+                                               u"info: Not checked: whether the snapshots and AMIs exist (DescribeImages: status 400)"_s,
                                                u"error: The account has no security group sg-0a1b2c3d4e5f60011 in this region."_s}),
                                   20'000);
         // Mended in the text: the answers stand, and the finding goes without another question.
         const qsizetype asked = service.requests().size();
         studio.session().setBuffer(u"cfg/aws.yml"_s, studio.session().bytes(u"cfg/aws.yml"_s).replace("sg-0a1b2c3d4e5f60011", "sg-0a1b2c3d4e5f60012"));
         QVERIFY(studio.settle());
-        QCOMPARE(messages(studio.session(), u"account"_s).size(), 2);
+        QCOMPARE(messages(studio.session(), u"account"_s).size(), 3);
         QCOMPARE(service.requests().size(), asked);
     }
 

@@ -665,6 +665,24 @@ private Q_SLOTS:
         QVERIFY(offersToKeep);
     }
 
+    void aSnapshotThatTheAccountLacksIsMarkedOnItsLine()
+    {
+        const QByteArray entry = "  - {name: rehearsed, snapshot_id: snap-0123456789abcdef0}\n";
+        edit("storages:\n", "storages:\n" + entry);
+        review(Status::Failed);
+        const QString failed = screen();
+        const bool isMarked = QTest::qWaitFor(
+            [this] {
+                return std::ranges::contains(window().workspace()->verdict()->diagnostics,
+                                             u"account.snapshot"_s, &Diagnostic::id);
+            },
+            20'000);
+        picture("missing-snapshot");
+        edit(entry, "");
+        VERIFY_HAS(failed, "The account has no snapshot snap-0123456789abcdef0");
+        QVERIFY(isMarked);
+    }
+
     void aTerminatedInstanceIsLaunchedAgain()
     {
         SimulatedAccount().put(u"aws_instance"_s, instanceId("extra"), {});
@@ -1072,7 +1090,7 @@ instances:
             "GetParameter", false, "Refused");
         add("unreadable plan", {"id: lab", "id: lab\ntags: {a: b}"}, "show", false, "Refused");
         add("missing snapshot", {"name: data", rollbackOf("data", "snap-0123456789abcdef0")}, "", false,
-            "snap-0123456789abcdef0 does not exist");
+            "snap-0123456789abcdef0 in this region");
         add("final snapshot", {"  - {name: two, size: 5}\n", ""}, "CreateSnapshot", true, "Refused");
         add("apply", {"two, size: 5", "two, size: 6"}, "apply", true, "Refused");
     }

@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/config/runtimes.h"
 #include "core/rules/rules.h"
+#include "workers/cloud/launchsources.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/obstacles.h"
 #include "workers/cloud/readinesscheck.h"
@@ -24,7 +25,8 @@ namespace {
 constexpr int ownerOnly = 0600;
 
 // Kept under whatever decides whose answer it is: what the user's files say now, and of keys the id.
-Result<QString> keptFile(const model::AwsRuntime &runtime, const aws::BootstrapInputs &needs, const QProcessEnvironment &environment, const QString &folder)
+Result<QString> keptFile(const model::AwsRuntime &runtime, const aws::BootstrapInputs &needs, const QStringList &sourceIds, const QProcessEnvironment &environment,
+                         const QString &folder)
 {
     if (const Result<void> opened = isOpened(runtime); !opened)
         return std::unexpected(opened.error());
@@ -39,7 +41,7 @@ Result<QString> keptFile(const model::AwsRuntime &runtime, const aws::BootstrapI
         user = std::move(*read);
     }
     const QString endpoint = AwsConnection({{}, withProfileSettings(runtime, environment)}, runtime.region).urlOf({.service = u"ec2"_s}).value_or(QString());
-    QStringList launches = needs.stateBuckets + needs.serviceRoles.keys();
+    QStringList launches = sourceIds + needs.stateBuckets + needs.serviceRoles.keys();
     for (const aws::InstanceNeeds &instance : needs.instances)
         launches.append(instance.machineType + (instance.internet ? u'+' : u'-'));
     const QString whose = QStringList{launches.join(u' '), runtime.region, profile, keyId + environment.value(u"AWS_ROLE_ARN"_s), user.digest, endpoint, needs.subnet,
@@ -167,10 +169,17 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
     LookOptions own = options;
     own.now = options.now ? options.now : QDateTime::currentSecsSinceEpoch();
     look.now = own.now;
+    const QList<lifecycle::LaunchSource> sources = lifecycle::launchSources(configuration, options.meta);
+    QMap<QString, Result<QStringList>> absent;
     QMap<QString, live::AccountFacts> answered; // runtimes that sign in alike are asked once
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
         const aws::BootstrapInputs needs = aws::bootstrapNeeds(configuration, *runtime);
-        const Result<QString> file = keptFile(*runtime, needs, environment, own.cacheFolder);
+        QStringList sourceIds;
+        for (const lifecycle::LaunchSource &source : sources) {
+            if (source.runtime == runtime->name)
+                sourceIds.append(source.id);
+        }
+        const Result<QString> file = keptFile(*runtime, needs, sourceIds, environment, own.cacheFolder);
         if (!file) {
             look.runtimes.insert(runtime->name, unanswered(*runtime, file.error(), own.now));
             continue;
@@ -181,15 +190,22 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
             facts->profile = runtime->credentials.profileName; // another tree may have named it another way
         if (!facts || (!answered.contains(path) && isRefuted(configuration, *runtime, *facts))) {
             facts = askAccount(*runtime, environment, own, stop, needs);
+            if (facts->identity && !sourceIds.isEmpty())
+                absent.insert(path, clientOf(*runtime, environment, own.retries, stop).and_then([&](const AwsClient &client) {
+                    return absentSources(client, sources, runtime->name);
+                }));
             // What cannot be kept is asked again, no more.
             const auto isClear = [](const Result<QList<live::Obstacle>> &obstacles) { return obstacles && obstacles->isEmpty(); };
-            if (facts->isComplete() && isClear(facts->networkObstacles) && isClear(facts->roleObstacles) && facts->readiness.shortfalls.isEmpty()) {
+            if (facts->isComplete() && isClear(facts->networkObstacles) && isClear(facts->roleObstacles) && facts->readiness.shortfalls.isEmpty()
+                && absent.value(path).value_or(QStringList()).isEmpty()) {
                 static_cast<void>(files::replaceFile(path, live::encodeFacts(*facts), {.root = {}, .mode = ownerOnly}));
                 dropOld(QFileInfo(path).path(), own.oldest);
             }
             answered.insert(path, *facts);
         }
         look.runtimes.insert(runtime->name, *facts);
+        if (absent.contains(path))
+            look.absentSources.insert(runtime->name, absent[path]);
     }
     return look;
 }

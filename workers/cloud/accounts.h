@@ -5,6 +5,7 @@
 #include "core/aws/bootstraproot.h"
 #include "core/config/configuration.h"
 #include "core/live/account.h"
+#include "core/meta/records.h"
 #include "workers/cloud/credentials.h"
 
 namespace csis::cloud {
@@ -16,6 +17,7 @@ struct LookOptions {
     qint64 oldest = 86400;  ///< seconds; an older answer is asked for anew
     qint64 now = 0;         ///< seconds since 1970; 0: the computer's time
     RetryPolicy retries = {};
+    meta::MetaState meta = {}; ///< without it, only the snapshots and AMIs that the YAML names are looked for
 };
 
 /// A client with the credentials of a runtime, for its region. Errors: those of accessOf, "aws.session".

@@ -6,6 +6,7 @@
 #include "workers/desk/runarchive.h"
 #include "workers/desk/survey.h"
 #include "workers/runs/recordchanges.h"
+#include "workers/runs/tree.h"
 #include "workers/sandbox/sandbox.h"
 
 #include <QCoreApplication>
@@ -44,17 +45,20 @@ QString carryOut(Desk::SandboxOrder order, const QString &root, const config::Co
 }
 
 // What the sandbox is to answer is never asked of the cloud.
-live::AccountLook lookAt(const QString &root, const config::Configuration &tree, const QProcessEnvironment &own, bool inSandbox,
+live::AccountLook lookAt(const QString &root, const config::ConfigurationPtr &project, const QProcessEnvironment &own, bool inSandbox,
                          const std::stop_token &stop)
 {
+    const config::Configuration &tree = *project;
+    const cloud::LookOptions options{.refresh = true,
+                                     .meta = runs::readRecords(root, project, inSandbox ? runs::Target::Sandbox : runs::Target::Cloud).state};
     if (!inSandbox)
-        return cloud::lookAtAccounts(tree, own, {.refresh = true}, stop);
+        return cloud::lookAtAccounts(tree, own, options, stop);
     const sandbox::Sandbox sandbox(root);
     const auto running = sandbox.status();
     if (!running)
         return cloud::noLook(tree, {u"sandbox.stopped"_s, QCoreApplication::translate("csis::desk", "the sandbox is not running; start it first")});
     const Result<QProcessEnvironment> environment = sandbox.environment(own, tree, *running);
-    return environment ? cloud::lookAtAccounts(tree, *environment, {.refresh = true}, stop) : cloud::noLook(tree, environment.error());
+    return environment ? cloud::lookAtAccounts(tree, *environment, options, stop) : cloud::noLook(tree, environment.error());
 }
 
 } // namespace
@@ -175,7 +179,7 @@ void Desk::askAccounts(const QString &root, const config::ConfigurationPtr &tree
     using Look = std::shared_ptr<const live::AccountLook>;
     ask(u"accounts"_s,
         [root, tree, sandbox, preferences, stop = m_accountStop.get_token()] {
-            const live::AccountLook look = lookAt(root, *tree, runEnvironment(preferences), sandbox, stop);
+            const live::AccountLook look = lookAt(root, tree, runEnvironment(preferences), sandbox, stop);
             return stop.stop_requested() ? Look() : std::make_shared<const live::AccountLook>(look);
         },
         [this, root](const Look &look) {

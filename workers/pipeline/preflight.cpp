@@ -7,6 +7,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/remedies.h"
+#include "core/config/runtimes.h"
 #include "core/gate/receipts.h"
 #include "core/lifecycle/instanceupdates.h"
 #include "core/meta/applied.h"
@@ -14,6 +15,7 @@
 #include "core/review/changetext.h"
 #include "workers/cloud/accountcomparison.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/launchsources.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/readinesscheck.h"
 #include "workers/instances/instanceupdater.h"
@@ -216,6 +218,27 @@ QMap<QString, QString> typesOfStoppedInstances(RunContext &context)
         }
     }
     return types;
+}
+
+live::AccountLook lookForLaunchSources(const RunContext &context)
+{
+    live::AccountLook look{.hasOnlySources = true};
+    if (!context.request.plans() || !context.tree.loads || context.request.skipsReadiness)
+        return look;
+    QList<lifecycle::LaunchSource> sources = lifecycle::launchSources(*context.emitted, context.tree.meta);
+    sources.removeIf([&](const lifecycle::LaunchSource &one) { return !context.covers(one.item); });
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
+        if (context.accounts.value(runtime->name).isEmpty() ||
+            !std::ranges::contains(sources, runtime->name, &lifecycle::LaunchSource::runtime))
+            continue;
+        look.absentSources.insert(runtime->name, process::aside([&] {
+                                      return context.clientOf(*runtime).and_then(
+                                          [&](const cloud::AwsClient &client) {
+                                              return cloud::absentSources(client, sources, runtime->name);
+                                          });
+                                  }));
+    }
+    return look;
 }
 
 } // namespace csis::runs

@@ -21,4 +21,7 @@ void noteInstancesLeftStopped(RunContext &context);
 /// Blocks the changes of mounts that an instance has to be running for.
 StageResult checkStoppedInstances(RunContext &context);
 
+/// Asks only which snapshots and AMIs the account lacks, among those that this run would start from.
+live::AccountLook lookForLaunchSources(const RunContext &context);
+
 } // namespace csis::runs

@@ -270,10 +270,12 @@ void ProjectRun::queryState()
 
 StageResult ProjectRun::validate()
 {
-    const QList<Diagnostic> found =
-        validateTree(m_run.tree, m_request.isDryRun(), tools::toolEnvironment(), m_request.migrateState)
-            .found;
-    for (const Diagnostic &diagnostic : found) {
+    const live::AccountLook account = lookForLaunchSources(m_run);
+    const QList<Diagnostic> found = validateTree(m_run.tree, m_request.isDryRun(), tools::toolEnvironment(),
+                                                 m_request.migrateState, &account)
+                                        .found;
+    for (const Diagnostic &one : found) {
+        const Diagnostic diagnostic = m_run.locatedOnDisk(one);
         m_run.events.send(diagnostic);
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);

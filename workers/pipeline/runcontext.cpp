@@ -212,6 +212,22 @@ Result<void> RunContext::saveAccountId()
         });
 }
 
+Diagnostic RunContext::locatedOnDisk(Diagnostic problem) const
+{
+    if (!textsOnDisk || problem.where.file != model::singleFile)
+        return problem;
+    const QByteArray stored = textsOnDisk->value(model::singleFile);
+    const QByteArray assumed = tree.texts.value(model::singleFile);
+    const qsizetype insertion = std::ranges::mismatch(stored, assumed).in1 - stored.begin();
+    for (Position *position : {&problem.where.range.begin, &problem.where.range.end}) {
+        if (position->line > assumed.first(insertion).count('\n')) {
+            position->line -= int(assumed.count('\n') - stored.count('\n'));
+            position->offset -= assumed.size() - stored.size();
+        }
+    }
+    return problem;
+}
+
 Result<void> RunContext::checkUnedited(const QString &subject) const
 {
     LoadedTree onDisk = tree;

@@ -94,6 +94,8 @@ struct RunContext : RunSession
     /// Goes on as if csis.yaml had the `account_id` that its buckets need. The first approval saves it.
     Result<void> assumeAccountId(const QString &account);
     Result<void> saveAccountId();
+    /// Moves a problem to its place in the csis.yaml that does not have that key yet.
+    Diagnostic locatedOnDisk(Diagnostic problem) const;
 
     Result<void> checkUnedited(const QString &subject) const;
 

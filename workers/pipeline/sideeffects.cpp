@@ -14,7 +14,7 @@
 #include "core/operations/sideeffects.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/instancechanges.h"
-#include "workers/cloud/lookups.h"
+#include "workers/cloud/launchsources.h"
 #include "workers/cloud/powerchange.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
@@ -146,14 +146,9 @@ private:
                 "warning: the AMI of a replacement is known only during the apply, so it was not checked"));
             return true;
         }
-        const Result<cloud::Ami> found =
-            cloud::clientOf(m_runtime, m_environment).and_then([&](const cloud::AwsClient &client) {
-                return cloud::findAmi(client, {.amiId = ami});
-            });
-        if (found || found.error().id == "image.not-found"_L1 ||
-            found.error().code.startsWith("InvalidAMIID."_L1))
-            return found.has_value();
-        return std::unexpected(found.error());
+        return cloud::clientOf(m_runtime, m_environment).and_then([&](const cloud::AwsClient &client) {
+            return cloud::isAmiAvailable(client, ami);
+        });
     }
 
     Result<void> perform(const terraform::EffectStep &step)

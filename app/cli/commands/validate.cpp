@@ -77,7 +77,7 @@ public:
                     complain(u"validate --account: "_s + environment.error().message);
                     return 2;
                 }
-                account = cloud::lookAtAccounts(*tree->configuration, *environment, {.refresh = m_refresh});
+                account = cloud::lookAtAccounts(*tree->configuration, *environment, {.refresh = m_refresh, .meta = tree->meta});
                 for (const auto &[runtime, facts] : account.runtimes.asKeyValueRange()) {
                     if (!facts.identity && !facts.vpcs)
                         unreachable.append(runtime);

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/launchsources.h"
+#include "workers/cloud/awsclient.h"
+
+namespace csis::cloud {
+
+Result<bool> isAmiAvailable(const AwsClient &client, const QString &ami);
+
+/// The IDs among the sources of this runtime from which the account can create nothing.
+Result<QStringList> absentSources(const AwsClient &client, const QList<lifecycle::LaunchSource> &sources,
+                                  const QString &runtime);
+
+} // namespace csis::cloud
