@@ -10,6 +10,7 @@
 #include "core/aws/securitygroup.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
+#include "core/aws/unfinishedwork.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/names.h"
 #include "core/base/settingchange.h"
@@ -335,7 +336,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         if (builder.isEmpty() ? baked.isEmpty() || baked == runtime->name : builder == owner.builder->name)
             root.decommissioned.append(name);
     }
-    if (owner.instances.isEmpty() && root.decommissioned.isEmpty())
+    if (owner.instances.isEmpty() && root.decommissioned.isEmpty() && !hasUnfinishedWork(scope, owner.builder->name))
         return {};
     root.view = viewOf(scope, *owner.builder, *runtime);
     terraform::RootResult &result = root.result;
@@ -361,13 +362,13 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     }
     root.instances.reserve(owner.instances.size());
     result.files.reserve(2 * owner.instances.size() + 2);
-    gated.sanctions = unfinishedResources(scope.meta, gated.root);
+    addUnfinishedWork(gated, scope);
     terraform::StateChanges changes;
     QMap<QString, QString> leftGroup; // importing it does nothing if the state has one
     InstanceViews views(scope, *runtime);
     for (const model::Instance *instance : owner.instances) {
         MadeInstancePtr made = make(root.view, views.of(*instance));
-        if (const auto leftover = scope.leftovers.constFind(instance->ref()); leftover != scope.leftovers.cend()) {
+        if (const auto leftover = scope.leftovers.constFind(instance->ref()); leftover != scope.leftovers.cend() && !leftover->id.isEmpty()) {
             takeOver(gated, changes, scope, made->view, *leftover);
             if (!leftover->securityGroup.isEmpty())
                 leftGroup.insert(u"aws_security_group.csis_instances"_s, leftover->securityGroup);
@@ -385,6 +386,9 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
             else
                 detach(gated, result, scope, root.view.place, made->view);
         }
+        if (const Leftover leftover = scope.leftovers.value(instance->ref()); leftover.id.isEmpty() && !leftover.parts.isEmpty())
+            changes.import(made->view.module(), keptParts(scope, made->view, {.id = meta::Resources(scope.meta).find(instance->kind, instance->name).id, .parts = leftover.parts}),
+                           u"an unfinished apply left it"_s, made->view.key(u"name"_s));
         for (const MountView &mount : made->view.mounts) {
             if (mount.mayFormat)
                 result.root.newVolumes.append(mount.storage);

@@ -29,7 +29,7 @@ terraform::EmittedFile parametersFile(InstanceRoot &whole, const QMap<QString, Q
             const QString path = name + u'/' + QString::number(part);
             const QString parameter = u"/csis/%1/accounts/%2"_s.arg(profile, path);
             names.append({path.section(u'/', 2), parameter});
-            if (!root.runtime.defaultTags.isEmpty() && !hasEncryptedPart(parameter))
+            if (!hasEncryptedPart(parameter))
                 whole.result.root.programParameters.insert(
                     uR"(%1["%2"])"_s.arg(gate::publishedProgram, path.section(u'/', 2)), parameter);
         }

@@ -6,6 +6,7 @@
 #include "core/aws/removalrecords.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
+#include "core/aws/unfinishedwork.h"
 #include "core/aws/volumemoves.h"
 
 #include <algorithm>
@@ -115,7 +116,7 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
         return {};
     StorageRoot root;
     root.storages = viewsOf(scope, owner, attachments);
-    if (root.storages.isEmpty())
+    if (root.storages.isEmpty() && !hasUnfinishedWork(scope, owner.builder->name))
         return {};
     root.view = viewOf(scope, *owner.builder, *runtime);
 
@@ -128,10 +129,11 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
     gated.aliases = {runtime->name};
     gated.overlays = scope.overlays;
     gated.applyRuntime = scope.applyRuntime;
-    gated.sanctions = unfinishedResources(scope.meta, gated.root);
+    addUnfinishedWork(gated, scope);
 
     terraform::RootResult &result = root.result;
-    result.sources = {root.storages.first().key(u"type"_s), root.storages.first().key(u"name"_s)};
+    if (!root.storages.isEmpty())
+        result.sources = {root.storages.first().key(u"type"_s), root.storages.first().key(u"name"_s)};
     result.head = headOf(scope.configuration, root.view.place, *owner.builder, *runtime, owner.builder->requiredPlugins);
     referenceIdentities(scope, root.storages, result.head);
     setState(gated, scope, result.head);

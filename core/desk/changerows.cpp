@@ -80,7 +80,7 @@ QList<ChangeLine> effectLines(const Review &review, const model::ItemRef &item)
     QList<ChangeLine> lines;
     for (const events::Gate &gate : review.gates) {
         for (const events::SideEffect &effect : gate.sideEffects) {
-            if ((effect.kind == Empty || effect.kind == DeleteSnapshot || effect.kind >= Retire) &&
+            if ((effect.kind == Empty || effect.kind == DeleteSnapshot || effect.kind >= DeleteLeftover) &&
                 effect.item == item)
                 lines.append({effect.text,
                               effect.destroysData ? ChangeLine::Weight::Loss : ChangeLine::Weight::Routine});

@@ -26,7 +26,7 @@ bool isIncidental(const ItemChanges &shared, const Review &review)
                           one.action == resource.action;
                });
     };
-    return shared.item.kind.isEmpty() && !shared.blocked && !shared.isExposed &&
+    return shared.item.kind.isEmpty() && !shared.blocked && !shared.isExposed && shared.effects.isEmpty() &&
            std::ranges::all_of(shared.resources, follows);
 }
 

@@ -89,11 +89,30 @@ inline constexpr std::array names<AccessChange::Kind>{"loses-login",  "loses-sud
                                                       "loses-docker", "has-no-key"};
 
 template<>
-inline constexpr std::array names<EffectKind>{
-    "check",           "stop",           "snapshot",      "snapshot",     "empty",    "delete-snapshot",
-    "delete-snapshot", "update",         "unmount",       "check",        "snapshot", "set-type",
-    "release-address", "assign-address", "detach",        "retire",       "alias",    "bake",
-    "release",         "tag-release",    "untag-release", "delete-image", "unknown"};
+inline constexpr std::array names<EffectKind>{"check",
+                                              "stop",
+                                              "snapshot",
+                                              "snapshot",
+                                              "empty",
+                                              "delete-snapshot",
+                                              "delete-snapshot",
+                                              "update",
+                                              "unmount",
+                                              "check",
+                                              "snapshot",
+                                              "set-type",
+                                              "release-address",
+                                              "assign-address",
+                                              "detach",
+                                              "delete-leftover",
+                                              "retire",
+                                              "alias",
+                                              "bake",
+                                              "release",
+                                              "tag-release",
+                                              "untag-release",
+                                              "delete-image",
+                                              "unknown"};
 static_assert(names<EffectKind>.size() == std::size_t(EffectKind::Unknown) + 1);
 
 template<class T> inline constexpr auto of = nullptr;

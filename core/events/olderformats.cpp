@@ -82,7 +82,7 @@ void upgrade(const QJsonObject &stored, RunFinished &finished)
 void upgrade(SideEffect &effect)
 {
     using enum EffectKind;
-    if (!effect.item.kind.isEmpty())
+    if (!effect.item.kind.isEmpty() || effect.kind == DeleteLeftover)
         return;
     const bool isOfStorage = QList{CheckDetached, Snapshot, Empty, DeleteSnapshot}.contains(effect.kind) &&
                              !effect.step.startsWith(effectName(RootSnapshot));

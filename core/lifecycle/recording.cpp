@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/storageviews.h"
+#include "core/aws/unfinishedwork.h"
 #include "core/aws/volumemoves.h"
 #include "core/identity/serverregistry.h"
 #include "core/lifecycle/emit.h"
@@ -321,6 +322,11 @@ void recordState(const config::Configuration &whole, const meta::MetaState &meta
         now.raw.set(u"tainted"_s, yaml::Record::List(run.state->tainted.begin(), run.state->tainted.end()));
     else
         now.raw.remove(u"tainted"_s);
+    // Stateless mode finds by itself what such an apply has left.
+    if (run.partial && run.state->lineage != gate::projectedLineage)
+        now.raw.set(aws::unfinishedKey, true);
+    else
+        now.raw.remove(aws::unfinishedKey);
     now.lineage = run.state->lineage;
     now.serial = now.lineage == gate::projectedLineage ? 0 : run.state->serial;
     now.addresses = run.state->addresses;

@@ -4,6 +4,8 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
+#include "core/aws/unfinishedwork.h"
+#include "core/base/names.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/instanceupdates.h"
 #include "core/meta/resources.h"
@@ -59,6 +61,7 @@ public:
             if (state.facts.value(u"builder"_s) == m_root.name && state.state != "destroyed"_L1)
                 recordRemoval({aws::storagesKind, name});
         }
+        forgetAbandonedParts();
     }
 
     void instances()
@@ -122,6 +125,24 @@ private:
         record.movedMounts.clear();
         record.lost.clear();
         return record;
+    }
+
+    // Those of the storages whose entries went before an apply could create them.
+    void forgetAbandonedParts()
+    {
+        const meta::Resources before(m_meta);
+        for (const auto &[name, entry] : before.record()[QString(aws::storagesKind)].map()) {
+            const model::ItemRef item{aws::storagesKind, name};
+            if (m_run.partial || m_configuration.item(item) || entry[u"root"_s].text() != m_root.name ||
+                aws::abandonedParts(m_meta, name).isEmpty())
+                continue;
+            meta::ResourceRecord record = m_resources.find(item.kind, name);
+            record.parts.clear();
+            if (!m_meta.storageState.contains(name))
+                m_resources.remove(item.kind, name);
+            else if (!record.root.isEmpty() && !record.retained)
+                m_resources.set(item.kind, name, record);
+        }
     }
 
     void observeLaunch(const model::Instance &instance, meta::ResourceRecord &record) const

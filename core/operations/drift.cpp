@@ -247,7 +247,8 @@ private:
         }
         if (!m_reality.unrecorded && m_report.unavailable.isEmpty())
             m_report.unavailable.append(u"untracked resources: "_s + m_reality.unrecorded.error().message);
-        for (const Untracked &one : m_reality.unrecorded.value_or(QList<Untracked>())) {
+        m_report.unrecordedResources = m_reality.unrecorded.value_or(QList<Untracked>());
+        for (const Untracked &one : std::as_const(m_report.unrecordedResources)) {
             if (std::ranges::contains(m_reality.untracked.value_or(QList<Untracked>()), one.id, &Untracked::id))
                 continue;
             add(one.item.kind.chopped(1), one.item.name.isEmpty() ? one.id : one.item.name, foreign, describeUnrecorded(m_configuration, one));

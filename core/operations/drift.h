@@ -34,6 +34,7 @@ struct StateReport {
     QStringList unrecorded = {}; ///< the details of the resources that no entry and no record has
     bool hasNoAnswer = false; ///< every request failed
     CommandHints hints = {};
+    QList<Untracked> unrecordedResources = {}; ///< whether or not an entry has their name
 
     bool isHard() const;
     /// True when something is missing, foreign or changed, or could not be asked.

@@ -73,12 +73,15 @@ gate::Block PlanChecks::duplicateBlock(const Untracked &existing, const CommandH
     block.sentence = tr("%1 already has the tags of %2, probably from an interrupted apply. Allow a second "
                         "one only if it belongs to something else.")
                          .arg(existing.id, existing.item.name);
+    // A second resource is rarely what anybody wants, so that choice comes last.
+    const QList<gate::Remedy> second = std::exchange(block.remedies, {});
     block.remedies.append(
         isInstance ? gate::Remedy::runAgain(tr("Keep %1").arg(existing.id), {u"--adopt"_s, existing.id})
                    : gate::Remedy::command(tr("Keep %1").arg(existing.id), {u"state"_s, u"import"_s}));
     if (isInstance || isVolume)
         block.remedies.append(
             gate::Remedy::runAgain(tr("Replace %1").arg(existing.id), {u"--discard"_s, existing.id}));
+    block.remedies += second;
     return block;
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
+#include "core/aws/leftover.h"
 #include "core/aws/storageviews.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/remedies.h"
@@ -29,6 +30,7 @@ public:
         for (const gate::ResourceChange &change : plan.resources) {
             if (change.isCurrent())
                 m_changes.insert(change.address, change);
+            m_plannedIds.insert(change.priorId());
         }
     }
 
@@ -50,6 +52,9 @@ public:
             return restore();
         case DeleteSnapshot:
             return deleteArchive();
+        case DeleteLeftover:
+            return deleteLeftover({m_item.section(u'/', 0, 0), m_item.section(u'/', 1)},
+                                  step.item.section(u':', -1));
         case CheckImage:
             return checkImage();
         case Detach:
@@ -247,6 +252,28 @@ private:
                     .arg(m_item, change.priorId()));
     }
 
+    Result<void> deleteLeftover(const model::ItemRef &item, const QString &id)
+    {
+        using Kind = aws::LeftoverKind;
+        const Kind kind = aws::leftoverKindOf(id);
+        if (kind == Kind::Unknown)
+            return unsafe(
+                tr("%1 is nothing that an apply creates. Generate the runner script again.").arg(id));
+        const std::array<QString, std::size_t(Kind::Unknown)> texts{
+            tr("Delete the schedule %1, which an unfinished apply left"),
+            tr("Delete the parameter %1, which an unfinished apply left"),
+            tr("Terminate the unrecorded instance %1 after a snapshot of its root volume"),
+            tr("Delete the backup policy %1, which an unfinished apply left"),
+            tr("Delete the unrecorded volume %1 after a snapshot"),
+            tr("Delete the access point %1, which an unfinished apply left"),
+            tr("Delete the mount target %1, which an unfinished apply left"),
+            tr("Delete the security group %1, which an unfinished apply left")};
+        if (!m_plannedIds.contains(id))
+            m_effects.append({m_step, DeleteLeftover, item, id, texts.at(std::size_t(kind)).arg(id),
+                              kind == Kind::Instance || kind == Kind::Volume});
+        return {};
+    }
+
     Result<void> checkImage() const
     {
         const gate::ResourceChange change = instanceChange();
@@ -325,6 +352,7 @@ private:
     const meta::MetaState &m_meta;
     const EffectLookups &m_lookups;
     QHash<QString, gate::ResourceChange> m_changes;
+    QSet<QString> m_plannedIds; ///< in the state, or imported
     QList<events::SideEffect> m_effects;
     QString m_step;
     QString m_item;

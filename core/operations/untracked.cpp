@@ -125,7 +125,7 @@ Result<QList<Untracked>> findUnrecorded(const config::Configuration &configurati
                     !isOwnResource(configuration, resource) || isRecordedWithoutId(meta, item))
                     continue;
                 known.insert(resource.id);
-                found.append({item, resource.id});
+                found.append({item, resource.id, runtime->name});
             }
         }
     }

@@ -16,6 +16,7 @@ struct Untracked
 {
     model::ItemRef item;
     QString id;
+    QString runtime = {}; ///< only findUnrecorded() sets it
 };
 
 /// Lists all resources of a type ("ebs", "efs" or "instance") in a runtime's region.

@@ -230,7 +230,7 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     // A run plans again after a detach, so that comes before whatever else changes an instance.
     appendEffects(root, std::ranges::contains(root.effects, Detach, &EffectStep::kind) ? QList{CheckDetached, Stop, Detach, SetTypes, ReleaseAddresses}
                                                                                        : QList{CheckDetached, SetTypes, ReleaseAddresses, Stop}, steps);
-    appendEffects(root, {RootSnapshot, Snapshot, FinalSnapshot, Empty, DeleteSnapshot}, steps);
+    appendEffects(root, {RootSnapshot, Snapshot, FinalSnapshot, Empty, DeleteSnapshot, DeleteLeftover}, steps);
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
                            say("Applies exactly the plan that passed the gate.")),
                   root.applySources + root.toolSources});

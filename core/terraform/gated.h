@@ -42,7 +42,7 @@ struct ToolCall {
 /// Work outside the plan that an item needs. `side-effect list` resolves it to an ID once the plan has passed the gate.
 struct EffectStep {
     EffectKind kind;
-    QString item; ///< a name; for an unmount, `instance:storage`
+    QString item; ///< a name; for an unmount, `instance:storage`; for a leftover, `kind/name:ID`
     SourceList sources;
 
     QString step() const { return effectName(kind) + u':' + item; }

@@ -49,7 +49,7 @@ struct Root {
     QList<Step> generation; ///< fmt, init, validate at generation time
     QList<Step> deferred;
     QMap<QString, QString> sanctions; ///< address -> why its destroy is sanctioned
-    QMap<QString, QString> programParameters; ///< by address: the names of those that cannot be overwritten
+    QMap<QString, QString> programParameters; ///< their names by address, unless those are encrypted
     QStringList newVolumes; ///< the storages that its instances may format
 
     friend bool operator==(const Root &, const Root &) = default;

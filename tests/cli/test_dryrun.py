@@ -101,6 +101,7 @@ CASES = {
         f"side-effect {action}": [rejected(f"results {STEP} --no-dry-run")]
         for action in ("check-detached", "stop", "snapshot", "final-snapshot", "empty", "delete-snapshot", "restore", "update-instances")
     },
+    "side-effect delete-leftover": [rejected(f"storages/results:vol-0123 {STEP} --no-dry-run")],
     "ssh-config": [Case("--user bob --out hosts.conf", "Host web")],
     "start": [Case("web", "is running")],
     "state import": [rejected()],

@@ -69,6 +69,8 @@ public:
             m_account.refuse(u"commands to "_s + tags[u"Name"].toString(), {});
             return QString();
         }
+        if (action == "DescribeSecurityGroups"_L1 && parameter(u"Filter.1.Name"_s) == "group-name"_L1)
+            return u"<securityGroupInfo/>"_s;
         if (action == "ModifyInstanceAttribute"_L1 && m_query.hasQueryItem(u"InstanceType.Value"_s))
             return change(u"instance_type"_s, parameter(u"InstanceType.Value"_s));
         if (action == "ModifyInstanceAttribute"_L1) {
@@ -229,6 +231,8 @@ Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
     if (action == "GetParameter"_L1)
         return {200,
                 R"({"Parameter": {"Value": ")" + simulatedAmi(body[u"Name"].toString()).toUtf8() + "\"}}"};
+    if (action == "DescribeParameters"_L1)
+        return {200, R"({"Parameters": []})"};
     if (action != "SendCommand"_L1)
         return {
             200,
@@ -266,6 +270,12 @@ Reply simulatedAwsReply(const QByteArray &request)
                                  : Reply{400, R"({"__type": ")" + code + "\"}"};
     if (!command.isEmpty())
         return systemsManagerReply(command, QJsonDocument::fromJson(body));
+    // The simulated OpenTofu leaves no part outside its state.
+    if (request.startsWith("GET /schedules/") || request.startsWith("GET /2015-02-01/access-points") ||
+        request.startsWith("GET /2015-02-01/mount-targets"))
+        return {404, R"({"__type": "ResourceNotFoundException"})"};
+    if (request.startsWith("GET /policies "))
+        return {200, R"({"Policies": []})"};
     if (action == "GetCallerIdentity"_L1)
         return FakeAccount().reply(request);
     if (const std::optional<QString> content = query.answer(action))

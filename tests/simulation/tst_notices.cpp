@@ -238,6 +238,7 @@ private Q_SLOTS:
     void noticesOfAFirstApply()
     {
         const SimulatedProject project(smallProject() + "config: {monthly_budget: 1, colour: red}\n");
+        SimulatedAccount().refuse(u"DescribeParameters"_s, u"Refused"_s);
         const desk::Review review = applyInStudio(project, u"--discard vol-0456"_s);
         expect(review, ModulesCopied, "Copied the OpenTofu modules");
         expect(review, OverBudget, "$1");

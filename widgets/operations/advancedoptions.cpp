@@ -12,6 +12,7 @@ CommandField AdvancedOptions::fieldFor(const desk::CommandDeclaration::Option &o
     const QMap<QString, std::pair<QString, QString>> words{
         {u"--allow-change"_s, {tr("Allowed changes"), tr("ADDRESS=RULE, as a blocked plan names them")}},
         {u"--config"_s, {tr("List of exceptions"), tr("a YAML file with public_safe.allow")}},
+        {u"--discard"_s, {tr("Unrecorded instances and volumes to delete"), tr("their IDs")}},
         {u"--iam-policy"_s, {tr("Only show the policy that the test needs"), {}}},
         {u"--identity"_s, {tr("Private key"), tr("optional")}},
         {u"--include-ignored"_s, {tr("Also scan the files that git ignores"), {}}},
@@ -24,6 +25,7 @@ CommandField AdvancedOptions::fieldFor(const desk::CommandDeclaration::Option &o
          {tr("Find the instances by their tags, so that the entries survive a replacement"), {}}},
         {u"--prefix"_s, {tr("Prefix of the host names"), tr("optional")}},
         {u"--profile"_s, {tr("AWS profile"), tr("the project's profile")}},
+        {u"--release-lock"_s, {tr("Lock of a killed run to release"), tr("its ID")}},
         {u"--restore-access"_s, {tr("Withdrawn access to grant again"), tr("a location or a policy")}},
         {u"--roles"_s, {tr("Show the roles that an administrator must create"), {}}},
         {u"--runtime"_s, {tr("Runtime"), tr("optional")}},

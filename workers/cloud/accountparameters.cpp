@@ -45,11 +45,4 @@ Result<void> AccountParameters::write(const QStringList &parts) const
     return {};
 }
 
-bool parameterExists(const AwsClient &client, const QString &name)
-{
-    return client
-        .call(u"ssm"_s, u"AmazonSSM.GetParameter"_s, QJsonDocument(QJsonObject{{u"Name"_s, name}}).toJson())
-        .has_value();
-}
-
 } // namespace csis::cloud

@@ -26,7 +26,4 @@ private:
     QString m_prefix;
 };
 
-/// False also if it cannot be read.
-bool parameterExists(const AwsClient &client, const QString &name);
-
 } // namespace csis::cloud

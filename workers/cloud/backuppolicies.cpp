@@ -7,7 +7,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QRegularExpression>
 #include <QUrl>
 
 using namespace Qt::StringLiterals;
@@ -15,8 +14,8 @@ using namespace Qt::StringLiterals;
 namespace csis::cloud {
 namespace {
 
-Result<QList<BackupPolicy>> policiesWhere(const AwsClient &client, const QString &key,
-                                          const QStringList &values)
+Result<QList<BackupPolicy>> policiesWhere(const AwsClient &client,
+                                          const std::function<bool(const QJsonValue &summary)> &matches)
 {
     const auto get = [&](const QString &operation, const QString &path) {
         return client.call({.service = u"dlm"_s, .name = operation, .path = path})
@@ -32,7 +31,7 @@ Result<QList<BackupPolicy>> policiesWhere(const AwsClient &client, const QString
         return std::unexpected(listed.error());
     QList<BackupPolicy> found;
     for (const QJsonValue summary : listed->value("Policies"_L1).toArray()) {
-        if (!values.contains(summary[key].toString()))
+        if (!matches(summary))
             continue;
         const QString id = summary["PolicyId"_L1].toString();
         const Result<QJsonObject> read =
@@ -52,27 +51,22 @@ Result<QList<BackupPolicy>> policiesWhere(const AwsClient &client, const QString
 
 Result<QList<BackupPolicy>> failedBackupPolicies(const AwsClient &client)
 {
-    return policiesWhere(client, u"State"_s, {u"ERROR"_s});
+    return policiesWhere(client, [](const QJsonValue &summary) { return summary["State"_L1] == "ERROR"_L1; });
 }
 
-Result<QMap<QString, QString>> backupPoliciesOf(const AwsClient &client, const QString &role,
-                                                const QStringList &storages)
+// The module of a volume writes the description and the target.
+Result<QList<BackupPolicy>> backupPoliciesOf(const AwsClient &client, const QString &role,
+                                             const QSet<QString> &except)
 {
-    // The module of a volume writes the description and the target.
-    static const QRegularExpression other(u"[^0-9A-Za-z_-]"_s);
-    QStringList descriptions;
-    for (QString name : storages)
-        descriptions.append(u"Backups of "_s + name.replace(other, u"_"_s));
-    return policiesWhere(client, u"Description"_s, descriptions)
-        .transform([&](const QList<BackupPolicy> &policies) {
-            QMap<QString, QString> ids;
-            for (const BackupPolicy &policy : policies) {
-                if (const QString name = policy.target.section(u'/', 1);
-                    policy.target.section(u'/', 0, 0) == role && storages.contains(name))
-                    ids.insert(name, policy.id);
-            }
-            return ids;
-        });
+    const auto isCandidate = [&except](const QJsonValue &summary) {
+        return summary["Description"_L1].toString().startsWith("Backups of "_L1) &&
+               !except.contains(summary["PolicyId"_L1].toString());
+    };
+    return policiesWhere(client, isCandidate).transform([&role](QList<BackupPolicy> policies) {
+        policies.removeIf(
+            [&role](const BackupPolicy &one) { return one.target.section(u'/', 0, 0) != role; });
+        return policies;
+    });
 }
 
 } // namespace csis::cloud

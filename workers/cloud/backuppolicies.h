@@ -4,6 +4,8 @@
 
 #include "workers/cloud/awsclient.h"
 
+#include <QSet>
+
 namespace csis::cloud {
 
 /// A policy of Data Lifecycle Manager.
@@ -16,8 +18,8 @@ struct BackupPolicy
 
 /// Those of any project in the region that are in the state ERROR, and so neither take nor delete snapshots.
 Result<QList<BackupPolicy>> failedBackupPolicies(const AwsClient &client);
-/// The IDs of the policies that exist for these storages, by name. The role identifies the project.
-Result<QMap<QString, QString>> backupPoliciesOf(const AwsClient &client, const QString &role,
-                                                const QStringList &storages);
+/// Those of the project that has this role, other than the ones with these IDs.
+Result<QList<BackupPolicy>> backupPoliciesOf(const AwsClient &client, const QString &role,
+                                             const QSet<QString> &except);
 
 } // namespace csis::cloud

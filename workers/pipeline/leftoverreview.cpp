@@ -3,12 +3,11 @@
 #include "workers/pipeline/leftoverreview.h"
 
 #include "core/aws/addresses.h"
-#include "core/aws/serviceroles.h"
+#include "core/aws/removalrecords.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/names.h"
 #include "core/lifecycle/instanceupdates.h"
 #include "core/terraform/backendstateless.h"
-#include "workers/cloud/accountparameters.h"
-#include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/statequery.h"
 #include "workers/process/aside.h"
@@ -57,35 +56,6 @@ void addAttachedParts(aws::Leftover &leftover, const live::Element &instance, co
     }
 }
 
-// The import IDs of the declared schedules that exist and are not `known`, by address in the module.
-QMap<QString, QString> findSchedules(const cloud::AwsClient &client, const QString &instance,
-                                     const model::Schedule &schedule, const QStringList &known = {})
-{
-    QMap<QString, QString> parts;
-    for (const auto &[action, time] : {std::pair{u"start"_s, schedule.start}, {u"stop"_s, schedule.stop}}) {
-        const QString name = u"csis-%1-%2"_s.arg(instance, action);
-        const QString part = uR"(aws_scheduler_schedule.this["%1"])"_s.arg(action);
-        if (!time.isEmpty() && !known.contains(part) && client.get(u"scheduler"_s, u"schedules/"_s + name))
-            parts.insert(part, u"default/"_s + name);
-    }
-    return parts;
-}
-
-// These are named after the instance. If one cannot be read, its creation fails and says so.
-
-void addNamedParts(aws::Leftover &leftover, const cloud::AwsClient &client, const aws::InstanceView &view)
-{
-    const auto parts = view.fetchesAccounts()
-                           ? cloud::AccountParameters(client, view.profile, leftover.id).read()
-                           : QList<Result<QString>>();
-    for (qsizetype index = 0; index < parts.size(); ++index) {
-        if (parts[index])
-            leftover.parts.insert(uR"(aws_ssm_parameter.accounts["%1"])"_s.arg(index), {});
-    }
-    if (view.schedule)
-        leftover.parts.insert(findSchedules(client, leftover.id, *view.schedule));
-}
-
 Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instance &entry,
                                       aws::Leftover leftover)
 {
@@ -112,7 +82,6 @@ Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instan
         })
         .transform([&](const QList<live::Element> &found) {
             addAttachedParts(leftover, found.value(0), view, run.tree.meta);
-            addNamedParts(leftover, *client, view);
             return leftover;
         });
 }
@@ -128,13 +97,12 @@ bool agreesToTakeOver(const RunContext &run, const operations::Untracked &found)
            run.askForName(u"leftover."_s + found.id, prompt.arg(found.id, found.item.name), found.item.name);
 }
 
-} // namespace
-
-StageResult takeOverLeftovers(RunContext &run)
+// Removes what it takes from `named`.
+StageResult takeOverDeclared(RunContext &run, QStringList &named)
 {
     const RunRequest &request = run.request;
-    QStringList named = request.adopted + request.discarded;
-    if (named.isEmpty() && !(request.asksForNames && run.followsKilledApply))
+    const bool knowsOfNone = run.unrecorded && run.unrecorded->isEmpty() && !run.followsKilledApply;
+    if (named.isEmpty() && (!request.asksForNames || knowsOfNone))
         return StageResult::Done;
     const auto untracked = process::aside([&] {
         return askUntracked(*run.tree.configuration, run.tree.meta, itemsToCreate(run),
@@ -167,97 +135,63 @@ StageResult takeOverLeftovers(RunContext &run)
                      .arg(found.id, lifecycle::describeItem(found.item)),
                  {.item = found.item});
     }
+    return StageResult::Done;
+}
+
+QString rootThatDeletes(const config::Configuration &configuration, const operations::Untracked &found)
+{
+    using enum config::BuilderClass;
+    const bool isInstance = found.item.kind == aws::instancesKind;
+    for (const config::BuilderPtr &builder : configuration.builders.value(isInstance ? Instance : Storage)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *builder);
+        if (runtime && runtime->name == found.runtime &&
+            (isInstance || dynamic_cast<const model::EbsBuilder *>(builder.get())))
+            return builder->name;
+    }
+    return {};
+}
+
+// No plan can import a resource that has no entry, so a side effect deletes it. Its tags alone never do.
+void discardUndeclared(RunContext &run, QStringList &named)
+{
+    if (!run.unrecorded && !run.request.discarded.isEmpty())
+        run.unrecorded =
+            process::aside([&] { return askUnrecorded(run.tree); }).value_or(QList<operations::Untracked>());
+    for (const operations::Untracked &found : run.unrecorded.value_or(QList<operations::Untracked>())) {
+        const QString root = rootThatDeletes(*run.emitted, found);
+        if (root.isEmpty() || run.emitted->item(found.item) || !run.covers(found.item))
+            continue;
+        const model::RemovalRequest *request = aws::requestFor(*run.emitted, found.item.kind, found.id);
+        const QString prompt =
+            tr("%1 has this project's tag, but no apply has recorded it.\nType its ID to delete "
+               "it after a snapshot, or press Enter to keep it:")
+                .arg(found.id);
+        if (!run.request.discarded.contains(found.id) &&
+            (request ? request->keep
+                     : !run.request.isShutdown || !run.request.asksForNames ||
+                           !run.askForName(u"leftover."_s + found.id, prompt, found.id)))
+            continue;
+        named.removeAll(found.id);
+        // Anybody can have written the Name tag.
+        const QString name = hclLabel(found.item.name.isEmpty() ? found.id : found.item.name);
+        run.leftovers[{{}, root}].strays.append({{found.item.kind, name}, found.id});
+    }
+}
+
+} // namespace
+
+StageResult takeOverLeftovers(RunContext &run)
+{
+    QStringList named = run.request.adopted + run.request.discarded;
+    if (const StageResult taken = run.request.isShutdown ? StageResult::Done : takeOverDeclared(run, named);
+        taken != StageResult::Done)
+        return taken;
+    discardUndeclared(run, named);
     if (!named.isEmpty())
         run.warn(Notice::LeftoverIgnored,
                  tr("these are not left over from a killed apply, so they stay as they are: %1")
                      .arg(named.join(u", "_s)));
     return StageResult::Done;
-}
-
-// A policy holds no data, so this needs no question of its own. A second one would take every backup twice.
-void takeOverBackupPolicies(RunContext &run)
-{
-    const QString part = u"aws_dlm_lifecycle_policy.this[0]"_s;
-    const meta::Resources resources(run.tree.meta);
-    for (const lifecycle::Root &root : std::as_const(run.emission.roots)) {
-        const auto *runtime =
-            run.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
-        if (!runtime || run.accounts.value(root.runtime).isEmpty() ||
-            !terraform::estateAt(root.location).isEmpty() ||
-            !run.emitted->builderAs<model::EbsBuilder>(config::BuilderClass::Storage, root.name))
-            continue;
-        QStringList names;
-        for (const model::Storage &storage : run.emitted->storages) {
-            if (storage.type == root.name && storage.backup && storage.state == "active"_L1 &&
-                !resources.find(storage.kind, storage.name).parts.contains(part))
-                names.append(storage.name);
-        }
-        if (names.isEmpty())
-            continue;
-        const QString role = aws::serviceRoleName(run.emitted->settings, *runtime, aws::backupsPurpose);
-        const auto ids = process::aside([&] {
-            return run.clientOf(*runtime).and_then(
-                [&](const cloud::AwsClient &client) { return cloud::backupPoliciesOf(client, role, names); });
-        });
-        if (!ids && !run.stopped())
-            run.note(Notice::LeftoversUnchecked,
-                     tr("Not checked: whether %1 has a backup policy already. Cause: %2")
-                         .arg(names.join(u", "_s), ids.error().message),
-                     {.arguments = {{u"cause"_s, ids.error().message}}});
-        for (const QString &name : ids ? ids->keys() : QStringList())
-            run.leftovers[{aws::storagesKind, name}].parts.insert(part, ids->value(name));
-    }
-}
-
-// They hold only our own program. Importing one does nothing if the state has it.
-void takeOverProgram(RunContext &run)
-{
-    for (const lifecycle::Root &root : std::as_const(run.emission.roots)) {
-        const auto *runtime =
-            run.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
-        const bool hasLaunched = std::ranges::any_of(run.emitted->instances, [&](const model::Instance &one) {
-            return one.type == root.name && run.tree.meta.launchParams.value(one.name).launched;
-        });
-        if (!runtime || root.programParameters.isEmpty() || (hasLaunched && !run.followsKilledApply) ||
-            run.accounts.value(root.runtime).isEmpty() || !terraform::estateAt(root.location).isEmpty())
-            continue;
-        QMap<QString, QString> found = root.programParameters;
-        // If one cannot be read, its creation fails and says so.
-        process::aside([&] {
-            const Result<cloud::AwsClient> client = run.clientOf(*runtime);
-            return found.removeIf(
-                [&](const auto &one) { return !client || !cloud::parameterExists(*client, one.value()); });
-        });
-        if (!found.isEmpty())
-            run.leftovers[{{}, root.name}].parts.insert(found);
-    }
-}
-
-// Even Ctrl+C can leave one, because the provider does not wait for the answer to its request.
-void takeOverSchedules(RunContext &run)
-{
-    const meta::MetaState &meta = run.tree.meta;
-    for (const model::Instance &instance : run.emitted->instances) {
-        const auto root = std::ranges::find(run.emission.roots, instance.type, &lifecycle::Root::name);
-        const QString id = meta::instanceId(meta, instance.name);
-        if (!instance.schedule || instance.ephemeral || id.isEmpty() || root == run.emission.roots.end() ||
-            meta.pins.pendingReplacements.contains(instance.name) ||
-            run.accounts.value(root->runtime).isEmpty() || !terraform::estateAt(root->location).isEmpty())
-            continue;
-        const auto *runtime =
-            run.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root->runtime);
-        const meta::ResourceRecord record = meta::Resources(meta).find(instance.kind, instance.name);
-        if (!runtime || record.retained)
-            continue;
-        const QMap<QString, QString> found = process::aside([&] {
-            const Result<cloud::AwsClient> client = run.clientOf(*runtime);
-            return client ? findSchedules(*client, id, *instance.schedule, record.parts.keys())
-                          : QMap<QString, QString>();
-        });
-        for (const auto &[part, name] : found.asKeyValueRange())
-            run.leftovers[{{}, root->name}].parts.insert(aws::moduleAddress(instance.ref()) + u'.' + part,
-                                                         name);
-    }
 }
 
 } // namespace csis::runs

@@ -67,6 +67,11 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
     };
     if (QString reason = m_pass.reasonToSkip(step); !reason.isEmpty())
         return reason;
+    if (RootPass::carriesOut(step, terraform::EffectKind::DeleteLeftover) &&
+        std::ranges::none_of(m_gate.sideEffects, [&](const events::SideEffect &one) {
+            return one.step == terraform::EffectStep{one.kind, step.item, {}}.step();
+        }))
+        return tr("the state has it");
     if (isUnneeded(terraform::EffectKind::Detach))
         return tr("no volume is still attached");
     if (isUnneeded(terraform::EffectKind::UpdateInstances))

@@ -14,6 +14,7 @@
 #include "workers/pipeline/accountrecord.h"
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/leftoverreview.h"
+#include "workers/pipeline/leftparts.h"
 #include "workers/pipeline/pendingreports.h"
 #include "workers/pipeline/preflight.h"
 #include "workers/pipeline/restorecheck.h"
@@ -186,11 +187,8 @@ QList<Stage> ProjectRun::stages()
         {"budget",     project && plans,             of(noteExceededBudget)},
         {"evidence",   teams,                        removals(&RemovalReview::findProofs)},
         {"names",      project && r.asksForNames,    removals(&RemovalReview::askForNames)},
-        {"leftovers",  project && plans && !r.isShutdown, of(takeOverLeftovers)},
-        {"backups",    project && plans && !r.isShutdown, of(takeOverBackupPolicies)},
-        {"program",    project && plans && !r.isShutdown, of(takeOverProgram)},
-        {"schedules",  project && plans && !r.isShutdown, of(takeOverSchedules)},
-
+        {"leftovers",  project && plans,             of(takeOverLeftovers)},
+        {"parts",      project && plans,             of(findLeftParts)},
         {"generation", project,                      files(&Generation::prepare)},
         {"files",      project,                      files(&Generation::write)},
         {"programs",   project && (plans || !r.noTool), files(&Generation::checkTools)},
@@ -253,8 +251,10 @@ void ProjectRun::queryState()
         return;
     }
     m_run.valuesInAws = report->valuesInAws;
+    m_run.unrecorded = report->unrecordedResources;
     for (const QString &sentence : report->unrecorded)
-        m_run.note(Notice::Unrecorded, sentence);
+        m_run.note(Notice::Unrecorded, tr("%1 With its ID, --discard deletes it.").arg(sentence),
+                   {.advice = {sentence}});
     const QJsonObject counts = report->counts();
     for (auto one = counts.begin(); one != counts.end(); ++one)
         m_run.summary.state.insert(one.key(), one->toInt());

@@ -5,6 +5,7 @@
 #include "core/lifecycle/intent.h"
 #include "core/live/readiness.h"
 #include "core/operations/settingsdrift.h"
+#include "core/operations/untracked.h"
 #include "core/review/forecaster.h"
 #include "workers/cloud/awsclient.h"
 #include "workers/pipeline/request.h"
@@ -58,7 +59,8 @@ struct RunContext : RunSession
     bool lacksStateBucket = false;                        ///< until this run has created it
     bool needsNewRole = false; ///< a plan that has passed the gate relies on one of `rolesToCreate`
     QMap<model::ItemRef, operations::ValuesInAws> valuesInAws;
-    QMap<model::ItemRef, aws::Leftover> leftovers; ///< those that it takes over
+    QMap<model::ItemRef, aws::Leftover> leftovers;          ///< those that it takes over
+    std::optional<QList<operations::Untracked>> unrecorded; ///< nothing without a state query
     bool followsKilledApply = false;
     bool hasRevoked = false;
     bool hasApplied = false; ///< a plan, so that later plans read what it has changed

@@ -122,6 +122,8 @@ Result<void> Shutdown::deleteResources()
     request.lockTimeoutSeconds = m_request.lockTimeoutSeconds;
     request.asksForNames = m_request.asks && !m_request.planOnly;
     request.isShutdown = true;
+    request.discarded = m_request.discarded;
+    request.releasedLocks = m_request.releasedLocks;
     // The user confirms the list of what is deployed now, whoever applied it.
     request.sync = true;
     request.allowedChanges = m_request.allowedChanges;

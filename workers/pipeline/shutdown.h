@@ -19,6 +19,8 @@ struct ShutdownRequest
     bool deletesState = false;
     int lockTimeoutSeconds = 120;
     QList<gate::GuardSanction> allowedChanges;
+    QStringList discarded; ///< the IDs of unrecorded instances and volumes
+    QStringList releasedLocks;
 };
 
 /// `destroy`: deletes a project's instances and storages, then its images, then what bootstrap created. Each

@@ -3,6 +3,7 @@
 #include "workers/pipeline/sideeffects.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/leftover.h"
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
 #include "core/base/remedies.h"
@@ -15,6 +16,7 @@
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/instancechanges.h"
 #include "workers/cloud/launchsources.h"
+#include "workers/cloud/leftoverparts.h"
 #include "workers/cloud/powerchange.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
@@ -221,6 +223,8 @@ private:
         case FinalSnapshot:
         case RootSnapshot:
             return snapshots(client).take(effect, m_listed);
+        case DeleteLeftover:
+            return deleteLeftover(client, effect);
         case Restore:
             return cloud::requireRestored(client, id).and_then([&] {
                 return act(client, DeleteSnapshot, effect, account);
@@ -254,6 +258,24 @@ private:
         return failure(u"volume.attached"_s,
                        tr("Storage '%1' is still mounted on %2. Apply instance-image first.")
                            .arg(m_item, instances.join(u", "_s)));
+    }
+
+    // The user has named an instance or a volume by its ID. The other parts hold no data.
+    Result<void> deleteLeftover(const cloud::AwsClient &client, const events::SideEffect &effect)
+    {
+        const QString &id = effect.id;
+        Result<QString> volume = QString();
+        if (aws::leftoverKindOf(id) == aws::LeftoverKind::Instance)
+            volume = cloud::stopInstances(client, {id}, m_progress).and_then([&] {
+                return cloud::rootVolumeOf(client, id);
+            });
+        else if (aws::leftoverKindOf(id) == aws::LeftoverKind::Volume)
+            volume = cloud::requireDetached(client, id).transform([&] { return id; });
+        return volume
+            .and_then([&](const QString &data) {
+                return data.isEmpty() ? Result<void>() : snapshots(client).takeUnrecorded(effect.item, data);
+            })
+            .and_then([&] { return cloud::deleteLeftover(client, id); });
     }
 
     // Each instance has a step of its own, but the first stops all of them.

@@ -3,6 +3,7 @@
 #include "workers/project/itemcommands.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/unfinishedwork.h"
 #include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
 #include "core/config/singlefileloader.h"
@@ -198,7 +199,11 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
             (request.keep ? tr("The next apply stops managing %1, which stays in AWS.")
                           : tr("The next apply deletes %1."))
                 .arg(request.name == item.name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
-    if (requests->isEmpty())
+    const model::Storage *ownHome = config::impliedHomeOf(*tree->configuration, item);
+    const QString storage = item.kind == aws::storagesKind ? item.name : ownHome ? ownHome->name : QString();
+    if (requests->isEmpty() && !aws::abandonedParts(tree->meta, storage).isEmpty())
+        answer.out.append(tr("The next apply deletes what an unfinished apply created for it."));
+    else if (requests->isEmpty())
         answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `%1`"
                              " and then this command again.")
                               .arg(process::mention(Remedies::sync())));

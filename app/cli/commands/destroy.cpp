@@ -42,6 +42,12 @@ public:
             .excludes("--keep-bootstrap");
         options.list("--allow-change", m_allowChange,
                      "ADDRESS=RULE: allow a change that this gate rule blocks");
+        options.list("--discard", m_request.discarded,
+                     "Also delete the unrecorded instance or volume with this ID, after a snapshot");
+        options
+            .list("--release-lock", m_request.releasedLocks,
+                  "Release the state lock with this ID, which a killed run left")
+            .excludes("--plan");
         options.number("--lock-timeout", m_request.lockTimeoutSeconds,
                        "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
         options.text("--events", m_events, eventsHelp).takesFile();

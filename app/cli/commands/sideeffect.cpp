@@ -33,6 +33,7 @@ public:
                  step("root-snapshot", "Take the final snapshot of an instance's root volume"),
                  step("empty", "Delete all objects in a bucket"),
                  step("delete-snapshot", "Delete the snapshot of an archived storage"),
+                 step("delete-leftover", "Delete what an unfinished apply left outside the state"),
                  step("set-types", "Change the types of a builder's stopped instances"),
                  step("release-addresses", "Release the public addresses of a builder's instances"),
                  step("assign-addresses", "Give a builder's instances their public addresses"),

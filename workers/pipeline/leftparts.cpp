@@ -1,0 +1,451 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/leftparts.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/bootstraproot.h"
+#include "core/aws/instanceparts.h"
+#include "core/aws/instanceroot.h"
+#include "core/aws/projecttag.h"
+#include "core/aws/publishedprogram.h"
+#include "core/aws/serviceroles.h"
+#include "core/aws/storageroot.h"
+#include "core/aws/unfinishedwork.h"
+#include "core/base/tofustate.h"
+#include "core/lifecycle/appliedsettings.h"
+#include "core/lifecycle/removals.h"
+#include "core/model/statelessbackend.h"
+#include "core/review/pendingchanges.h"
+#include "core/terraform/backend.h"
+#include "workers/cloud/backuppolicies.h"
+#include "workers/cloud/leftoverparts.h"
+#include "workers/process/aside.h"
+#include "workers/runs/say.h"
+#include "workers/team/sharedbackend.h"
+
+#include <QThreadPool>
+
+#include <algorithm>
+#include <functional>
+#include <vector>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+/// The search of one root module. It looks everywhere after an unfinished apply and before a shutdown, and
+/// otherwise only where the plan would collide with a part or orphan it.
+///
+/// A part counts as the project's if its name has the ID of a recorded instance or the project's own label,
+/// or if it has the project's tag. Whatever serves a resource that the root module does not have stays.
+class PartSearch
+{
+public:
+    PartSearch(RunContext &run, const model::Builder &builder, const model::AwsRuntime &runtime,
+               const review::PendingChanges &pending)
+        : m_run(run), m_builder(builder), m_runtime(runtime), m_pending(pending), m_resources(run.tree.meta),
+          m_isThorough(run.request.isShutdown || run.followsKilledApply ||
+                       aws::isLastApplyUnfinished(run.tree.meta, builder.name))
+    {
+    }
+
+    void ofInstances()
+    {
+        const QMap<QString, QString> ids = instanceIds();
+        QMap<QString, QMap<QString, QString>> parts = schedulesOf(ids);
+        if (m_isThorough || std::ranges::contains(m_pending.items, m_builder.name, &review::Pending::root))
+            addParameters(ids, parts);
+        for (const auto &[name, found] : parts.asKeyValueRange())
+            importOrDelete(name, ids[name], found);
+        if (!m_isThorough)
+            return;
+        deleteUnusedGroups(u"csis-instances-"_s);
+        if (!m_run.request.isShutdown && !ids.isEmpty())
+            findAttachments(ids);
+    }
+
+    void ofVolumes()
+    {
+        const QString part = u"aws_dlm_lifecycle_policy.this[0]"_s;
+        QStringList lacking;
+        for (const model::Storage &storage : m_run.emitted->storages) {
+            if (storage.type == m_builder.name && storage.backup && storage.state == "active"_L1 &&
+                !m_resources.find(storage.kind, storage.name).parts.contains(part))
+                lacking.append(storage.name);
+        }
+        m_needsAnswers = !lacking.isEmpty();
+        if (!m_isThorough && lacking.isEmpty())
+            return;
+        const QString role = aws::serviceRoleName(m_run.emitted->settings, m_runtime, aws::backupsPurpose);
+        for (const cloud::BackupPolicy &policy : ask(cloud::backupPoliciesOf, role, knownIds())) {
+            const model::ItemRef item{aws::storagesKind, policy.target.section(u'/', 1)};
+            const model::Storage *declared = m_run.emitted->storage(item.name);
+            if (lacking.removeAll(item.name) > 0)
+                m_run.leftovers[item].parts.insert(part, policy.id);
+            else if ((!declared || declared->type == m_builder.name) && servesOnlyOurs(policy, item.name))
+                deleteStray(item, policy.id);
+        }
+    }
+
+    // The plan creates those again that it needs. No instance can have mounted through them.
+    void ofFileSystems()
+    {
+        bool hasSearched = m_isThorough;
+        for (const auto &[name, state] : std::as_const(m_run.tree.meta.storageState).asKeyValueRange()) {
+            const model::ItemRef item{aws::storagesKind, name};
+            const meta::ResourceRecord record = m_resources.find(item.kind, name);
+            if (record.root != m_builder.name || state.state != "active"_L1 || record.retained ||
+                state.facts.contains(u"adopted"_s) || !record.id.startsWith("fs-"_L1) ||
+                !(m_isThorough || m_pending.find(item) || !record.unconfirmed.isEmpty()))
+                continue;
+            hasSearched = true;
+            for (const cloud::TaggedPart &point : ask(cloud::accessPointsOf, record.id)) {
+                if (isOwn(point))
+                    deleteStray(item, point.id);
+            }
+            for (const cloud::MountTarget &target : ask(cloud::mountTargetsOf, record.id))
+                deleteIfOwn(item, target);
+        }
+        if (hasSearched)
+            deleteUnusedGroups(u"csis-efs-"_s);
+    }
+
+    /// What it has found and leaves to the user.
+    const QStringList &remarks() const { return m_remarks; }
+    /// The first request that AWS did not answer.
+    const std::optional<Error> &problem() const { return m_problem; }
+
+private:
+    // An empty list if AWS does not answer.
+    template<class Function, class... Arguments>
+    std::invoke_result_t<Function, cloud::AwsClient, Arguments...>::value_type
+    ask(Function function, const Arguments &...arguments)
+    {
+        const auto answer = client().and_then(
+            [&](const cloud::AwsClient &one) { return std::invoke(function, one, arguments...); });
+        if (!answer)
+            noteProblem(answer.error());
+        return answer.value_or(typename decltype(answer)::value_type());
+    }
+
+    // A policy leaves out the services that its project does not use.
+    void noteProblem(const Error &error)
+    {
+        m_hasFailed = true;
+        if (!m_problem && (m_needsAnswers || !error.code.startsWith("AccessDenied"_L1)))
+            m_problem = error;
+    }
+
+    const Result<cloud::AwsClient> &client()
+    {
+        if (!m_client)
+            m_client = m_run.clientOf(m_runtime);
+        return *m_client;
+    }
+
+    const QSet<QString> &knownIds()
+    {
+        if (m_knownIds)
+            return *m_knownIds;
+        QSet<QString> &ids = m_knownIds.emplace();
+        for (const auto &[kind, entries] : m_resources.record().map()) {
+            for (const auto &[name, entry] : entries.map()) {
+                for (const QString &id : m_resources.find(kind, name).parts)
+                    ids.insert(id);
+            }
+        }
+        for (const auto &backend : std::as_const(m_run.backends)) {
+            const TofuState state =
+                readTofuState(backend->lastState().value_or(QByteArray())).value_or(TofuState());
+            for (const StateResource &resource : state.resources) {
+                for (const StateInstance &one : resource.instances)
+                    ids.insert(one.attributes["id"_L1].toString());
+            }
+        }
+        for (const aws::Leftover &leftover : std::as_const(m_run.leftovers)) {
+            ids.insert(leftover.securityGroup);
+            for (const QString &id : leftover.parts)
+                ids.insert(id);
+            for (const auto &stray : leftover.strays)
+                ids.insert(stray.second);
+        }
+        return ids;
+    }
+
+    bool isOwn(const cloud::TaggedPart &part) const { return aws::isOwn(m_run.emitted->settings, part.tags); }
+
+    // The ID goes into the generated files, so it must not have a decrypted part.
+    void deleteStray(const model::ItemRef &item, const QString &id)
+    {
+        if (!knownIds().contains(id) && lifecycle::isPublicValue(*m_run.tree.configuration, id))
+            m_run.leftovers[{{}, m_builder.name}].strays.append({item, id});
+    }
+
+    // By name: the recorded ones, and the unrecorded ones that this run takes over or deletes.
+    QMap<QString, QString> instanceIds() const
+    {
+        QMap<QString, QString> ids;
+        for (const auto &[name, launch] : std::as_const(m_run.tree.meta.launchParams).asKeyValueRange()) {
+            const meta::ResourceRecord record = m_resources.find(aws::instancesKind, name);
+            if (record.root == m_builder.name && !record.retained && !launch.ephemeral && launch.launched)
+                ids.insert(name, record.id);
+        }
+        for (const model::Instance &instance : m_run.emitted->instances) {
+            if (const QString id = m_run.leftovers.value(instance.ref()).id;
+                instance.type == m_builder.name && !id.isEmpty())
+                ids.insert(instance.name, id);
+        }
+        for (const auto &[item, id] : m_run.leftovers.value({{}, m_builder.name}).strays)
+            ids.insert(ids.contains(item.name) ? id : item.name, id);
+        ids.removeIf([](const auto &one) { return !one.value().startsWith("i-"_L1); });
+        return ids;
+    }
+
+    bool isRecordedPart(const QString &name, const QString &id, const QString &part) const
+    {
+        const meta::ResourceRecord record = m_resources.find(aws::instancesKind, name);
+        return record.id == id && record.parts.contains(part);
+    }
+
+    // The everyday policy cannot list schedules, so each takes a request.
+    QMap<QString, QMap<QString, QString>> schedulesOf(const QMap<QString, QString> &ids)
+    {
+        struct Lookup
+        {
+            QString name;
+            QString action;
+            QString part;
+            Result<QString> id = {};
+        };
+        std::vector<Lookup> lookups;
+        for (const auto &[name, id] : ids.asKeyValueRange()) {
+            const model::Instance *instance = m_run.emitted->instance(name);
+            const model::Schedule declared =
+                instance ? instance->schedule.value_or(model::Schedule()) : model::Schedule();
+            const bool mayOrphan =
+                m_isThorough || !instance || m_run.tree.meta.pins.pendingReplacements.contains(name);
+            for (const auto &[action, time] :
+                 {std::pair{u"start"_s, declared.start}, {u"stop"_s, declared.stop}}) {
+                const QString part = uR"(aws_scheduler_schedule.this["%1"])"_s.arg(action);
+                if ((mayOrphan || !time.isEmpty()) && !isRecordedPart(name, id, part))
+                    lookups.push_back({name, action, part});
+            }
+        }
+        if (lookups.empty())
+            return {};
+        constexpr int parallelLookups = 8;
+        QThreadPool pool;
+        pool.setMaxThreadCount(parallelLookups);
+        for (Lookup &lookup : lookups)
+            pool.start([&lookup, &ids, signedIn = client()] {
+                lookup.id = signedIn.and_then([&](const cloud::AwsClient &one) {
+                    return cloud::findSchedule(one, ids[lookup.name], lookup.action);
+                });
+            });
+        pool.waitForDone();
+        QMap<QString, QMap<QString, QString>> parts;
+        for (const Lookup &lookup : lookups) {
+            if (!lookup.id)
+                noteProblem(lookup.id.error());
+            else if (!lookup.id->isEmpty())
+                parts[lookup.name].insert(lookup.part, *lookup.id);
+        }
+        return parts;
+    }
+
+    // Their names are /csis/PROFILE/accounts/INSTANCE/PART and /csis/PROFILE/accounts/reconciler/LABEL/….
+    void addParameters(const QMap<QString, QString> &ids, QMap<QString, QMap<QString, QString>> &parts)
+    {
+        QStringList profiles = aws::bootstrapNeeds(*m_run.emitted, m_runtime).instanceProfiles.keys();
+        profiles.append(m_runtime.sessionInstanceProfile);
+        profiles.removeAll(QString());
+        profiles.removeDuplicates();
+        const auto root = std::ranges::find(m_run.emission.roots, m_builder.name, &lifecycle::Root::name);
+        const QMap<QString, QString> declared = root == m_run.emission.roots.end() || m_run.request.isShutdown
+                                                    ? QMap<QString, QString>()
+                                                    : root->programParameters;
+        const QString program = aws::publishedProgramName(
+            aws::viewOf({.configuration = *m_run.emitted, .meta = m_run.tree.meta},
+                        dynamic_cast<const model::TofuInstanceBuilder &>(m_builder), m_runtime),
+            {});
+        // A local state is not read here. Its only checkout knows of every unfinished apply.
+        const bool isProgramInState =
+            !m_isThorough && !ids.isEmpty() && std::ranges::none_of(m_run.backends, [this](const auto &one) {
+                return one->root().name == m_builder.name;
+            });
+        for (const QString &profile : std::as_const(profiles)) {
+            const QString prefix = u"/csis/%1/accounts/"_s.arg(profile);
+            for (const QString &parameter : ask(cloud::parametersBelow, prefix)) {
+                const QString path = parameter.sliced(prefix.size());
+                const QString name = ids.key(path.section(u'/', 0, 0));
+                const QString part =
+                    uR"(aws_ssm_parameter.accounts["%1"])"_s.arg(path.section(u'/', 1).toInt());
+                if (knownIds().contains(parameter) || (isProgramInState && path.startsWith(program + u'/')))
+                    continue;
+                if (const QString address = declared.key(parameter); !address.isEmpty())
+                    m_run.leftovers[{{}, m_builder.name}].parts.insert(address, parameter);
+                else if (path.startsWith(program + u'/'))
+                    deleteStray({{}, m_builder.name}, parameter);
+                else if (!name.isEmpty() && !isRecordedPart(name, ids[name], part))
+                    parts[name].insert(part, parameter);
+            }
+        }
+    }
+
+    void importOrDelete(const QString &name, const QString &id, const QMap<QString, QString> &found)
+    {
+        const model::ItemRef item{aws::instancesKind, name};
+        const model::Instance *instance = m_run.emitted->instance(name);
+        const bool isTakenOver = m_run.leftovers.value(item).id == id;
+        QStringList kept;
+        if (instance) {
+            const aws::Scope scope{.configuration = m_run.emitted->forEmission(), .meta = m_run.tree.meta};
+            const aws::InstanceView view = aws::viewOf(scope, *scope.configuration.instance(name), m_runtime);
+            if (isTakenOver || view.isKept())
+                kept = aws::keptParts(scope, view, {.id = id, .parts = found}).keys();
+        }
+        for (const auto &[part, partId] : found.asKeyValueRange()) {
+            if (kept.contains(part))
+                m_run.leftovers[item].parts.insert(
+                    part, lifecycle::isPublicValue(*m_run.tree.configuration, partId) ? partId : QString());
+            else
+                deleteStray(item, partId);
+        }
+    }
+
+    // The provider takes over an attachment that is declared. Any other may be mounted, and only a recorded
+    // mount can be unmounted.
+    void findAttachments(const QMap<QString, QString> &ids)
+    {
+        for (const live::Element &listed : ask(cloud::describeInstances, cloud::QueryParameters())) {
+            const model::Instance *instance = m_run.emitted->instance(ids.key(listed["instanceId"_L1].text));
+            if (!instance)
+                continue;
+            for (const model::Storage &storage : m_run.emitted->storages) {
+                const QString volume = m_resources.find(storage.kind, storage.name).id;
+                const auto isThatVolume = [&](const live::Element &device) {
+                    return device["ebs"_L1]["volumeId"_L1].text == volume;
+                };
+                if (volume.startsWith("vol-"_L1) &&
+                    std::ranges::any_of(listed["blockDeviceMapping"_L1].children, isThatVolume) &&
+                    !std::ranges::contains(instance->storages, storage.name,
+                                           &model::StorageMapping::storage) &&
+                    m_resources.find(instance->kind, instance->name).parts.values().filter(volume).isEmpty())
+                    m_remarks.append(
+                        tr("An unfinished apply left storage '%1' attached to instance '%2'. To detach "
+                           "it safely, add it to that instance's `storages`, apply, and remove it again.")
+                            .arg(storage.name, instance->name));
+            }
+        }
+    }
+
+    // A retained volume keeps its policy, and so does one that another checkout has created.
+    bool servesOnlyOurs(const cloud::BackupPolicy &policy, const QString &storage)
+    {
+        const meta::ResourceRecord record = m_resources.find(aws::storagesKind, storage);
+        const QList<live::Resource> volumes = ask(&cloud::AwsClient::volumesNamed, QString());
+        return !m_hasFailed && std::ranges::all_of(volumes, [&](const live::Resource &volume) {
+            return volume.tags.value(u"csis_backup"_s) != policy.target ||
+                   (volume.id == record.id && record.root == m_builder.name && !record.retained) ||
+                   isDiscarded(volume.id);
+        });
+    }
+
+    bool isDiscarded(const QString &volume) const
+    {
+        return std::ranges::any_of(m_run.leftovers.value({{}, m_builder.name}).strays,
+                                   [&](const auto &stray) { return stray.second == volume; });
+    }
+
+    // A mount target has no tags, but ours have nothing but a security group of the project.
+    void deleteIfOwn(const model::ItemRef &item, const cloud::MountTarget &target)
+    {
+        if (knownIds().contains(target.id))
+            return;
+        const QStringList groups = ask(cloud::groupsOfMountTarget, target.id);
+        if (groups.size() != 1 ||
+            std::ranges::none_of(ask(cloud::groupsNamed, u"csis-efs-"_s), [&](const cloud::TaggedPart &one) {
+                return one.id == groups.first() && isOwn(one);
+            }))
+            return;
+        deleteStray(item, target.id);
+        m_leavingInterfaces.append(target.networkInterface);
+    }
+
+    void deleteUnusedGroups(const QString &prefix)
+    {
+        for (const cloud::TaggedPart &group : ask(cloud::groupsNamed, prefix)) {
+            if (!isOwn(group) || knownIds().contains(group.id))
+                continue;
+            const QStringList users = ask(cloud::usersOfGroup, group.id);
+            if (!m_hasFailed && std::ranges::all_of(users, [this](const QString &one) {
+                    return m_leavingInterfaces.contains(one);
+                }))
+                deleteStray({{}, m_builder.name}, group.id);
+        }
+    }
+
+    RunContext &m_run;
+    const model::Builder &m_builder;
+    const model::AwsRuntime &m_runtime;
+    const review::PendingChanges &m_pending;
+    meta::Resources m_resources;
+    bool m_isThorough;
+    bool m_needsAnswers = false;
+    bool m_hasFailed = false; ///< then an empty list proves nothing
+    std::optional<Error> m_problem;
+    std::optional<Result<cloud::AwsClient>> m_client;
+    std::optional<QSet<QString>> m_knownIds;
+    QStringList m_leavingInterfaces;
+    QStringList m_remarks;
+};
+
+// Stateless mode finds such parts by itself.
+const model::AwsRuntime *searchedRuntime(const RunContext &run, const model::Builder &builder,
+                                         const QString &kind)
+{
+    const model::AwsRuntime *runtime = aws::runtimeOf(*run.emitted, builder);
+    if (!runtime || !run.covers({kind, {}}) || run.accounts.value(runtime->name).isEmpty())
+        return nullptr;
+    const terraform::Binding binding = terraform::bindWorkspace(*run.emitted, builder, runtime);
+    const bool isUsed = std::ranges::contains(run.emission.roots, builder.name, &lifecycle::Root::name) ||
+                        meta::appliedRoots(run.tree.meta).contains(builder.name);
+    return isUsed && !dynamic_cast<const model::StatelessBackend *>(binding.backend) ? runtime : nullptr;
+}
+
+} // namespace
+
+StageResult findLeftParts(RunContext &run)
+{
+    const lifecycle::RunOptions options = run.options();
+    const review::PendingChanges pending = review::pendingChanges(*run.emitted, run.tree.meta, {&options});
+    const auto search = [&](const model::Builder &builder, const QString &kind,
+                            void (PartSearch::*findParts)()) {
+        const model::AwsRuntime *runtime = searchedRuntime(run, builder, kind);
+        if (!runtime)
+            return;
+        PartSearch parts(run, builder, *runtime, pending);
+        process::aside([&] {
+            (parts.*findParts)();
+            return true;
+        });
+        for (const QString &remark : parts.remarks())
+            run.note(Notice::Unrecorded, remark);
+        if (parts.problem() && !run.stopped())
+            run.note(Notice::LeftoversUnchecked,
+                     tr("%1 was not checked for resources that an interrupted apply left: %2")
+                         .arg(builder.name, parts.problem()->message),
+                     {.arguments = {{u"cause"_s, parts.problem()->message}}});
+    };
+    for (const aws::StorageOwner &owner : aws::storageOwners(*run.emitted)) {
+        if (const QString type = owner.builder->traits().capability; type != "s3"_L1)
+            search(*owner.builder, aws::storagesKind,
+                   type == "ebs"_L1 ? &PartSearch::ofVolumes : &PartSearch::ofFileSystems);
+    }
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(*run.emitted))
+        search(*owner.builder, aws::instancesKind, &PartSearch::ofInstances);
+    return StageResult::Done;
+}
+
+} // namespace csis::runs
