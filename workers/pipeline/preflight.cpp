@@ -10,11 +10,13 @@
 #include "core/config/runtimes.h"
 #include "core/gate/receipts.h"
 #include "core/lifecycle/instanceupdates.h"
+#include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "core/review/changetext.h"
 #include "workers/cloud/accountcomparison.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/launchsources.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/readinesscheck.h"
@@ -218,6 +220,38 @@ QMap<QString, QString> typesOfStoppedInstances(RunContext &context)
         }
     }
     return types;
+}
+
+StageResult checkStateBucket(RunContext &context)
+{
+    QStringList missing;
+    bool hasAny = context.request.target != Target::Cloud;
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
+        if (hasAny || aws::bootstrapNeeds(*context.emitted, *runtime).stateBuckets.isEmpty())
+            return StageResult::Done;
+        aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, *runtime);
+        const qsizetype count = needs.stateBuckets.size();
+        const Result<void> asked = process::aside([&] {
+            return context.clientOf(*runtime).and_then(
+                [&](const cloud::AwsClient &client) { return cloud::dropExistingBuckets(client, needs); });
+        });
+        hasAny |= !asked || needs.lacksAccountId || needs.stateBuckets.size() < count;
+        missing += needs.stateBuckets;
+    }
+    if (hasAny || missing.isEmpty())
+        return StageResult::Done;
+    missing.removeDuplicates();
+    const QString buckets = context.conceal(missing.join(u", "_s));
+    if (!lifecycle::deployedItems(context.tree.meta).isEmpty())
+        return context.report(
+            tr("The state bucket %1 does not exist, but meta-state has deployed items. Without their state, "
+               "nothing can be deleted. Check the bucket's name and the account, or restore the bucket.")
+                .arg(buckets));
+    context.lacksStateBucket = true;
+    context.console.say(
+        tr("The state bucket %1 does not exist, so there are no instances or storages to delete.")
+            .arg(buckets));
+    return StageResult::Done;
 }
 
 live::AccountLook lookForLaunchSources(const RunContext &context)

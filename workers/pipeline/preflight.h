@@ -21,6 +21,9 @@ void noteInstancesLeftStopped(RunContext &context);
 /// Blocks the changes of mounts that an instance has to be running for.
 StageResult checkStoppedInstances(RunContext &context);
 
+/// For `destroy`: sets `lacksStateBucket` if the first apply ended before it had created any.
+StageResult checkStateBucket(RunContext &context);
+
 /// Asks only which snapshots and AMIs the account lacks, among those that this run would start from.
 live::AccountLook lookForLaunchSources(const RunContext &context);
 

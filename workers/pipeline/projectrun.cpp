@@ -171,6 +171,7 @@ QList<Stage> ProjectRun::stages()
         {"project",    project && plans,             of(checkProject)},
         {"accounts",   all     && plans,             of(checkAccounts)},
         {"survey",     all     && plans,             accounts(&AccountReview::check)},
+        {"bucket",     project && plans && r.isShutdown, of(checkStateBucket)},
         {"backends",   teams   && plans,             of(openBackends)},
         {"recovery",   project && plans,             of(recoverApplies)},
         {"sync",       teams   && plans,             of(checkBackends)},
@@ -313,6 +314,9 @@ StageResult ProjectRun::runRoots()
     using enum lifecycle::ApplyOutcome;
     using Status = RootRun::Status;
     RootScheduler scheduler(m_run, m_accounts, m_generation.roots());
+    // Without its bucket, a project has no state, and so nothing that a plan could delete.
+    if (m_request.isShutdown && m_run.lacksStateBucket)
+        return StageResult::Done;
     if (m_request.plans()) {
         for (const PlannedRoot &planned : m_generation.roots())
             m_run.plannedRoots.append(planned.root->name);
