@@ -74,6 +74,7 @@ Result<RootState> readRootState(const QByteArray &json)
     state.lineage = read->lineage;
     state.serial = read->serial;
     state.empty = read->resources.isEmpty() && read->outputs.isEmpty();
+    state.outputs = read->outputs.keys();
     state.digests = digestsOf(read->resources);
     if (!state.empty)
         state.content = sha256Hex(QJsonDocument(QJsonArray{read->json["resources"_L1].toArray(), read->outputs}).toJson(QJsonDocument::Compact));

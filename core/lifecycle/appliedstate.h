@@ -27,6 +27,7 @@ struct RootState {
     bool empty = true;                    ///< neither resources nor outputs
     QString content;                      ///< digest of resources and outputs; empty when there are none
     QMap<QString, StateMachine> modules;  ///< of each module call that has something: "module.instance_web"
+    QStringList outputs{};                ///< their names
     QStringList tainted{};                ///< addresses of resources whose creation failed
     QMap<QString, QString> digests{};     ///< of the attributes of each module call and of each resource outside of one
 };

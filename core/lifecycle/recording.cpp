@@ -434,7 +434,7 @@ QStringList unappliedMounts(const config::Configuration &configuration, const me
                 continue;
             const meta::ResourceRecord record = resources.find(storage->kind, storage->name);
             if (meta.storageState.value(storage->name).state != active || !record.movedFrom.isEmpty() || record.retained
-                || aws::isRestoredInPlace(*storage, meta))
+                || record.isUnfinished || aws::isRestoredInPlace(*storage, meta))
                 names.append(storage->name);
         }
     }

@@ -36,6 +36,12 @@ public:
             meta::ResourceRecord record = observe(storage);
             const QString type = storageFacts(m_configuration, storage).value(u"type"_s);
             record.groups = storage.groups;
+            // Instances read the output, which a state gets only once all parts exist.
+            record.isUnfinished =
+                m_run.isPartialFor(storage.ref()) && m_run.state &&
+                record.parts.contains(aws::dataAddress(type)) &&
+                !m_run.state->outputs.contains(u"storage_"_s + hclLabel(storage.name)) &&
+                (record.isUnfinished || m_meta.storageState.value(storage.name).state != "active"_L1);
             if (!m_run.isPartialFor(storage.ref()))
                 record.shareMode =
                     type != "efs"_L1 || isEncrypted(storage, "share_mode"_L1) ? QString() : storage.shareMode;

@@ -33,11 +33,13 @@ struct ResourceRecord
     bool protect = false;
     bool retain = false;
     bool finalSnapshot = false;
-    bool retained = false;     ///< it exists in AWS and is in no state
-    bool isUnfinished = false; ///< `id` is that of an instance whose launch did not finish
-    QString createdAs;         ///< its name before the first rename
-    QStringList movedFrom;     ///< names that the state may still use, oldest first
-    QStringList formerNames;   ///< names that it had before, oldest first
+    bool retained = false; ///< it exists in AWS and is in no state
+    /// `id` is that of an instance whose launch did not finish, or of a storage that no instance can mount
+    /// yet.
+    bool isUnfinished = false;
+    QString createdAs;       ///< its name before the first rename
+    QStringList movedFrom;   ///< names that the state may still use, oldest first
+    QStringList formerNames; ///< names that it had before, oldest first
     QMap<QString, QStringList>
         movedMounts;              ///< `movedFrom` of an instance's attachments, by the storage's current name
     QMap<QString, QString> parts; ///< import IDs, by address within the module

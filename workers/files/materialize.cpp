@@ -220,4 +220,12 @@ Result<QString> materialize(const QString &source, const QString &root, const QS
     return to;
 }
 
+Result<void> addUntilNextRefresh(const QString &mirror, const QString &name, const QByteArray &bytes)
+{
+    const QString list = mirror + u'/' + listName;
+    return replaceFile(list, DiskFiles().read(list).value_or(QByteArray()) + name.toUtf8() + '\n', {.root = {}, .mode = 0600}).and_then([&] {
+        return replaceFile(mirror + u'/' + name, bytes, {.root = {}, .mode = 0600});
+    });
+}
+
 } // namespace csis::files

@@ -18,4 +18,7 @@ namespace csis::files {
 Result<QString> materialize(const QString &source, const QString &root, const QString &generationFolder = QStringLiteral("generated"),
                             const QString &destination = {});
 
+/// Writes a file into a working copy. The next materialize() removes it, even if this program is killed.
+Result<void> addUntilNextRefresh(const QString &mirror, const QString &name, const QByteArray &bytes);
+
 } // namespace csis::files

@@ -3,6 +3,7 @@
 #include "workers/pipeline/projectroot.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/placeholderoutputs.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/tofustate.h"
@@ -16,6 +17,7 @@
 #include "core/operations/verification.h"
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/effectkind.h"
+#include "workers/files/materialize.h"
 #include "workers/pipeline/firstreports.h"
 #include "workers/pipeline/initstamp.h"
 #include "workers/pipeline/reviewfile.h"
@@ -89,6 +91,14 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
             return isolated;
     }
     m_pass.adapt(step);
+    if (step.kind == StepKind::Plan && !m_pass.postponed.isEmpty() &&
+        lifecycle::itemKindOf(m_root) == aws::instancesKind) {
+        if (Result<void> added = files::addUntilNextRefresh(
+                folder(), u"csis_postponed_override.tf"_s,
+                aws::placeholderOutputs(m_context.emitted->forEmission(), m_pass.postponed));
+            !added)
+            return added;
+    }
     preferTestedProvider(m_context, step, m_root);
     if (step.kind == StepKind::ListEffects) {
         step.process.arguments += {u"--plan-json"_s, planJsonPath()};
