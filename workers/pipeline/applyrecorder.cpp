@@ -223,6 +223,7 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
                            {{}, {Remedies::sync()}});
     }
     const lifecycle::AppliedRun applied = describe(outcome);
+    m_state = applied.state;
     if (Result<void> recorded = recordLocally(applied); !recorded)
         return recorded;
     beforeSharing();

@@ -35,6 +35,8 @@ public:
     /// `beforeSharing` runs when this checkout has the result, and may add to it.
     Result<void> record(Outcome outcome, const std::function<void()> &beforeSharing = [] {});
 
+    /// As record() has read it.
+    const std::optional<lifecycle::RootState> &state() const { return m_state; }
     /// Records a pass that another will follow, in this checkout only.
     Result<void> recordPass();
     /// Adds the revocations and the account to the backend's records, for a root module that was not applied.
@@ -64,6 +66,7 @@ private:
     std::optional<process::FileLock> m_lock;
     BackendGuard m_backend;
     QSet<model::ItemRef> m_finished;
+    std::optional<lifecycle::RootState> m_state;
     QString m_commit; ///< of the configuration that was applied
 };
 

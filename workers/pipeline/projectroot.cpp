@@ -21,6 +21,7 @@
 #include "workers/pipeline/firstreports.h"
 #include "workers/pipeline/initstamp.h"
 #include "workers/pipeline/reviewfile.h"
+#include "workers/pipeline/roottags.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
@@ -450,6 +451,8 @@ Result<void> ProjectRoot::record()
     m_termination.enforce();
     if (wasApplied)
         m_registrations.addAltNames();
+    if (confirmed && wasApplied && m_recorder.state())
+        confirmed = requireRootTags(m_context, m_root, m_appliedPlan, *m_recorder.state());
     return confirmed && status() == Status::Ok ? checkEphemerals() : confirmed;
 }
 
