@@ -53,8 +53,12 @@ EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaStat
     for (const terraform::AllowedRule &allowed : result.allowed)
         guards.sanctions.append({allowed.address, allowed.rule, allowed.reason});
     // AWS may have dropped what it had not finished creating. That held no data.
-    for (const terraform::Sanction &unfinished : aws::unfinishedResources(meta, root.name))
+    for (const terraform::Sanction &unfinished : aws::unfinishedResources(meta, root.name)) {
         guards.sanctions.append({unfinished.address, u"recreate"_s, unfinished.reason});
+        // A security group gets its rules after its creation, so the plan only completes that.
+        if (unfinished.address.contains("aws_security_group."_L1))
+            guards.sanctions.append({unfinished.address, u"ingress"_s, unfinished.reason});
+    }
     guards.sanctions += options.allowedChanges;
     EmittedFile file{root.folder + u'/' + terraform::guardsFile(), gate::encodeGuards(guards), 0644, {}};
     terraform::coverFile(file, result.sources + standing.sources + result.guardSources
