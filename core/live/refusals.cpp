@@ -23,6 +23,11 @@ bool hasSessionEnded(const QString &error)
     return error.contains("failed to refresh cached credentials"_L1) || error.contains("ExpiredToken"_L1);
 }
 
+Remedy keepBucket()
+{
+    return Remedy::command(RefusalText::tr("Keep the bucket"), {u"state"_s, u"import"_s});
+}
+
 } // namespace
 
 Advice remediesAfter(const QString &error, const QString &instance)
@@ -30,6 +35,10 @@ Advice remediesAfter(const QString &error, const QString &instance)
     if (hasSessionEnded(error))
         return {RefusalText::tr("Your AWS session has ended. Sign in, and then try again."),
                 {Remedies::signIn()}};
+    if (error.contains("BucketAlreadyOwnedByYou"_L1))
+        return {RefusalText::tr("If an interrupted apply created the bucket, keep it, and then apply again. "
+                                "Otherwise, choose another `bucket_name`."),
+                {keepBucket()}};
     if (!error.contains("InsufficientInstanceCapacity"_L1))
         return {adviceAfter(error, instance, {})};
     return {
@@ -62,6 +71,10 @@ QString adviceAfter(const QString &error, const QString &instance, const Command
     if (hasSessionEnded(error))
         return RefusalText::tr("Your AWS session has ended. Run `%1`, and then try again.")
             .arg(hints.mention(Remedies::signIn()));
+    if (error.contains("BucketAlreadyOwnedByYou"_L1))
+        return RefusalText::tr("If an interrupted apply created the bucket, run `%1`, and then apply again. "
+                               "Otherwise, choose another `bucket_name`.")
+            .arg(hints.mention(keepBucket()));
     if (error.contains("IncorrectModificationState"_L1))
         return RefusalText::tr("AWS is still optimizing the volume after its last change, which can take "
                                "hours. Try again later.");
