@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A loopback proxy in front of the emulator that checks keys, signatures and arguments as AWS does, and records the IAM actions."""
+"""A loopback proxy in front of the emulator that checks keys, signatures and arguments as AWS does, and records the IAM actions.
+
+It also has AWS's short pages and, on request, its delays: see slowaws.py.
+"""
 
 import contextlib
 import http.client
@@ -20,6 +23,7 @@ from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 from policies import Check
 from refusals import REFUSALS
+from slowaws import SlowAws
 from support import SOURCE, ProjectTest
 
 sys.path.insert(0, str(SOURCE / "packaging/sandbox"))
@@ -31,6 +35,7 @@ ISSUE_KEY = f"""end=$(($(date +%s) + {KEY_LIFE}))
 printf '{{"Version": 1, "AccessKeyId": "ASIAEXPIRES%s", "SecretAccessKey": "mocksecret", "SessionToken": "mocktoken", "Expiration": "%s"}}' \\
     $end "$(date -u -d @$end +%FT%TZ)"
 """
+RECOMPUTED = ("Expect", "Content-Length")
 ACCOUNT = "123456789012"
 IAM = f"arn:aws:iam::{ACCOUNT}:"
 INSTANCE_ACTIONS = {
@@ -82,6 +87,10 @@ class Request(typing.NamedTuple):
     query: str
     body: bytes
     region: str = "us-east-2"
+    is_own: bool = False  # sent by the product's own client, and not by OpenTofu or its provider
+
+    def is_write(self):
+        return not re.match(r"\w+:(Describe|Get|Head|List)", self.action)
 
     def resources(self, text, form):
         """The ARNs that the request names, or `*` for a kind of resource that no policy narrows."""
@@ -146,7 +155,10 @@ def has_valid_signature(method, target, headers, body):
 
 
 class StrictAccount(ProjectTest):
-    """A new account on the Free plan, and the profile `expiring`. `intercept(request)` can return status, headers and body."""
+    """A new account on the Free plan, and the profile `expiring`.
+
+    `intercept(request)` can return status, headers and body. So can `after_effect(request, status)`, once the emulator has answered.
+    """
 
     free_plan = True
 
@@ -156,7 +168,8 @@ class StrictAccount(ProjectTest):
         self.start_emulator(self.free_plan, MOTO_EC2_LOAD_DEFAULT_AMIS="true")
         self.emulator = self.env["AWS_ENDPOINT_URL"]
         self.requests, self.rejected, self.intercept = [], [], lambda request: None
-        self.invalid = []
+        self.invalid, self.after_effect = [], lambda request, status: None
+        self.slow = SlowAws(self.aws("ec2"))
         self.addCleanup(lambda: self.assertEqual(sorted(set(self.invalid)), [], "these requests break botocore's model"))
         self.env |= dict.fromkeys(["AWS_ENDPOINT_URL", "HTTP_PROXY"], self.start_proxy())
         self.program("issue-key", ISSUE_KEY)
@@ -221,12 +234,12 @@ class StrictAccount(ProjectTest):
         url = urlsplit(target)
         action = action_of(method, url.path, url.query, {name.lower(): value for name, value in headers.items()}, body)
         key, region = re.search(r"Credential=(\w+)/\d+/([^/]*)", headers["Authorization"]).groups()
-        request = Request(action, key, url.path, url.query, body, region)
+        request = Request(action, key, url.path, url.query, body, region, "csis-studio" in headers["User-Agent"])
         self.requests.append(request)
         if int(request.key.removeprefix("ASIAEXPIRES")) + GRACE < time.time():
             self.rejected.append(request)
             return error("ExpiredToken")
-        if "csis-studio" in headers["User-Agent"] and not has_valid_signature(method, target, headers, body):
+        if request.is_own and not has_valid_signature(method, target, headers, body):
             self.rejected.append(request)
             return error("SignatureDoesNotMatch", 403)
         try:
@@ -238,10 +251,15 @@ class StrictAccount(ProjectTest):
             return error("ValidationException")
         if response := self.intercept(request):
             return response
-        emulator = http.client.HTTPConnection(urlsplit(self.emulator).netloc)
-        emulator.request(method, target, body, {name: value for name, value in headers.items() if name != "Expect"})
-        with emulator.getresponse() as response:
-            return response.status, dict(response.getheaders()), response.read()
+
+        def forward(content):
+            emulator = http.client.HTTPConnection(urlsplit(self.emulator).netloc)
+            emulator.request(method, target, content, {name: value for name, value in headers.items() if name not in RECOMPUTED})
+            with emulator.getresponse() as answer:
+                return answer.status, dict(answer.getheaders()), answer.read()
+
+        response = self.slow.respond(request, forward)
+        return self.after_effect(request, response[0]) or response
 
     def start_proxy(self, certificate=None):
         respond = self.respond

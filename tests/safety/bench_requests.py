@@ -21,6 +21,7 @@ class Requests(Lab):
     def setUp(self):
         self.spans = []
         super().setUp()
+        self.slow.page_size = None  # a project of this size has one page of each list in AWS
 
     def respond(self, method, target, headers, body):
         begin = time.monotonic()

@@ -20,9 +20,11 @@ from team import GIT, kill_with_children
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "boot"))
 from refusals import REFUSALS  # noqa: E402
+from slowaws import fault  # noqa: E402
 from strictaws import StrictAccount, error  # noqa: E402
+from support import KEY  # noqa: E402
 
-__all__ = ["REFUSALS", "Lab", "error"]
+__all__ = ["KEY", "REFUSALS", "Lab", "error", "fault"]
 
 
 class Lab(StrictAccount):
@@ -92,20 +94,20 @@ class Lab(StrictAccount):
         return subprocess.check_output(["git", "status", "--porcelain"], cwd=self.project, text=True).splitlines()
 
     def interrupt_apply(self, is_moment, *arguments):
-        """Presses Ctrl+C once, when an apply sends the request that `is_moment` accepts. AWS still answers it."""
-        earlier, pressed = self.intercept, threading.Lock()
+        """Presses Ctrl+C once, when AWS has carried out the request that `is_moment` accepts. Its answer comes too late."""
+        earlier, pressed = self.after_effect, threading.Lock()
         pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
         with subprocess.Popen([PROGRAM, "apply", "--yes", *arguments], cwd=self.project, env=self.env, text=True, **pipes) as run:
 
-            def intercept(request):
+            def after_effect(request, status):
                 if is_moment(request) and pressed.acquire(blocking=False):
                     run.send_signal(signal.SIGINT)
                     time.sleep(1)
-                return earlier(request)
+                return earlier(request, status)
 
-            self.intercept = intercept
+            self.after_effect = after_effect
             text = "".join(run.communicate())
-        self.intercept = earlier
+        self.after_effect = earlier
         return text if pressed.locked() else None
 
     def instances(self):
