@@ -49,7 +49,7 @@ function(csis_set_test_environment directory)
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY TIMEOUT ${timeout})
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=${timeout}000)
     endif()
-    if((labels MATCHES "e2e|long|modules" OR test MATCHES "^emitted|^history_(shared|seeded)$") AND NOT test MATCHES "${unpooled}")
+    if((labels MATCHES "e2e|long|modules" OR test MATCHES "^emitted|^history_(shared|seeded)$|^sweep$") AND NOT test MATCHES "${unpooled}")
       add_dependencies(tst_${test} providers_pool)
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
         CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1

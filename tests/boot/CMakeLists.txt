@@ -29,7 +29,7 @@ csis_test(team_project_offline PYTHON test_team_project.py Offline NEEDS cs-imag
 csis_test(team_project_account PYTHON test_team_project.py Account NEEDS cs-image-system LABELS long extended TIMEOUT 1800 COST 300)
 csis_test(institution_offline PYTHON test_institution.py Offline NEEDS cs-image-system TIMEOUT 600 LABELS slow)
 csis_test(institution_account PYTHON test_institution.py Account NEEDS cs-image-system LABELS long extended TIMEOUT 1800 COST 300)
-csis_test(institution_no_capacity PYTHON test_institution.py NoCapacity NEEDS cs-image-system LABELS long TIMEOUT 1200)
+csis_test(institution_no_capacity PYTHON test_institution.py NoCapacity NEEDS cs-image-system LABELS long extended TIMEOUT 1200)
 csis_test(institution_bootstrap PYTHON test_institution.py Bootstrap NEEDS cs-image-system LABELS long TIMEOUT 1200)
 csis_test(cli_output PYTHON test_output.py NEEDS cs-image-system TIMEOUT 600 LABELS slow)
 csis_test(switch_offline PYTHON test_switch_offline.py NEEDS cs-image-system TIMEOUT 600 LABELS slow)

@@ -56,6 +56,8 @@ endforeach()
 set_tests_properties(e2e PROPERTIES FIXTURES_SETUP pictures LABELS "e2e;basic")
 set_tests_properties(slow PROPERTIES LABELS "slow;update")
 set_tests_properties(extended PROPERTIES LABELS "long;extended")
+add_custom_target(sweep COMMAND fake-compiler sweep)
+csis_test(sweep COMMAND fake-test sweep NEEDS sweep LABELS soak sweep)
 set_tests_properties(screenshots PROPERTIES FIXTURES_REQUIRED pictures)
 PROJECT
 echo 'import os, signal, sys; sys.exit("LINT_FAILS" in os.environ or signal.getsignal(signal.SIGINT) == signal.SIG_IGN)' >packaging/lint/lint.py
@@ -152,7 +154,7 @@ holds "the next one still runs" printed 'soak +passed'
 holds "and the others are not reported as passed" printed 'asan +not selected'
 SKIPPED=bench expect 1 release/bench .ci/full bench
 install -D /bin/true tests/packaging/clean-systems.sh
-expect 0 "$(echo check/extended dev-asan/{e2e,extended,long,slow,unit} release/{bench,e2e,extended,heavy,long,slow,soak,unit})" .ci/full
+expect 0 "$(echo check/{extended,sweep} dev-asan/{e2e,extended,long,slow,unit} release/{bench,e2e,extended,heavy,long,slow,soak,unit})" .ci/full
 holds "the packages are tried too" printed 'packages +passed'
 expect 0 release/unit .ci/full shipped -- -R unit
 holds "the shipped OpenTofu is tested" grep -qx "CSIS_OPENTOFU_VERSION=$(seen unit opentofu)" packaging/lib/opentofu.sh
