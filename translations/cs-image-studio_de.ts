@@ -639,6 +639,10 @@
         <source>Rename %1 to %2</source>
         <translation>%1 in %2 umbenennen</translation>
     </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws</name>
@@ -2222,10 +2226,6 @@
         <translation>Aus %1 gelöschte Objekte: %2</translation>
     </message>
     <message>
-        <source>the list of file systems has too many pages</source>
-        <translation>die Liste der Dateisysteme hat zu viele Seiten</translation>
-    </message>
-    <message>
         <source>The instance profile or the security group is still used by %1. Remove the project&apos;s instances and file systems first.</source>
         <translation>Das Instanzprofil oder die Sicherheitsgruppe wird noch von %1 verwendet. Entfernen Sie zuerst die Instanzen und Dateisysteme des Projekts.</translation>
     </message>
@@ -2284,10 +2284,6 @@
     <message>
         <source>the service user sees no project; give it a resource administrator&apos;s role</source>
         <translation>der Dienstbenutzer sieht kein Projekt; geben Sie ihm die Rolle eines Ressourcenadministrators</translation>
-    </message>
-    <message>
-        <source>the response has too many pages</source>
-        <translation>die Antwort hat zu viele Seiten</translation>
     </message>
     <message>
         <source>only AWS&apos;s commercial regions are supported</source>
@@ -2564,6 +2560,38 @@
     <message>
         <source>AWS bills interface endpoints by the hour, and they carry the SSM traffic of the whole VPC. An instance with `internet: true` needs none.</source>
         <translation>AWS berechnet Schnittstellenendpunkte pro Stunde, und der SSM-Verkehr der ganzen VPC läuft über sie. Eine Instanz mit `internet: true` braucht keine.</translation>
+    </message>
+    <message>
+        <source>%1: the response is incomplete</source>
+        <translation>%1: Die Antwort ist unvollständig</translation>
+    </message>
+    <message>
+        <source>Instance %1 has just started. Waiting for its SSM agent.</source>
+        <translation>Die Instanz %1 wurde gerade gestartet. Es wird auf ihren SSM-Agenten gewartet.</translation>
+    </message>
+    <message>
+        <source>no agent of Systems Manager answers for %1 yet</source>
+        <translation>für %1 antwortet noch kein Agent von Systems Manager</translation>
+    </message>
+    <message>
+        <source>%1 (it may be asleep after a failed attempt, and `%2` wakes it)</source>
+        <translation>%1 (er schläft vielleicht nach einem Fehlversuch, und `%2` weckt ihn)</translation>
+    </message>
+    <message>
+        <source>%1 (it may be asleep after a failed attempt, and a restart wakes it)</source>
+        <translation>%1 (er schläft vielleicht nach einem Fehlversuch, und ein Neustart weckt ihn)</translation>
+    </message>
+    <message>
+        <source>AWS has not deleted %1 after ten minutes. Check whether something uses it, and run again.</source>
+        <translation>AWS hat %1 nach zehn Minuten nicht gelöscht. Prüfen Sie, ob es noch verwendet wird, und starten Sie den Lauf erneut.</translation>
+    </message>
+    <message>
+        <source>instance %1 was terminated in the meantime</source>
+        <translation>die Instanz %1 wurde inzwischen beendet</translation>
+    </message>
+    <message>
+        <source>EC2 did not start a snapshot of %1 within two minutes. The volume is untouched; run again to retry.</source>
+        <translation>EC2 hat innerhalb von zwei Minuten keinen Snapshot von %1 begonnen. Das Volume ist unverändert; starten Sie den Lauf erneut.</translation>
     </message>
 </context>
 <context>
@@ -6457,6 +6485,18 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>An account on AWS&apos;s Free plan must first upgrade to the paid plan.</source>
         <translation>Ein Konto mit dem Free-Plan von AWS muss zuerst zum kostenpflichtigen Plan wechseln.</translation>
     </message>
+    <message>
+        <source>Keep the bucket</source>
+        <translation>Bucket behalten</translation>
+    </message>
+    <message>
+        <source>If an interrupted apply created the bucket, keep it, and then apply again. Otherwise, choose another `bucket_name`.</source>
+        <translation>Falls ein unterbrochenes Anwenden den Bucket erstellt hat, behalten Sie ihn und wenden Sie erneut an. Wählen Sie andernfalls einen anderen `bucket_name`.</translation>
+    </message>
+    <message>
+        <source>If an interrupted apply created the bucket, run `%1`, and then apply again. Otherwise, choose another `bucket_name`.</source>
+        <translation>Falls ein unterbrochenes Anwenden den Bucket erstellt hat, führen Sie `%1` aus und wenden Sie erneut an. Wählen Sie andernfalls einen anderen `bucket_name`.</translation>
+    </message>
 </context>
 <context>
     <name>csis::live::TreeDisk</name>
@@ -9491,14 +9531,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Beim Anwenden wird die Übernahme angeboten.</translation>
     </message>
     <message>
-        <source>To manage or delete it, declare an instance of that name and apply. Or terminate it in the AWS console.</source>
-        <translation>Um sie zu verwalten oder zu löschen, deklarieren Sie eine Instanz dieses Namens und wenden Sie die Änderung an. Oder beenden Sie sie in der AWS-Konsole.</translation>
-    </message>
-    <message>
-        <source>To manage or delete it, declare a storage of that name and import it. Or delete it in the AWS console.</source>
-        <translation>Um es zu verwalten oder zu löschen, deklarieren Sie einen Speicher dieses Namens und importieren Sie es. Oder löschen Sie es in der AWS-Konsole.</translation>
-    </message>
-    <message>
         <source>These tags were deleted from the root volume %1 of %2: %3. The AWS provider cannot put them back, so add them in the AWS console.</source>
         <translation>Diese Tags wurden vom Root-Volume %1 von %2 gelöscht: %3. Der AWS-Provider kann sie nicht wiederherstellen; fügen Sie sie daher in der AWS-Konsole hinzu.</translation>
     </message>
@@ -9525,6 +9557,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>a %1 instance with Ubuntu, %2</source>
         <translation>eine %1-Instanz mit Ubuntu, %2</translation>
+    </message>
+    <message>
+        <source>To manage or delete it, declare an instance of that name and apply. Or terminate it in the AWS console.</source>
+        <translation>Um sie zu verwalten oder zu löschen, deklarieren Sie eine Instanz dieses Namens und wenden Sie die Änderung an. Oder beenden Sie sie in der AWS-Konsole.</translation>
+    </message>
+    <message>
+        <source>To manage or delete it, declare a storage of that name and import it. Or delete it in the AWS console.</source>
+        <translation>Um es zu verwalten oder zu löschen, deklarieren Sie einen Speicher dieses Namens und importieren Sie es. Oder löschen Sie es in der AWS-Konsole.</translation>
     </message>
 </context>
 <context>
@@ -9687,6 +9727,42 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Instance &apos;%1&apos; is not replaced, because AMI %2 is not available and no new instance could be launched. Give its image an available AMI, then run `%3`.</source>
         <translation>Instanz &apos;%1&apos; wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `%3` aus.</translation>
+    </message>
+    <message>
+        <source>%1 is nothing that an apply creates. Generate the runner script again.</source>
+        <translation>%1 ist nichts, was beim Anwenden entsteht. Erzeugen Sie das Runner-Skript neu.</translation>
+    </message>
+    <message>
+        <source>Delete the schedule %1, which an unfinished apply left</source>
+        <translation>Den Zeitplan %1 löschen, den ein abgebrochenes Anwenden hinterlassen hat</translation>
+    </message>
+    <message>
+        <source>Delete the parameter %1, which an unfinished apply left</source>
+        <translation>Den Parameter %1 löschen, den ein abgebrochenes Anwenden hinterlassen hat</translation>
+    </message>
+    <message>
+        <source>Terminate the unrecorded instance %1 after a snapshot of its root volume</source>
+        <translation>Die nicht erfasste Instanz %1 nach einem Snapshot ihres Root-Volumes beenden</translation>
+    </message>
+    <message>
+        <source>Delete the backup policy %1, which an unfinished apply left</source>
+        <translation>Die Sicherungsrichtlinie %1 löschen, die ein abgebrochenes Anwenden hinterlassen hat</translation>
+    </message>
+    <message>
+        <source>Delete the unrecorded volume %1 after a snapshot</source>
+        <translation>Das nicht erfasste Volume %1 nach einem Snapshot löschen</translation>
+    </message>
+    <message>
+        <source>Delete the access point %1, which an unfinished apply left</source>
+        <translation>Den Zugriffspunkt %1 löschen, den ein abgebrochenes Anwenden hinterlassen hat</translation>
+    </message>
+    <message>
+        <source>Delete the mount target %1, which an unfinished apply left</source>
+        <translation>Das Mount-Ziel %1 löschen, das ein abgebrochenes Anwenden hinterlassen hat</translation>
+    </message>
+    <message>
+        <source>Delete the security group %1, which an unfinished apply left</source>
+        <translation>Die Sicherheitsgruppe %1 löschen, die ein abgebrochenes Anwenden hinterlassen hat</translation>
     </message>
 </context>
 <context>
@@ -11110,6 +11186,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>That waits, because the run was blocked.</source>
         <translation>Das wartet, weil der Lauf blockiert wurde.</translation>
     </message>
+    <message>
+        <source>It stays off until that is complete, which can take hours. `final_snapshot: false` avoids the wait.</source>
+        <translation>Sie bleibt aus, bis er fertig ist, was Stunden dauern kann. `final_snapshot: false` vermeidet das Warten.</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::ItemComparison</name>
@@ -11326,6 +11406,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>%1, which gives the project&apos;s other instances wider access to it</source>
         <translation>%1, was den anderen Instanzen des Projekts mehr Zugriff darauf gibt</translation>
+    </message>
+    <message>
+        <source>It is unavailable until that is complete, which can take hours.</source>
+        <translation>Bis er fertig ist, steht der Speicher nicht zur Verfügung. Das kann Stunden dauern.</translation>
     </message>
 </context>
 <context>
@@ -12969,6 +13053,38 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>this is an address, and a run never fetches keys; paste the keys that it shows</source>
         <translation>dies ist eine Adresse, und ein Lauf ruft nie Schlüssel ab; fügen Sie die Schlüssel ein, die sie zeigt</translation>
     </message>
+    <message>
+        <source>The account has no snapshot %1 in this region. It may be deleted, or from a rehearsal in the sandbox.</source>
+        <translation>Das Konto hat in dieser Region keinen Snapshot %1. Er wurde vielleicht gelöscht oder stammt aus einer Probe in der Sandbox.</translation>
+    </message>
+    <message>
+        <source>Remove `snapshot_id` and `replaces_volume` from storage &apos;%1&apos;.</source>
+        <translation>Entfernen Sie `snapshot_id` und `replaces_volume` aus dem Speicher „%1“.</translation>
+    </message>
+    <message>
+        <source>Name another, or remove `snapshot_id` to create storage &apos;%1&apos; empty.</source>
+        <translation>Nennen Sie einen anderen, oder entfernen Sie `snapshot_id`, um den Speicher „%1“ leer anzulegen.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; would boot %2, which is not available to the account in this region.</source>
+        <translation>Die Instanz „%1“ würde %2 starten, das dem Konto in dieser Region nicht zur Verfügung steht.</translation>
+    </message>
+    <message>
+        <source>Give image &apos;%1&apos; another `ami_id`.</source>
+        <translation>Geben Sie dem Image „%1“ eine andere `ami_id`.</translation>
+    </message>
+    <message>
+        <source>To use the current AMI, run `%1`.</source>
+        <translation>Um das aktuelle AMI zu verwenden, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>Not checked: whether the snapshots and AMIs exist (%1)</source>
+        <translation>Nicht geprüft: ob die Snapshots und AMIs existieren (%1)</translation>
+    </message>
+    <message>
+        <source>Do not use the snapshot</source>
+        <translation>Den Snapshot nicht verwenden</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -14608,10 +14724,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>die Instanz &apos;%1&apos; ist nicht deklariert</translation>
     </message>
     <message>
-        <source>instance %1 was terminated in the meantime</source>
-        <translation>die Instanz %1 wurde inzwischen beendet</translation>
-    </message>
-    <message>
         <source>Instance %1 is stopped. AWS still bills for its volumes.</source>
         <translation>Die Instanz %1 ist gestoppt. AWS berechnet ihre Volumes weiterhin.</translation>
     </message>
@@ -15754,10 +15866,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Die Instanz „%1“ (%2) ist bereits beendet, daher wird kein Snapshot erstellt.</translation>
     </message>
     <message>
-        <source>Not checked: whether %1 has a backup policy already. Cause: %2</source>
-        <translation>Nicht geprüft: ob %1 schon eine Sicherungsrichtlinie hat. Ursache: %2</translation>
-    </message>
-    <message>
         <source>waits for the storages</source>
         <translation>wartet auf die Speicher</translation>
     </message>
@@ -16428,6 +16536,56 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Get your colleagues&apos; changes, or remove that access here too.</source>
         <translation>Holen Sie die Änderungen Ihres Teams, oder entfernen Sie diesen Zugang auch hier.</translation>
+    </message>
+    <message>
+        <source>%1. Apply again from here.</source>
+        <translation>%1. Wenden Sie von hier aus erneut an.</translation>
+    </message>
+    <message>
+        <source>%1 has this project&apos;s tag, but no apply has recorded it.
+Type its ID to delete it after a snapshot, or press Enter to keep it:</source>
+        <translation>%1 trägt das Tag dieses Projekts, wurde aber von keinem Anwenden erfasst.
+Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie die Eingabetaste, um es zu behalten:</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 does not exist, but meta-state has deployed items. Without their state, nothing can be deleted. Check the bucket&apos;s name and the account, or restore the bucket.</source>
+        <translation>Der Zustands-Bucket %1 existiert nicht, aber der Meta-Zustand enthält bereitgestellte Einträge. Ohne ihren Zustand lässt sich nichts löschen. Prüfen Sie den Namen des Buckets und das Konto, oder stellen Sie den Bucket wieder her.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 does not exist, so there are no instances or storages to delete.</source>
+        <translation>Der Zustands-Bucket %1 existiert nicht, daher gibt es keine Instanzen oder Speicher zu löschen.</translation>
+    </message>
+    <message>
+        <source>the state has it</source>
+        <translation>der Zustand enthält es</translation>
+    </message>
+    <message>
+        <source>OpenTofu finds no state for %1, although this run has read one. Nothing was changed there. Run again.</source>
+        <translation>OpenTofu findet keinen Zustand für %1, obwohl dieser Lauf einen gelesen hat. Dort wurde nichts geändert. Starten Sie den Lauf erneut.</translation>
+    </message>
+    <message>
+        <source>AWS has not tagged these new root volumes: %1. Check that you are allowed ec2:CreateTags, and apply again.</source>
+        <translation>AWS hat diese neuen Root-Volumes nicht getaggt: %1. Prüfen Sie, ob Sie ec2:CreateTags dürfen, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>The next apply deletes what an unfinished apply created for it.</source>
+        <translation>Das nächste Anwenden löscht, was ein abgebrochenes Anwenden dafür angelegt hat.</translation>
+    </message>
+    <message>
+        <source>the backend has no state, although this run has read or written one</source>
+        <translation>das Backend hat keinen Zustand, obwohl dieser Lauf einen gelesen oder geschrieben hat</translation>
+    </message>
+    <message>
+        <source>the backend still has the state from before the apply</source>
+        <translation>das Backend hat noch den Zustand von vor dem Anwenden</translation>
+    </message>
+    <message>
+        <source>An unfinished apply left storage &apos;%1&apos; attached to instance &apos;%2&apos;. To detach it safely, add it to that instance&apos;s `storages`, apply, and remove it again.</source>
+        <translation>Nach einem unvollständigen Anwenden ist der Speicher „%1“ noch an die Instanz „%2“ angehängt. Um ihn sicher zu trennen, tragen Sie ihn in deren `storages` ein, wenden Sie an und entfernen Sie ihn wieder.</translation>
+    </message>
+    <message>
+        <source>%1 With its ID, --discard deletes it.</source>
+        <translation>%1 Zum Löschen geben Sie die ID mit --discard an.</translation>
     </message>
 </context>
 <context>
@@ -17729,6 +17887,22 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>First take over what colleagues have applied</source>
         <translation>Zuerst übernehmen, was andere im Team angewendet haben</translation>
+    </message>
+    <message>
+        <source>Unrecorded instances and volumes to delete</source>
+        <translation>Nicht erfasste Instanzen und Volumes, die gelöscht werden</translation>
+    </message>
+    <message>
+        <source>their IDs</source>
+        <translation>ihre IDs</translation>
+    </message>
+    <message>
+        <source>Lock of a killed run to release</source>
+        <translation>Freizugebende Sperre eines abgebrochenen Laufs</translation>
+    </message>
+    <message>
+        <source>its ID</source>
+        <translation>ihre ID</translation>
     </message>
 </context>
 <context>
@@ -21037,6 +21211,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The next apply replaces %1.</source>
         <translation>Das nächste Anwenden ersetzt %1.</translation>
+    </message>
+    <message>
+        <source>This ends all sessions and programs there.</source>
+        <translation>Das beendet dort alle Sitzungen und Programme.</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neu starten</translation>
     </message>
 </context>
 <context>
