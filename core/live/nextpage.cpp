@@ -14,7 +14,7 @@ namespace csis::live {
 // Most responses have no token, and are not parsed a second time.
 QString nextPageToken(const QByteArray &body)
 {
-    if (body.startsWith('{')) {
+    if (QByteArrayView(body).trimmed().startsWith('{')) {
         if (!body.contains("\"NextToken\"") && !body.contains("\"NextMarker\""))
             return {};
         const QJsonDocument page = QJsonDocument::fromJson(body);

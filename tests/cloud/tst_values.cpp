@@ -128,6 +128,7 @@ private Q_SLOTS:
         QVERIFY(page.has_value());
         QCOMPARE(page->items, (QList<live::Vpc>{{u"vpc-1"_s, false}, {u"vpc-2"_s, true}}));
         QCOMPARE(live::nextPageToken(vpcsText), u"more+/="_s);
+        QCOMPARE(live::nextPageToken("\n {\"NextToken\": \"more\"}"), u"more"_s);
         const live::Vpc *found = nullptr;
         const Result<QList<live::Vpc>> list = page->items;
         QCOMPARE(live::presenceOf(list, u"vpc-2"_s, &found), live::Presence::There);
