@@ -225,20 +225,20 @@ QMap<QString, QString> typesOfStoppedInstances(RunContext &context)
 StageResult checkStateBucket(RunContext &context)
 {
     QStringList missing;
-    bool hasAny = context.request.target != Target::Cloud;
     for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
-        if (hasAny || aws::bootstrapNeeds(*context.emitted, *runtime).stateBuckets.isEmpty())
-            return StageResult::Done;
         aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, *runtime);
         const qsizetype count = needs.stateBuckets.size();
+        if (context.request.target != Target::Cloud || count == 0)
+            return StageResult::Done;
         const Result<void> asked = process::aside([&] {
             return context.clientOf(*runtime).and_then(
                 [&](const cloud::AwsClient &client) { return cloud::dropExistingBuckets(client, needs); });
         });
-        hasAny |= !asked || needs.lacksAccountId || needs.stateBuckets.size() < count;
+        if (!asked || needs.lacksAccountId || needs.stateBuckets.size() < count)
+            return StageResult::Done;
         missing += needs.stateBuckets;
     }
-    if (hasAny || missing.isEmpty())
+    if (missing.isEmpty())
         return StageResult::Done;
     missing.removeDuplicates();
     const QString buckets = context.conceal(missing.join(u", "_s));
