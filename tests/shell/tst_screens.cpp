@@ -500,6 +500,22 @@ private Q_SLOTS:
         QVERIFY(!screen().contains("42%"_L1));
     }
 
+    void aLeftoverIsReviewedAndThenDeleted()
+    {
+        const QString path = u"/schedules/csis-%1-stop"_s.arg(instanceId("gpu"));
+        SimulatedAccount().put(u"left_schedule"_s, path, {{u"id"_s, path}});
+        chooseFromMenu({u"instances"_s, u"gpu"_s}, "Replace the instance…");
+        finishDialog("Mark for replacement");
+        review();
+        const QString question = screen();
+        picture("leftover");
+        const qsizetype beforeApproval = SimulatedAccount().all(u"left_schedule"_s).size();
+        approve();
+        VERIFY_HAS(question, "-stop, which an unfinished apply left");
+        QCOMPARE(beforeApproval, 1);
+        QCOMPARE(SimulatedAccount().all(u"left_schedule"_s).size(), 0);
+    }
+
     void aRestoreProposesTheInstanceOfItsOriginal()
     {
         const QByteArray before = fileBytes(m_project->path());

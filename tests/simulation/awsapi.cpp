@@ -270,7 +270,13 @@ Reply simulatedAwsReply(const QByteArray &request)
                                  : Reply{400, R"({"__type": ")" + code + "\"}"};
     if (!command.isEmpty())
         return systemsManagerReply(command, QJsonDocument::fromJson(body));
-    // The simulated OpenTofu leaves no part outside its state.
+    // The simulated OpenTofu leaves no part outside its state, but a test can add a schedule.
+    if (const QString path = QString::fromUtf8(request.split(' ').value(1));
+        !SimulatedAccount().find(u"left_schedule"_s, path).isEmpty()) {
+        if (request.startsWith("DELETE "))
+            SimulatedAccount().put(u"left_schedule"_s, path, {});
+        return {200, "{}"};
+    }
     if (request.startsWith("GET /schedules/") || request.startsWith("GET /2015-02-01/access-points") ||
         request.startsWith("GET /2015-02-01/mount-targets"))
         return {404, R"({"__type": "ResourceNotFoundException"})"};
