@@ -59,7 +59,7 @@ def xml_answer(tree):
 
 
 class SlowAws:
-    """Stands between the strict proxy and the emulator. The attributes are in seconds, and can change at any time."""
+    """Delays what the strict proxy forwards to the emulator. The attributes are in seconds, and can change at any time."""
 
     page_size = 2  # None leaves lists whole
     snapshot_gap = 15  # between two snapshots of a volume
