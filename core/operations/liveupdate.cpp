@@ -93,6 +93,11 @@ LiveUpdate::Outcome LiveUpdate::outcome(const QString &output, const QDateTime &
     report.time = printable(json.value("time"_L1).toString());
     report.userdata = aws::oneLine(json.value("userdata"_L1).toString());
     outcome.contents.hasReconciler = json.value("installed"_L1).toBool();
+    if (json.value("logins"_L1).isArray()) {
+        outcome.logins.emplace();
+        for (const QJsonValue name : json.value("logins"_L1).toArray())
+            outcome.logins->append(printable(name.toString()));
+    }
     readProblems(json, outcome);
     readAccounts(json, outcome);
     readUpkeep(json.value("upkeep"_L1).toObject(), outcome);

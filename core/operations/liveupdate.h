@@ -33,6 +33,8 @@ public:
         QStringList awaited;     ///< what may still succeed by itself
         QStringList mountPoints; ///< those that lead to their storage
         bool isInstalling = false;
+        /// Who is logged in. It is not part of `contents`, because those are committed.
+        std::optional<QStringList> logins = {};
     };
     /// `output` is what script() printed.
     Outcome outcome(const QString &output, const QDateTime &now) const;

@@ -15,6 +15,7 @@ from .declaration import Declaration
 from .disks import grow
 from .inherited import inherit_accounts
 from .launch import LAUNCH_INPUT, begin_first_boot
+from .logins import logged_in_users
 from .mounttable import mounted_at
 from .reconcile import reconcile
 from .rehome import move_homes
@@ -99,6 +100,8 @@ def answer() -> None:
         found = update_instance() if action == "update" else revoke_grants(REQUEST["grants"]) if action == "revoke" else None
         with lock("state"):
             report = make_report(found or State(), mounts)
+        if action == "report":
+            report["logins"] = logged_in_users()
     sys.stdout.buffer.write(os.fsencode("csis-report: " + json.dumps(report, ensure_ascii=False, separators=(",", ":")) + "\n"))
 
 
