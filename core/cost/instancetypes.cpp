@@ -32,9 +32,10 @@ const QList<InstanceType> &instanceTypes()
             list.append({.name = row[0].toString(),
                          .cpus = row[1].toInt(),
                          .memoryGiB = row[2].toDouble(),
-                         .gpus = row[4].toInt(),
-                         .gpuModel = row[5].toString(),
-                         .architecture = row[3].toString()});
+                         .gpus = row[5].toInt(),
+                         .gpuModel = row[6].toString(),
+                         .architecture = row[3].toString(),
+                         .instanceStoreGB = row[4].toInt()});
         return list;
     }();
     return types;

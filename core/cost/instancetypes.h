@@ -15,7 +15,8 @@ struct InstanceType
     double memoryGiB = 0;
     int gpus = 0;
     QString gpuModel;
-    QString architecture; ///< as EC2 names it: "x86_64", "arm64", "arm64_mac"
+    QString architecture;    ///< as EC2 names it: "x86_64", "arm64", "arm64_mac"
+    int instanceStoreGB = 0; ///< local disks, which a stop erases
 };
 
 /// All types, sorted by family and then by size. packaging/aws/make_tables.py generates the table.

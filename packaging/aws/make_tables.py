@@ -95,11 +95,12 @@ def family_and_size(name: str) -> tuple[str, bool, int]:
 
 
 def describe_type(name: str, hardware: Json | None) -> list[Any]:
-    """The name, vCPUs, GiB, architecture, and the number and model of the GPUs. The row ends where the facts do."""
+    """The name, vCPUs, GiB, architecture, GB of instance store, and the number and model of the GPUs. The row ends where the facts do."""
     if not hardware:
         return [name]
     memory = round(hardware["MemoryInfo"]["SizeInMiB"] / 1024, 3)
     row = [name, hardware["VCpuInfo"]["DefaultVCpus"], memory, hardware["ProcessorInfo"]["SupportedArchitectures"][-1]]
+    row.append(hardware.get("InstanceStorageInfo", {}).get("TotalSizeInGB", 0))
     for gpu in hardware.get("GpuInfo", {}).get("Gpus", [])[:1]:
         share = "" if gpu["Count"] else f"1/{round(1 / gpu['GpuPartitionSize'])} of "
         row += [gpu["Count"] or 1, f"{share}{gpu['Manufacturer']} {gpu['Name']}"]
