@@ -325,4 +325,23 @@ QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
     return everyday + bootstrap.policies();
 }
 
+QJsonObject metricsStatement(const PolicyScope &scope)
+{
+    return policyStatement("ReadMetrics", "cloudwatch:GetMetricStatistics", {u"*"_s},
+                           {{u"StringEquals"_s, QJsonObject{{u"aws:RequestedRegion"_s, scope.region}}}});
+}
+
+bool addMetricsStatement(QList<QJsonObject> &policies, const PolicyScope &scope)
+{
+    for (QJsonObject &policy : policies) {
+        if (const QList<QJsonObject> larger =
+                policiesOf(policy["Statement"_L1].toArray() + metricsStatement(scope));
+            larger.size() == 1) {
+            policy = larger.first();
+            return true;
+        }
+    }
+    return false;
+}
+
 } // namespace csis::aws

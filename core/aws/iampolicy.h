@@ -39,4 +39,10 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
 /// own.
 QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap);
 
+/// The permission to read running hours from CloudWatch.
+QJsonObject metricsStatement(const PolicyScope &scope);
+/// Adds it to the first policy that has room, because scripts rely on the number and order of the policies.
+/// Returns false if none has.
+bool addMetricsStatement(QList<QJsonObject> &policies, const PolicyScope &scope);
+
 } // namespace csis::aws

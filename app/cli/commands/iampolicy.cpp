@@ -7,6 +7,7 @@
 #include "core/aws/bootstraproot.h"
 #include "core/aws/memberaccess.h"
 #include "core/aws/place.h"
+#include "core/aws/policydocument.h"
 #include "core/aws/roledocuments.h"
 #include "core/live/awstables.h"
 #include "core/model/statelessbackend.h"
@@ -42,6 +43,11 @@ public:
         options.flag("--roles", m_roles, "Print the roles of `bootstrap`, for an administrator to create")
             .excludes("--bootstrap")
             .excludes("--member");
+        options
+            .flag("--metrics", m_metrics, "Print only the permission to read running hours from CloudWatch")
+            .excludes("--bootstrap")
+            .excludes("--member")
+            .excludes("--roles");
         m_output.declare(options);
     }
 
@@ -68,6 +74,8 @@ public:
                                                             *runtime, scope.partition)}});
             return 0;
         }
+        if (m_metrics)
+            return m_output.print(global, {aws::policyDocument({aws::metricsStatement(scope)})});
         // An empty name, as from an unset shell variable, must not select the administrator's policy.
         if (!m_member.isNull())
             return printMemberPolicy(global, *tree, *runtime, scope);
@@ -77,7 +85,11 @@ public:
                             "backend '%1'.")
                              .arg(backend->name));
         }
-        return m_output.print(global, aws::iamPolicies(scope, m_bootstrap));
+        QList<QJsonObject> policies = aws::iamPolicies(scope, m_bootstrap);
+        if (!aws::addMetricsStatement(policies, scope))
+            complain(tr("There is no room for the optional permission to read running hours. Print it with "
+                        "--metrics."));
+        return m_output.print(global, policies);
     }
 
 private:
@@ -111,6 +123,7 @@ private:
     QString m_runtime;
     bool m_bootstrap = false;
     bool m_roles = false;
+    bool m_metrics = false;
     PolicyOutput m_output;
 };
 
