@@ -14,7 +14,7 @@ csis_room(workers runs MOC USES csis_workers_providers csis_workers_sandbox csis
 csis_room(workers project USES csis_workers_runs)
 csis_room(workers team USES csis_workers_project csis_workers_store)
 csis_room(workers bake USES csis_workers_team)
-csis_room(workers instances USES csis_workers_team)
+csis_room(workers instances USES csis_core_overview csis_workers_team)
 csis_room(workers pipeline USES csis_core_desk csis_workers_bake csis_workers_instances)
 csis_room(workers stateless MOC USES csis_workers_store csis_workers_runs)
 csis_room(workers live MOC USES csis_workers_files csis_core_rules Qt6::Concurrent)

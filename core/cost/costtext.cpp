@@ -33,6 +33,11 @@ QString dollars(double value)
 
 } // namespace
 
+QString CostText::money(double value)
+{
+    return dollars(value);
+}
+
 QString CostText::amount(double monthly, bool hasUsage, bool hasUnknown)
 {
     QStringList parts;

@@ -18,6 +18,8 @@ public:
     /// For example "$61.20/month", "up to $61.20/month + usage", "usage-based" or "unknown".
     static QString amount(const ItemCost &cost);
     static QString amount(const Estimate &estimate);
+    /// For example "$1,234.50".
+    static QString money(double value);
     /// One line for each charge, with its rate.
     static QStringList details(const ItemCost &cost);
     /// The source, region and date of the prices.

@@ -10,7 +10,8 @@ namespace csis::live {
 
 QByteArray formBody(const AwsRequest &request)
 {
-    const QString version = request.service == "sts"_L1 ? u"2011-06-15"_s : request.service == "iam"_L1 ? u"2010-05-08"_s : u"2016-11-15"_s;
+    const QString version = request.service == "sts"_L1 ? u"2011-06-15"_s : request.service == "iam"_L1 ? u"2010-05-08"_s
+        : request.service == "cloudwatch"_L1 ? u"2010-08-01"_s : u"2016-11-15"_s;
     QByteArray body = "Action=" + QUrl::toPercentEncoding(request.action) + "&Version=" + version.toLatin1();
     for (const auto &[name, value] : request.parameters)
         body += '&' + QUrl::toPercentEncoding(name) + '=' + QUrl::toPercentEncoding(value);

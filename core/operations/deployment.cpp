@@ -51,6 +51,12 @@ QJsonObject encodeInstance(const InstanceStatus &one)
         object.insert("machine_type"_L1, one.machineType);
     if (!one.stopReason.kind.isEmpty())
         object.insert("stop_reason"_L1, one.stopReason.toJson());
+    if (one.started.isValid())
+        object.insert("started"_L1, encodeTime(one.started));
+    if (one.logins)
+        object.insert("logins"_L1, QJsonArray::fromStringList(*one.logins));
+    if (!one.loginsProblem.isEmpty())
+        object.insert("logins_problem"_L1, one.loginsProblem);
     return object;
 }
 
@@ -71,7 +77,11 @@ InstanceStatus decodeInstance(const QJsonValue &one)
             one["address"_L1].toString(),
             meta::InstanceReport::fromJson(one["report"_L1].toObject()),
             StopReason::fromJson(one["stop_reason"_L1].toObject()),
-            one["machine_type"_L1].toString()};
+            one["machine_type"_L1].toString(),
+            decodeTime(one["started"_L1]),
+            one["logins"_L1].isArray() ? std::optional(one["logins"_L1].toVariant().toStringList())
+                                       : std::nullopt,
+            one["logins_problem"_L1].toString()};
 }
 
 QJsonObject encodeSnapshot(const SnapshotStatus &one)
@@ -109,6 +119,12 @@ QJsonObject encodeUnrecorded(const UnrecordedResource &one)
     return {{u"id"_s, one.id}, {u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"text"_s, one.text}};
 }
 
+UnrecordedResource decodeUnrecorded(const QJsonValue &one)
+{
+    return {one["id"_L1].toString(), one["kind"_L1].toString(), one["name"_L1].toString(),
+            one["text"_L1].toString()};
+}
+
 QJsonObject encodeBilled(const BilledResource &one)
 {
     return {{u"id"_s, one.id},
@@ -144,6 +160,8 @@ template<typename Status> QJsonObject withExceptions(QJsonObject object, const S
         object.insert("resized"_L1, arrayOf(status.resized, encodeResized));
     if (status.isShutDown)
         object.insert("shut_down"_L1, true);
+    if (status.needsSignIn)
+        object.insert("needs_sign_in"_L1, true);
     return object;
 }
 
@@ -175,6 +193,8 @@ QJsonObject toJson(const DeploymentStatus &status)
         roles.insert(arn, QJsonArray::fromStringList(addresses));
     if (!roles.isEmpty())
         object.insert("roles"_L1, roles);
+    if (!status.stalledWork.isEmpty())
+        object.insert("stalled_work"_L1, QJsonArray::fromStringList(status.stalledWork));
     if (status.billed)
         object.insert("billed"_L1, arrayOf(*status.billed, encodeBilled));
     return withExceptions(object, status);
@@ -198,7 +218,15 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
     status.age = object["age"_L1].toString();
     status.resized = listOf(object["resized"_L1], ResizedItem::fromJson);
     status.isShutDown = object["shut_down"_L1].toBool();
+    status.unrecorded = listOf(object["unrecorded"_L1], decodeUnrecorded);
+    status.needsSignIn = object["needs_sign_in"_L1].toBool();
+    status.stalledWork = object["stalled_work"_L1].toVariant().toStringList();
     return status;
+}
+
+QList<InstanceStatus> instanceStatusesFromJson(const QByteArray &json)
+{
+    return listOf(QJsonDocument::fromJson(json)["instances"_L1], decodeInstance);
 }
 
 } // namespace csis::operations

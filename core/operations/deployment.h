@@ -25,6 +25,10 @@ struct InstanceStatus
     meta::InstanceReport report = {};
     StopReason stopReason = {};
     QString machineType = {}; ///< as AWS reports it
+    QDateTime started = {};   ///< when it was last started
+    /// Who was logged in at the time of `report`. Nothing if the instance was not asked, or did not answer.
+    std::optional<QStringList> logins = {};
+    QString loginsProblem = {}; ///< why it did not answer
 
     bool operator==(const InstanceStatus &) const = default;
 };
@@ -87,6 +91,7 @@ struct StatusReport
     QList<ResizedItem> resized = {};
     bool isShutDown = false;
     QString age = {}; ///< see DeploymentStatus
+    bool needsSignIn = false;
 };
 
 /// The result of `status --all`: what is deployed, as AWS and the backends report it.
@@ -104,10 +109,12 @@ struct DeploymentStatus
     QMap<QString, QStringList> roles =
         {}; ///< by ARN: the `s3://` addresses that the project declares for it; not read back either
 
-    QList<UnrecordedResource> unrecorded = {}; ///< not read back: Studio has them among what is billed
+    QList<UnrecordedResource> unrecorded = {};
     QString age = {}; ///< if a backend could not be read, a sentence on how old the knowledge is
     QList<ResizedItem> resized = {};
-    bool isShutDown = false; ///< by `destroy`
+    bool isShutDown = false;      ///< by `destroy`
+    bool needsSignIn = false;     ///< one of the problems is a missing or expired sign-in
+    QStringList stalledWork = {}; ///< why AWS does not run a backup or a schedule, without the fix
 
     bool operator==(const DeploymentStatus &) const = default;
 };
@@ -116,5 +123,7 @@ QJsonObject toJson(const StatusReport &report);
 QJsonObject toJson(const DeploymentStatus &status);
 /// Reads the output of `status --all --json`. Error: "status.unreadable".
 Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json);
+/// The instances in the output of any `status --json`.
+QList<InstanceStatus> instanceStatusesFromJson(const QByteArray &json);
 
 } // namespace csis::operations

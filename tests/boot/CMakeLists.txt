@@ -47,6 +47,7 @@ csis_test(boot_qemu_live_launched PYTHON test_qemu_live.py Launched NEEDS cs-ima
 csis_test(boot_qemu_live_older PYTHON test_qemu_live.py Older NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_daily PYTHON test_qemu_daily.py NEEDS cs-image-system LABELS heavy TIMEOUT 4500 COST 1700)
 csis_test(boot_qemu_work PYTHON test_qemu_work.py Work NEEDS cs-image-system LABELS heavy TIMEOUT 4500 COST 1600)
+csis_test(boot_qemu_watched PYTHON test_qemu_work.py Watched NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_upgrade PYTHON test_qemu_work.py Upgrade NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_packer_lifecycle PYTHON test_packer.py Lifecycle NEEDS cs-image-system LABELS heavy TIMEOUT 1800)
 csis_test(boot_packer_failures PYTHON test_packer.py Failures NEEDS cs-image-system LABELS heavy TIMEOUT 1800)

@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Ordinary work on the QEMU guest, with real systemd, apt, Docker and Jupyter, and an upgrade from version 0.4."""
 
+import json
 import os
 import re
+import subprocess
 import time
 
 from guest import main_with_guest
@@ -71,6 +73,35 @@ class Work(Workstation):
         self.assertLess(max(map(int, re.findall(r'"idle": (\d+)', seen))), 5)
         self.output("bob", "touch finished")
         self.assertEqual(self.guest.wait(60 * MINUTE), 0)  # a server without work keeps nothing running
+
+
+class Watched(Workstation):
+    def status(self, *words):
+        return json.loads(self.cli("status", "--json", *words).stdout)["instances"][0]
+
+    def test_the_report_names_a_login_and_watching_keeps_nothing_running(self):
+        self.edit(FILE, "packages: [tree], storages: [shared]", "idle_stop: 30d")
+        self.apply("--no-wait")
+        self.launch()
+        # The simulated agent logs in as csisadmin.
+        self.assertEqual(self.status("--logins")["logins"], ["csisadmin"])
+        with subprocess.Popen(self.ssh_command("bob", "echo in; cat"), stdin=subprocess.PIPE, stdout=subprocess.PIPE) as session:
+            self.assertEqual(session.stdout.readline(), b"in\n")
+            self.assertEqual(self.status("--logins")["logins"], ["bob", "csisadmin"])
+            self.cli("verify", "instance", "analysis")
+        self.assertNotIn("logins", "".join(path.read_text() for path in (self.project / "meta-state").glob("*.yaml")))
+
+        self.edit(FILE, "idle_stop: 30d", "idle_stop: 10m")
+        self.apply()
+        # These are the commands of an open Overview: one question when it opens, and then only its regular refresh.
+        self.assertEqual(self.status("--logins")["report"]["idle"]["minutes"], 10)
+        questions, deadline = self.commands, time.monotonic() + 60 * MINUTE
+        while self.guest.poll() is None and time.monotonic() < deadline:
+            self.cli("status", "--all", "--billed", "--quick", "--json")
+            self.cli("cost", "--json", "--so-far")
+            time.sleep(2 * MINUTE)
+        self.assertEqual((self.guest.poll(), self.commands), (0, questions))
+        self.assertIn("csis-idle-stop", self.console())
 
 
 class Upgrade(Workstation):

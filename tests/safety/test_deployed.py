@@ -76,6 +76,11 @@ class AfterCi(Deployed):
         self.cli("drift", "--strict")
         self.assertEqual([line for line in self.changed_files() if "meta-state" in line], [])
 
+    @case("cost")
+    def costing(self):
+        names = {one["name"] for one in json.loads(self.cli("cost", "--so-far", "--json").stdout)["so_far"]["items"]}
+        self.assertLessEqual({"web", "calc", "notes"}, names)
+
     @case("start", "stop", "reboot", "connect", "console-log", "ssh-config")
     def instance_commands(self):
         self.cli("stop", "calc", "--yes")

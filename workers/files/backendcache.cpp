@@ -3,24 +3,20 @@
 #include "workers/files/backendcache.h"
 
 #include "core/base/text.h"
-#include "workers/files/atomic.h"
-#include "workers/files/diskfiles.h"
+#include "workers/files/usercache.h"
 
 #include <QDir>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::files {
 namespace {
 
-QString backendCacheFile(const QString &root)
+UserCacheFile backendCacheFile(const QString &root)
 {
-    return u"%1/csis-studio/backends/%2.json"_s.arg(
-        QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation),
-        sha256Hex(QDir(root).canonicalPath().toUtf8()));
+    return {u"backends"_s, QDir(root).canonicalPath()};
 }
 
 QString metaStateDigest(const BackendCache::Files &project)
@@ -37,8 +33,7 @@ QString metaStateDigest(const BackendCache::Files &project)
 
 std::optional<BackendCache> BackendCache::load(const QString &root, const Files &project)
 {
-    const QJsonDocument stored =
-        QJsonDocument::fromJson(DiskFiles().read(backendCacheFile(root)).value_or(QByteArray()));
+    const QJsonDocument stored = QJsonDocument::fromJson(backendCacheFile(root).read());
     if (!stored.isObject() || stored["base"_L1] != metaStateDigest(project))
         return std::nullopt;
     BackendCache cache{QDateTime::fromString(stored["read"_L1].toString(), Qt::ISODate), {}};
@@ -52,14 +47,13 @@ std::optional<BackendCache> BackendCache::load(const QString &root, const Files 
 
 Result<void> BackendCache::save(const QString &root, const Files &project) const
 {
-    constexpr int ownerOnly = 0600;
     QJsonObject texts;
     for (const auto &[path, bytes] : files.asKeyValueRange())
         texts.insert(path, QString::fromUtf8(bytes));
     const QJsonObject stored{{u"base"_s, metaStateDigest(project)},
                              {u"read"_s, read.toUTC().toString(Qt::ISODate)},
                              {u"files"_s, texts}};
-    return replaceFile(backendCacheFile(root), QJsonDocument(stored).toJson(), {.mode = ownerOnly});
+    return backendCacheFile(root).write(QJsonDocument(stored).toJson());
 }
 
 } // namespace csis::files

@@ -94,6 +94,8 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
             {reached.error().advice.sentenceOr(reached.error().message) + u'.',
              reached.error().advice.remedies + QList{messages}});
     }
+    if (request.checksOnly)
+        return {0, {tr("Nothing is known that would prevent a session on %1.").arg(request.instance)}, {}};
     // By itself, the AWS CLI would renew a login in the region of the session.
     const Result<int> code = cloud::withCliProfiles(command.environment, found->access.runtime->region)
                                  .and_then([&](const QProcessEnvironment &signedIn) {

@@ -20,6 +20,7 @@ struct ConnectRequest
     QString identityFile;
     QStringList command;         ///< requires `user`
     QList<PortForward> forwards; ///< require `user`
+    bool checksOnly = false;
     bool printOnly = false;
     bool hasTerminal = false; ///< `command` then gets one too, so that Ctrl+C reaches it
     std::function<void(const QString &)> progress = [](const QString &) {};

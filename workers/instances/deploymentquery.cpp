@@ -6,6 +6,7 @@
 #include "core/aws/bootstraproot.h"
 #include "core/aws/place.h"
 #include "core/aws/removalrecords.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/removals.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "workers/instances/scheduledwork.h"
@@ -45,8 +46,10 @@ public:
             m_rows.insert(wanted.name, {wanted.name, u"unknown"_s, wanted.id, {}, {}, false});
         }
         for (const auto &[runtime, storages] : byRuntime.asKeyValueRange()) {
-            if (const Result<void> asked = ask(runtime, storages); !asked)
+            if (const Result<void> asked = ask(runtime, storages); !asked) {
+                m_status.needsSignIn |= lacksCredentials(asked.error());
                 report(asked.error().message);
+            }
         }
         addSnapshots();
         addOrphans();
@@ -184,7 +187,7 @@ void concealSecrets(operations::DeploymentStatus &status, const secrets::Opened 
 
 } // namespace
 
-operations::DeploymentStatus queryDeployment(const DeployedProject &project)
+operations::DeploymentStatus queryDeployment(const DeployedProject &project, StatusDetail detail)
 {
     operations::DeploymentStatus status;
     status.read = QDateTime::currentDateTimeUtc();
@@ -193,7 +196,8 @@ operations::DeploymentStatus queryDeployment(const DeployedProject &project)
         return status;
     }
     const LoadedTree &tree = project.tree();
-    const operations::StatusReport instances = instanceStatus(project, {});
+    const operations::StatusReport instances = instanceStatus(project, {}, detail);
+    status.needsSignIn = instances.needsSignIn;
     status.instances = instances.instances;
     status.problems = instances.problems;
     status.changes = instances.changes;
@@ -205,7 +209,8 @@ operations::DeploymentStatus queryDeployment(const DeployedProject &project)
     StorageQuery(tree, status).run();
     if (project.errors.isEmpty()) {
         checkScheduledWork(tree, status);
-        addRoles(tree, status);
+        if (!detail.isQuick)
+            addRoles(tree, status);
     } else {
         status.warnings.prepend(project.warnings().first());
     }

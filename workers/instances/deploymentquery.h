@@ -4,12 +4,13 @@
 
 #include "core/operations/deployment.h"
 #include "workers/instances/deployedproject.h"
+#include "workers/instances/statusquery.h"
 #include "workers/runs/tree.h"
 
 namespace csis::runs {
 
 /// `status --all`: asks AWS and the backends what is deployed. It takes no lock and writes nothing in the
 /// project. Every failure, even a project that does not load, is a sentence in `problems`.
-operations::DeploymentStatus queryDeployment(const DeployedProject &project);
+operations::DeploymentStatus queryDeployment(const DeployedProject &project, StatusDetail detail = {});
 
 } // namespace csis::runs

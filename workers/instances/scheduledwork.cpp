@@ -57,9 +57,8 @@ Result<void> addMissingRoles(QStringList &problems, const cloud::AwsClient &clie
         if (!exists)
             return std::unexpected(exists.error());
         if (!*exists)
-            problems.append(tr("The role %1 does not exist, so the backups or schedules of %2 do not run."
-                               " Run `%3`.")
-                                .arg(role, items.join(u", "_s), process::mention(Remedies::review())));
+            problems.append(tr("The role %1 does not exist, so the backups or schedules of %2 do not run.")
+                                .arg(role, items.join(u", "_s)));
     }
     return {};
 }
@@ -72,10 +71,10 @@ Result<void> addFailedPolicies(QStringList &problems, const cloud::AwsClient &cl
     return cloud::failedBackupPolicies(client).transform([&](const QList<cloud::BackupPolicy> &failed) {
         for (const auto &[id, target, cause] : failed) {
             if (work.storageByTag.contains(target))
-                problems.append(tr("The backup policy %1 of storage '%2' is in error (%3), so it takes and"
-                                   " deletes no snapshots. Fix the cause, and run `%4` to enable it again.")
-                                    .arg(id, work.storageByTag.value(target), cause,
-                                         process::mention(Remedies::review())));
+                problems.append(
+                    tr("The backup policy %1 of storage '%2' is in error (%3), so it takes and"
+                       " deletes no snapshots. Once the cause is fixed, an apply enables it again.")
+                        .arg(id, work.storageByTag.value(target), cause));
         }
     });
 }
@@ -107,7 +106,9 @@ void checkScheduledWork(const LoadedTree &tree, operations::DeploymentStatus &st
                 tr("Cannot check the backups and schedules: %1").arg(checked.error().message));
     }
     for (const QString &problem : std::as_const(problems))
-        status.problems.append(u"status: "_s + problem);
+        status.problems.append(u"status: "_s +
+                               tr("%1 Run `%2`.").arg(problem, process::mention(Remedies::review())));
+    status.stalledWork = problems;
 }
 
 } // namespace csis::runs

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/operations/untracked.h"
@@ -11,6 +12,7 @@
 #include "workers/cloud/pricelist.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/instancefinder.h"
+#include "workers/instances/livereports.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -36,12 +38,13 @@ QStringList declaredAndLaunched(const LoadedTree &tree)
 }
 
 // Without the console, the reason is only less exact.
-operations::StopReason stopReasonOf(const FoundInstance &found, const meta::ResourceRecord &record)
+operations::StopReason stopReasonOf(const FoundInstance &found, const meta::ResourceRecord &record,
+                                    bool readsConsole)
 {
     const auto reason = operations::StopReason::of(found.machine);
     if (reason.kind == "request"_L1 && record.unconfirmed.contains("machine_type"_L1))
         return {u"failed-change"_s};
-    if (reason.kind != "shutdown"_L1)
+    if (reason.kind != "shutdown"_L1 || !readsConsole)
         return reason;
     return operations::StopReason::of(
         found.machine, cloud::consoleOutputOf(found.access.client, found.machine.id).value_or(QString()));
@@ -51,7 +54,10 @@ operations::StopReason stopReasonOf(const FoundInstance &found, const meta::Reso
 class StatusQuery
 {
 public:
-    explicit StatusQuery(const DeployedProject &project) : m_project(project), m_tree(project.tree()) {}
+    StatusQuery(const DeployedProject &project, StatusDetail detail)
+        : m_project(project), m_tree(project.tree()), m_detail(detail)
+    {
+    }
 
     operations::StatusReport run(const QStringList &names)
     {
@@ -59,6 +65,7 @@ public:
         for (const QString &name : names.isEmpty() ? declaredAndLaunched(m_tree) : names)
             addInstance(name, finder.find(name));
         m_report.problems.removeDuplicates();
+        m_liveReports.askAndAddTo(m_report.instances);
         if (names.isEmpty()) {
             addVolumes();
             addUnrecorded();
@@ -77,6 +84,7 @@ private:
     {
         if (!found) {
             const QString &cause = found.error().id;
+            m_report.needsSignIn |= lacksCredentials(found.error());
             const bool isLaunched = cause != "machine.not-launched"_L1;
             const QString state = !isLaunched                    ? u"not-launched"_s
                                   : cause == "machine.absent"_L1 ? u"missing"_s
@@ -99,8 +107,11 @@ private:
              {},
              machine.settings.value(u"address"_s),
              record.contents.instance == machine.id ? record.contents.report : meta::InstanceReport(),
-             stopReasonOf(*found, record),
-             machine.settings.value(u"machine_type"_s)});
+             stopReasonOf(*found, record, !m_detail.isQuick),
+             machine.settings.value(u"machine_type"_s),
+             QDateTime::fromString(machine.started, Qt::ISODate)});
+        if (m_detail.asksInstances && machine.state == "running"_L1)
+            m_liveReports.prepare(*found);
         m_sizes.insert(item, m_report.instances.last().machineType);
         m_isStopped.insert(item.name, machine.state.startsWith("stop"_L1));
     }
@@ -188,7 +199,9 @@ private:
 
     const DeployedProject &m_project;
     const LoadedTree &m_tree;
+    StatusDetail m_detail;
     const meta::Resources m_resources{m_tree.meta};
+    LiveReports m_liveReports{m_project};
     operations::StatusReport m_report;
     QHash<QString, bool> m_isStopped;
     QMap<model::ItemRef, QString> m_sizes; ///< the types of instances and the sizes of volumes
@@ -196,9 +209,10 @@ private:
 
 } // namespace
 
-operations::StatusReport instanceStatus(const DeployedProject &project, const QStringList &names)
+operations::StatusReport instanceStatus(const DeployedProject &project, const QStringList &names,
+                                        StatusDetail detail)
 {
-    return StatusQuery(project).run(names);
+    return StatusQuery(project, detail).run(names);
 }
 
 } // namespace csis::runs

@@ -127,7 +127,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     if (!machine)
         return refusal(u"verify %1: %2"_s.arg(instance.name, machine.error().message));
     if (machine->state.startsWith("stop"_L1))
-        return {0, {}, {tr("verify %1: SKIPPED -- the instance is stopped; nothing is recorded").arg(instance.name)}};
+        return {0, {}, {tr("verify %1: SKIPPED -- the instance is stopped; nothing is recorded").arg(instance.name)}, {}, {}, u"skipped"_s};
 
     operations::Expectation expectation = operations::expectationOf(configuration, tree->meta, instance, request.expectBuild);
     if (expectation.build.isEmpty())
@@ -169,6 +169,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
         return refusal(u"verify %1: %2"_s.arg(instance.name, recorded.error().message));
 
     CommandAnswer answer;
+    answer.outcome = !verification.ok() ? u"failed"_s : verification.simulated ? u"simulated"_s : u"passed"_s;
     if (verification.simulated)
         answer.out.append(tr("%1: these checks are simulated; the sandbox boots no instance").arg(instance.name));
     for (const operations::Check &check : std::as_const(verification.checks))
@@ -179,6 +180,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
         answer.err.append(lifecycle::InstanceUpdates::describe(pending, process::hints()));
     if (!verification.ok()) {
         answer.err.append(u"instance %1 failed verification: %2"_s.arg(instance.name, verification.faults()));
+        answer.advice.sentence = answer.err.join(u'\n');
         answer.exit = request.recordOnly ? 0 : 1;
     }
     return answer;

@@ -33,6 +33,9 @@ StageResult writeJournal(RunContext &run, bool ok)
     entry.set(u"dry_run"_s, run.summary.dryRun);
     entry.set(u"ok"_s, ok);
     entry.set(u"apply"_s, apply);
+    // `apply` also says "failed" after a block, and after the user has declined.
+    if (run.stepFailed && run.request.applies())
+        entry.set(u"step_failed"_s, true);
     entry.set(u"error"_s, run.error.isEmpty() ? yaml::Record() : yaml::Record(summaryError(run)));
     const Result<void> added = run.takeRecords().and_then([&](const RecordStore &store) {
         const QByteArray journal = yaml::writeRecord(meta::withRun(store.read().state.runs, entry));

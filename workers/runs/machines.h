@@ -14,6 +14,7 @@ struct CommandAnswer {
     QStringList err;
     Advice advice = {};  ///< for `err`
     QString option = {}; ///< the argument whose value is at fault
+    QString outcome = {}; ///< of a check: "passed", "simulated", "skipped" or "failed"
 };
 
 /// Exit code 1 with a line on standard error.

@@ -19,6 +19,8 @@ int tell(const GlobalOptions &global, const runs::CommandAnswer &answer)
         document.insert(u"advice"_s, events::toJson(answer.advice));
     if (!answer.option.isEmpty())
         document.insert(u"option"_s, answer.option);
+    if (!answer.outcome.isEmpty())
+        document.insert(u"outcome"_s, answer.outcome);
     // One of Studio's dialogs shows these lines as they are.
     const bool isForStudio = !global.json && process::hints().isForStudio;
     if (global.json)

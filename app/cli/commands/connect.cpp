@@ -51,6 +51,10 @@ public:
         options.list("--forward", m_forwards,
                      "Forward PORT, or LOCAL:PORT, to the instance during the session (requires --user)");
         options.flag("--print", m_request.printOnly, "Print the command instead of running it");
+        options
+            .flag("--check", m_request.checksOnly,
+                  "Check the sign-in, the instance and the programs, and start no session")
+            .excludes("--print");
     }
 
     int execute(const GlobalOptions &global) override

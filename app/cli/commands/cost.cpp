@@ -2,10 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/overviewoutput.h"
 #include "app/cli/table.h"
 #include "core/cost/costtext.h"
+#include "core/lifecycle/removals.h"
+#include "core/overview/savings.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/system.h"
+#include "workers/instances/statusquery.h"
+#include "workers/instances/usagequery.h"
 #include "workers/project/spending.h"
 
 #include <QJsonArray>
@@ -84,16 +89,22 @@ public:
     CommandInfo info() const override
     {
         return {"cost",
-                "Estimate what the project costs per month",
+                "Estimate what the project costs per month, and has cost so far",
                 CommandGroup::Main,
                 DryRun::readOnly(),
                 {Globals::Project | Globals::Json},
-                "cost\ncost --refresh --json"};
+                "cost\ncost --so-far\ncost --refresh --json",
+                Deployed::Status};
     }
 
     void declare(OptionSet &options) override
     {
         options.flag("--refresh", m_refresh, "Fetch the prices from AWS even if the cached ones are recent");
+        options.flag("--so-far", m_soFar,
+                     "Also show this month's running hours and cost so far, and what could be saved");
+        options.list("--instance", m_instances, "Show those only for this instance")
+            .takesName({u"instances"_s})
+            .needs("--so-far");
     }
 
     int execute(const GlobalOptions &global) override
@@ -115,12 +126,22 @@ public:
         const int code = m_refresh && !update.problems.isEmpty() ? 1 : 0;
         const Result<cloud::BudgetReport> budget = runs::readSpending(*tree);
         const auto [limit, spent] = budget.value_or(cloud::BudgetReport());
+        const std::optional<overview::Summary> summary =
+            m_soFar ? readUsage(global, update.prices) : std::nullopt;
+        if (m_soFar && !summary)
+            return 1;
+        const QList<overview::Attention> advice =
+            summary ? overview::findSavings(summary->facts, summary->rows) : QList<overview::Attention>();
         if (global.json) {
             QJsonObject json = estimateJson(estimate);
             json.insert("exit"_L1, code);
             json.insert("problems"_L1, QJsonArray::fromStringList(update.problems));
             json.insert("account_spent"_L1, roundedOrNull(spent));
             json.insert("account_budget"_L1, budget ? limit : QJsonValue());
+            if (summary) {
+                json.insert("so_far"_L1, summary->facts.usage.toJson());
+                json.insert("savings"_L1, attentionJson(advice));
+            }
             printJson(json);
             return code;
         }
@@ -129,14 +150,40 @@ public:
             messages.append(m_refresh ? problem : tr("warning: %1").arg(problem));
         if (estimate.isOverBudget())
             messages.append(tr("warning: %1").arg(CostText::budgetWarning(estimate)));
-        return tell(global, {code,
-                             estimateLines(estimate)
-                                 << CostText::spending(spent, limit) +
-                                        (budget ? QString() : QString(u' ' + budget.error().message)),
-                             messages});
+        QStringList lines = estimateLines(estimate)
+                            << CostText::spending(spent, limit) +
+                                   (budget ? QString() : QString(u' ' + budget.error().message));
+        if (summary)
+            lines << QString() << usageLines(summary->facts.usage)
+                  << attentionLines(tr("Possible savings:"), advice);
+        else if (!lifecycle::deployedItems(tree->meta).isEmpty())
+            lines << tr("To see what this project has cost this month, add --so-far.");
+        return tell(global, {code, lines, messages});
     }
 
 private:
+    // Nothing after an error, which it has printed.
+    std::optional<overview::Summary> readUsage(const GlobalOptions &global, const cost::PriceBook &prices)
+    {
+        const runs::DeployedProject &project = deployedWithWarnings(global);
+        std::optional<runs::CommandAnswer> failed = project.failure();
+        for (const QString &name : std::as_const(m_instances)) {
+            if (!failed && !project.aws().instance(name))
+                failed = runs::refusal(tr("cost: instance '%1' is neither declared nor deployed").arg(name));
+        }
+        if (failed) {
+            tell(global, *failed);
+            return std::nullopt;
+        }
+        const operations::StatusReport report = runs::instanceStatus(project, m_instances, {.isQuick = true});
+        operations::DeploymentStatus status;
+        status.instances = report.instances;
+        status.changes = report.changes;
+        return summaryOf(project, status, runs::queryUsage(project, report.instances, prices, m_instances));
+    }
+
+    QStringList m_instances;
+    bool m_soFar = false;
     bool m_refresh = false;
 };
 

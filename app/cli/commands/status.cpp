@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/overviewoutput.h"
 #include "app/cli/table.h"
+#include "core/overview/overviewtext.h"
 #include "core/review/changetext.h"
 #include "workers/instances/deploymentquery.h"
 #include "workers/instances/instancefinder.h"
@@ -15,9 +17,19 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 namespace {
 
-QStringList instanceTable(const QList<operations::InstanceStatus> &instances, bool withAddress)
+QString activityOf(const overview::DeployedRow &row, const QDateTime &now)
+{
+    using overview::OverviewText;
+    QStringList parts{OverviewText::type(row), OverviewText::uptime(row, now),
+                      row.isRunning() ? OverviewText::stopping(row, now) : QString()};
+    parts.removeAll(QString());
+    return parts.join(u", "_s);
+}
+
+QStringList instanceTable(const overview::Summary &summary, bool withAddress)
 {
     constexpr qsizetype addressColumn = 4;
+    const QList<operations::InstanceStatus> &instances = summary.facts.status.instances;
     QList<QStringList> rows{{u"NAME"_s, u"STATE"_s, u"ID"_s, u"HOSTNAME"_s, u"ADDRESS"_s, {}}};
     for (const operations::InstanceStatus &one : instances) {
         rows.append({one.name, one.state, one.id, one.hostname, one.address, one.pending.join(u"; "_s)});
@@ -33,6 +45,11 @@ QStringList instanceTable(const QList<operations::InstanceStatus> &instances, bo
         if (one.id.isEmpty())
             continue;
         lines.append(QString());
+        if (const overview::DeployedRow *row = summary.row({u"instances"_s, one.name})) {
+            lines.append(one.name + u": "_s + activityOf(*row, summary.facts.now));
+            if (row->loggedIn || !row->loginsProblem.isEmpty())
+                lines.append(one.name + u": "_s + overview::OverviewText::logins(*row, summary.facts.now));
+        }
         if (const QString reason = one.stopReason.text(); !reason.isEmpty())
             lines.append(one.name + u": "_s + reason);
         for (const QString &line : one.report.lines())
@@ -93,10 +110,64 @@ QStringList elsewhereLines(const QStringList &changes)
     return lines;
 }
 
-QStringList deploymentLines(const operations::DeploymentStatus &status)
+// The other entries repeat a line of the status.
+QStringList overviewLines(const overview::Summary &summary)
 {
-    QStringList lines = instanceTable(status.instances, true);
-    lines << QString() << storageTable(status.storages) << exceptionLines(status)
+    static const QStringList printed{u"apply.failed"_s,  u"apply.unfinished"_s, u"disk.full"_s,
+                                     u"backup.missed"_s, u"user.keyless"_s,     u"saving.snapshots"_s};
+    QList<overview::Attention> entries = summary.attention;
+    entries.removeIf([](const overview::Attention &one) { return !printed.contains(one.id); });
+    return (summary.rows.isEmpty() ? QStringList()
+                                   : QStringList{QString(), overview::OverviewText::totals(summary)}) +
+           attentionLines(tr("Needs attention:"), entries);
+}
+
+QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, bool isWholeProject)
+{
+    QJsonArray instances = json["instances"_L1].toArray();
+    for (QJsonValueRef value : instances) {
+        QJsonObject instance = value.toObject();
+        const overview::DeployedRow *row =
+            summary.row({u"instances"_s, instance.value("name"_L1).toString()});
+        if (!row || !row->isRunning())
+            continue;
+        if (const QDateTime stop =
+                overview::nextStop(row->schedule.value_or(model::Schedule()), summary.facts.now);
+            stop.isValid())
+            instance.insert("next_stop"_L1, stop.toUTC().toString(Qt::ISODate));
+        if (row->idleMinutes > 0)
+            instance.insert("idle_stop_minutes"_L1, row->idleMinutes);
+        value = instance;
+    }
+    json.insert("instances"_L1, instances);
+    if (isWholeProject) {
+        json.insert("totals"_L1, summary.totals.toJson());
+        json.insert("attention"_L1, attentionJson(summary.attention));
+    }
+    return json;
+}
+
+operations::DeploymentStatus asDeployment(const operations::StatusReport &report)
+{
+    return {.instances = report.instances,
+            .storages = {},
+            .appliedElsewhere = report.appliedElsewhere,
+            .problems = report.problems,
+            .read = QDateTime::currentDateTimeUtc(),
+            .warnings = report.warnings,
+            .changes = report.changes,
+            .unrecorded = report.unrecorded,
+            .age = report.age,
+            .resized = report.resized,
+            .isShutDown = report.isShutDown,
+            .needsSignIn = report.needsSignIn};
+}
+
+QStringList deploymentLines(const overview::Summary &summary)
+{
+    const operations::DeploymentStatus &status = summary.facts.status;
+    QStringList lines = instanceTable(summary, true);
+    lines << QString() << storageTable(status.storages) << overviewLines(summary) << exceptionLines(status)
           << changeLines(status.changes) << unrecordedLines(status.unrecorded) << QString();
     if (status.billed) {
         QList<QStringList> rows{{u"ALSO BILLED"_s, u"ID"_s, u"NAME"_s, u"USD/MONTH"_s}};
@@ -130,10 +201,13 @@ class StatusCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {
-            "status",           "Show which instances are running", CommandGroup::Resources,
-            DryRun::readOnly(), {Globals::Project | Globals::Json}, "status\nstatus db --json\nstatus --all",
-            Deployed::Status};
+        return {"status",
+                "Show which instances are running",
+                CommandGroup::Resources,
+                DryRun::readOnly(),
+                {Globals::Project | Globals::Json},
+                "status\nstatus db --json\nstatus --all\nstatus --logins",
+                Deployed::Status};
     }
 
     void declare(OptionSet &options) override
@@ -146,6 +220,10 @@ public:
             .flag("--billed", m_billed,
                   "Also list what else is billed, such as snapshots, AMIs and endpoints")
             .needs("--all");
+        options.flag("--logins", m_detail.asksInstances,
+                     "Ask each running instance who is logged in, and for a new report");
+        options.flag("--quick", m_detail.isQuick,
+                     "Leave out the roles and the reasons of idle stops, which take a request each");
     }
 
     QString validate(const GlobalOptions &) const override
@@ -157,24 +235,27 @@ public:
     {
         const runs::DeployedProject &project = deployed(global);
         if (m_all) {
-            operations::DeploymentStatus status = runs::queryDeployment(project);
+            operations::DeploymentStatus status = runs::queryDeployment(project, m_detail);
             if (m_billed && project.errors.isEmpty())
                 runs::addBilledResources(project.options, status);
-            return printStatus(global, toJson(status), deploymentLines(status), status.problems);
+            const overview::Summary summary = summaryOf(project, status);
+            return printStatus(global, withOverview(toJson(status), summary, true), deploymentLines(summary),
+                               status.problems);
         }
         if (const auto failed = project.failure())
             return tell(global, *failed);
         const runs::LoadedTree *tree = &project.tree();
-        operations::StatusReport report = runs::instanceStatus(project, m_names);
+        operations::StatusReport report = runs::instanceStatus(project, m_names, m_detail);
         report.warnings << project.warnings();
         report.age = project.age;
-        const int code =
-            printStatus(global, toJson(report),
-                        instanceTable(report.instances, false) + exceptionLines(report) +
-                            changeLines(report.changes) + unrecordedLines(report.unrecorded) +
-                            (project.hasUnseen ? elsewhereLines(report.appliedElsewhere) : QStringList()) +
-                            report.warnings,
-                        report.problems);
+        const overview::Summary summary = summaryOf(project, asDeployment(report));
+        const int code = printStatus(
+            global, withOverview(toJson(report), summary, m_names.isEmpty()),
+            instanceTable(summary, false) + (m_names.isEmpty() ? overviewLines(summary) : QStringList()) +
+                exceptionLines(report) + changeLines(report.changes) + unrecordedLines(report.unrecorded) +
+                (project.hasUnseen ? elsewhereLines(report.appliedElsewhere) : QStringList()) +
+                report.warnings,
+            report.problems);
         const bool hasLaunched =
             std::ranges::any_of(tree->meta.launchParams, [](const auto &one) { return one.launched; });
         if (global.target == runs::Target::Cloud && !hasLaunched && !runs::launchedInSandbox(*tree).isEmpty())
@@ -187,6 +268,7 @@ private:
     QStringList m_names;
     bool m_all = false;
     bool m_billed = false;
+    runs::StatusDetail m_detail;
 };
 
 const RegisterCommand<StatusCommand> registerStatus;

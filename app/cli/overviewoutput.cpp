@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/overviewoutput.h"
+
+#include "app/cli/console.h"
+#include "app/cli/table.h"
+#include "core/cost/costtext.h"
+#include "core/overview/overviewtext.h"
+#include "workers/cloud/pricelist.h"
+#include "workers/process/hints.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+
+overview::Summary summaryOf(const runs::DeployedProject &project, const operations::DeploymentStatus &status,
+                            const overview::UsageReport &usage)
+{
+    overview::Facts facts{.status = status,
+                          .usage = usage,
+                          .prices = cloud::cachedPrices(),
+                          .isSandbox = project.options.target == runs::Target::Sandbox,
+                          .now = QDateTime::currentDateTimeUtc()};
+    if (!project.failure()) {
+        facts.configuration = project.tree().configuration;
+        facts.meta = project.tree().meta;
+    }
+    for (const events::PendingItem &item : status.changes.items)
+        facts.pending.append(review::Pending{item});
+    return overview::summarize(facts);
+}
+
+QJsonArray attentionJson(const QList<overview::Attention> &entries)
+{
+    QJsonArray json;
+    for (const overview::Attention &one : entries)
+        json.append(one.toJson());
+    return json;
+}
+
+QStringList attentionLines(const QString &heading, const QList<overview::Attention> &entries)
+{
+    using Fix = overview::Attention::Fix;
+    QStringList lines;
+    for (const overview::Attention &one : entries) {
+        const overview::Attention::Button button = one.buttons.value(0);
+        const auto toRun = [](const QStringList &words) {
+            return tr("Run `%1`.").arg(process::hints().command(words));
+        };
+        QString fix;
+        if (button.fix == Fix::SetValue)
+            fix = tr("Set `%1: %2` in its entry, and apply.").arg(button.key, button.value);
+        else if (button.fix == Fix::EditField)
+            fix = tr("Change `%1` in its entry, and apply.").arg(button.key);
+        else if (button.fix == Fix::Archive)
+            fix = tr("Set `state: archived` in its entry, and apply.");
+        else if (button.fix == Fix::DeleteSnapshots)
+            fix = toRun(QStringList{u"snapshot"_s, u"delete"_s} + one.snapshots);
+        else if (button.fix == Fix::Snapshot)
+            fix = toRun(QStringList{u"snapshot"_s, u"create"_s} + one.names());
+        else if (button.fix == Fix::Review)
+            fix = toRun({u"apply"_s});
+        lines.append(u"  "_s + (one.text + u' ' + fix).trimmed());
+    }
+    return lines.isEmpty() ? lines : QStringList{QString(), heading} + lines;
+}
+
+QStringList usageLines(const overview::UsageReport &usage)
+{
+    const QString unknown = tr("unknown");
+    QList<QStringList> rows{{u"SO FAR THIS MONTH"_s, u"HOURS"_s, u"COST"_s}};
+    for (const auto &[item, one] : usage.items.asKeyValueRange()) {
+        const bool isInstance = item.kind == "instances"_L1;
+        rows.append({(isInstance ? tr("Instance %1") : tr("Storage %1")).arg(item.name),
+                     one.hours    ? QString::number(*one.hours, 'f', 1)
+                     : isInstance ? unknown
+                                  : QString(),
+                     one.cost ? cost::CostText::money(*one.cost) : unknown});
+    }
+    rows.append({tr("Total"), {}, overview::OverviewText::soFar(usage)});
+    QStringList lines =
+        tableLines(rows) << tr(
+            "This estimate covers instances and EBS volumes, without data transfer or discounts.");
+    if (usage.isDenied)
+        lines << tr("You may not read CloudWatch. `%1` prints the permission to ask for.")
+                     .arg(process::hints().command({u"iam-policy"_s, u"--metrics"_s}));
+    else if (!usage.problem.isEmpty())
+        lines << tr("Cannot read the running hours: %1").arg(usage.problem);
+    return lines;
+}
+
+} // namespace csis::cli

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/overview/summary.h"
+#include "workers/instances/deployedproject.h"
+
+// What `status` and `cost` print of the overview.
+namespace csis::cli {
+
+overview::Summary summaryOf(const runs::DeployedProject &project, const operations::DeploymentStatus &status,
+                            const overview::UsageReport &usage = {});
+
+QJsonArray attentionJson(const QList<overview::Attention> &entries);
+/// Under a heading, each with the edit that resolves it. Empty without entries.
+QStringList attentionLines(const QString &heading, const QList<overview::Attention> &entries);
+/// The hours and the cost of each item this month.
+QStringList usageLines(const overview::UsageReport &usage);
+
+} // namespace csis::cli

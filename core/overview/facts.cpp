@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/overview/facts.h"
+
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::overview {
+
+DriftCheck DriftCheck::fromOutput(const QByteArray &json, const QString &errorOutput, const QDateTime &time)
+{
+    const QJsonDocument report = QJsonDocument::fromJson(json);
+    DriftCheck check{time,
+                     {},
+                     report["unavailable"_L1].toVariant().toStringList(),
+                     (errorOutput + u'\n' + QString::fromUtf8(json)).trimmed()};
+    if (!report["drift"_L1].isArray())
+        check.unavailable.append(report["text"_L1].toString(errorOutput));
+    for (const QJsonValue one : report["drift"_L1].toArray())
+        check.drift.append({one["kind"_L1].toString(), one["name"_L1].toString(), one["drift"_L1].toString(),
+                            one["detail"_L1].toString(), one["hard"_L1].toBool()});
+    return check;
+}
+
+void Facts::setProject(const rules::Verdict &verdict)
+{
+    configuration = verdict.loaded.configuration;
+    meta = verdict.meta;
+    pending = verdict.pending.items;
+}
+
+const config::Configuration &Facts::project() const
+{
+    static const config::Configuration nothingDeclared;
+    return configuration ? configuration->forEmission() : nothingDeclared;
+}
+
+} // namespace csis::overview

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cost/estimate.h"
+#include "core/operations/deployment.h"
+#include "core/operations/drift.h"
+#include "core/overview/usage.h"
+#include "core/rules/verdict.h"
+
+namespace csis::overview {
+
+/// The result of `state query`.
+struct DriftCheck
+{
+    QDateTime time;
+    QList<operations::Drift> drift;
+    QStringList unavailable; ///< what could not be compared, and why
+    QString log;
+
+    /// A command that printed no report has compared nothing.
+    static DriftCheck fromOutput(const QByteArray &json, const QString &errorOutput, const QDateTime &time);
+};
+
+/// Everything that an overview is derived from. A part that has not been read is empty.
+struct Facts
+{
+    config::ConfigurationPtr configuration = {}; ///< null if it does not load
+    meta::MetaState meta = {};
+    QList<review::Pending> pending = {};
+    operations::DeploymentStatus status = {};
+    QString statusError = {}; ///< why `status` could not be renewed
+    bool isStale = false;     ///< `status` is from an earlier session, or from before that error
+    UsageReport usage = {};
+    std::optional<DriftCheck> drift = {};
+    int commitsBehind = 0;
+    cost::PriceBook prices = {};
+    bool isSandbox = false;
+    QDateTime now = {};
+    QStringList dismissed = {}; ///< see Attention::key()
+
+    void setProject(const rules::Verdict &verdict);
+    /// The configuration without decrypted values, or an empty one.
+    const config::Configuration &project() const;
+};
+
+} // namespace csis::overview
