@@ -79,7 +79,7 @@ cost::ItemCost costOf(const cloud::Leftover &resource, const cost::PriceTable &p
 
 } // namespace
 
-Remains findRemains(const LoadedTree &tree)
+Remains findRemains(const LoadedTree &tree, bool withRoles)
 {
     Remains remains;
     const cost::PriceBook prices = cloud::cachedPrices();
@@ -94,7 +94,9 @@ Remains findRemains(const LoadedTree &tree)
                     return verifyAccount(tree, signIn, rootsOf(*configuration, signIn), variables);
                 })
                 .and_then([&](const QString &) { return cloud::clientOf(signIn, *environment); });
-        const cloud::LeftoverQuery query = leftoverQueryOf(tree, *runtime);
+        cloud::LeftoverQuery query = leftoverQueryOf(tree, *runtime);
+        if (!withRoles)
+            query.roles = query.profiles = {};
         const cloud::Leftovers found =
             client ? cloud::findLeftovers(*client, query) : cloud::Leftovers{{}, {client.error().message}};
         remains.problems += found.problems;
@@ -135,7 +137,7 @@ void addBilledResources(const TreeOptions &options, operations::DeploymentStatus
     for (const operations::StorageStatus &storage : std::as_const(status.storages))
         listed << storage.id << storage.address;
 
-    const Remains remains = findRemains(*tree);
+    const Remains remains = findRemains(*tree, false); // roles are free, and each takes two requests
     QList<operations::BilledResource> &billed = status.billed.emplace();
     for (qsizetype i = 0; i < remains.resources.size(); ++i) {
         const cloud::Leftover &resource = remains.resources[i];

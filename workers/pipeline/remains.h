@@ -19,7 +19,7 @@ struct Remains
 };
 
 /// Asks each runtime's account.
-Remains findRemains(const LoadedTree &tree);
+Remains findRemains(const LoadedTree &tree, bool withRoles = true);
 
 /// Sets `status.billed` to what remains besides the instances and storages that `status` lists.
 void addBilledResources(const TreeOptions &options, operations::DeploymentStatus &status);
