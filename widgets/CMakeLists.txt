@@ -15,12 +15,13 @@ csis_room(widgets map USES csis_widgets_look csis_core_desk)
 csis_room(widgets settings USES csis_widgets_look csis_core_desk)
 csis_room(widgets effect USES csis_widgets_look csis_core_desk csis_core_cost)
 csis_room(widgets workspace USES csis_widgets_effect csis_widgets_forms csis_widgets_outline csis_widgets_preview csis_widgets_run
-  csis_core_operations)
+  csis_core_overview)
 csis_room(widgets operations USES csis_widgets_workspace csis_core_operations)
 csis_room(widgets editpage USES csis_widgets_operations csis_widgets_problems)
 csis_room(widgets mappage USES csis_widgets_operations csis_widgets_map)
 csis_room(widgets runspage USES csis_widgets_operations)
 csis_room(widgets statepage USES csis_widgets_operations)
+csis_room(widgets overview USES csis_widgets_mappage csis_widgets_statepage)
 csis_room(widgets welcome USES csis_widgets_look csis_core_live)
-csis_room(widgets shell USES csis_widgets_editpage csis_widgets_mappage csis_widgets_runspage csis_widgets_statepage
+csis_room(widgets shell USES csis_widgets_editpage csis_widgets_overview csis_widgets_runspage
   csis_widgets_welcome csis_widgets_settings)

@@ -16,7 +16,8 @@ namespace csis::cli {
 overview::Summary summaryOf(const runs::DeployedProject &project, const operations::DeploymentStatus &status,
                             const overview::UsageReport &usage)
 {
-    overview::Facts facts{.status = status,
+    overview::Facts facts{.hasProject = true,
+                          .status = status,
                           .usage = usage,
                           .prices = cloud::cachedPrices(),
                           .isSandbox = project.options.target == runs::Target::Sandbox,

@@ -15,17 +15,14 @@ class CommandController : public QObject
 {
     Q_OBJECT
 public:
-    CommandController(shell::CommandDialog *dialog, Invocation invocation, bool interactive);
+    CommandController(shell::CommandDialog *dialog, Invocation invocation);
     void start();
 Q_SIGNALS:
     void finished(int exitCode);
 
 private:
-    void startInTerminal(const QStringList &arguments);
-
     shell::CommandDialog *m_dialog;
     Invocation m_invocation;
-    bool m_interactive;
     live::RunClient m_client;
 };
 

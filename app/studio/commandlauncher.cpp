@@ -3,6 +3,7 @@
 #include "app/studio/commandlauncher.h"
 
 #include "app/studio/commandcontroller.h"
+#include "app/studio/rowcommandcontroller.h"
 #include "core/base/names.h"
 
 #include <QApplication>
@@ -55,10 +56,9 @@ CommandLauncher::CommandLauncher(shell::MainWindow *window, SaveGuard *saving,
     : m_window(window), m_workspace(window->workspace()), m_saving(saving), m_project(std::move(project))
 {
     connect(m_workspace, &shell::Workspace::commandAsked, this, &CommandLauncher::launch);
-    // Their buttons are for the other target.
-    for (const shell::Topic topic : {shell::Topic::Command, shell::Topic::Prepared})
-        connect(m_workspace, &shell::Workspace::targetChanged, m_workspace->message(topic),
-                &look::MessageBar::dismiss);
+    // Its buttons are for the other target.
+    connect(m_workspace, &shell::Workspace::targetChanged, m_workspace->message(shell::Topic::Prepared),
+            &look::MessageBar::dismiss);
 }
 
 void CommandLauncher::launch(const shell::CommandRequest &request)
@@ -113,7 +113,7 @@ Invocation CommandLauncher::invocationOf(const shell::CommandRequest &request,
     arguments += request.arguments;
     if (globalOptions.contains("--target"_L1))
         arguments << u"--target"_s << run::targetName(m_workspace->target());
-    if (!request.applyPrompt.isEmpty() || !request.items.isEmpty())
+    if (!request.applyPrompt.isEmpty() || (!request.items.isEmpty() && !request.interactive))
         arguments.append(u"--json"_s);
     invocation.arguments = arguments;
     if (m_workspace->root().isEmpty())
@@ -143,16 +143,24 @@ void CommandLauncher::showDialog(const shell::CommandRequest &request, const Inv
         if (!field.listedBy.isEmpty())
             readChoices(dialog, field);
     }
+    if (request.currentExplanation) {
+        QStringList names;
+        for (const model::ItemRef &item : request.items)
+            names.append(item.name);
+        connect(m_workspace->live(), &shell::LiveStatus::summaryChanged, dialog,
+                [dialog, explain = request.currentExplanation] { dialog->setExplanation(explain()); });
+        Q_EMIT m_workspace->live()->answersNeeded(names);
+    }
     if (!request.items.isEmpty() || request.run) {
         connect(dialog, &CommandDialog::confirmed, this, [this, dialog, request, invocation] {
             std::optional<run::RunChoice> choice = request.run;
-            if (choice)
-                choice->arguments += dialog->arguments();
+            Invocation complete = invocation;
+            (choice ? choice->arguments : complete.arguments) += dialog->arguments();
             dialog->accept();
             if (choice)
                 Q_EMIT m_workspace->runAsked(*choice);
             else
-                runInRows(request, invocation);
+                runInRows(request, complete);
         });
         return;
     }
@@ -181,7 +189,7 @@ void CommandLauncher::runInDialog(shell::CommandDialog *dialog, const shell::Com
                                   const Invocation &invocation)
 {
     using shell::CommandDialog;
-    auto *command = new CommandController(dialog, invocation, request.interactive);
+    auto *command = new CommandController(dialog, invocation);
     const auto before = std::make_shared<shell::ReviewOffer::Texts>();
     const auto start = [this, before, command = QPointer(command), savesFirst = request.savesFirst] {
         const auto run = [this, before, command] {
@@ -253,47 +261,11 @@ void CommandLauncher::finishPreparing(shell::CommandDialog *dialog, const shell:
 
 void CommandLauncher::runInRows(const shell::CommandRequest &request, const Invocation &invocation)
 {
-    using enum shell::LiveStatus::Activity::Phase;
-    shell::LiveStatus *live = m_workspace->live();
-    auto *command = new BackgroundCommand;
-    command->setParent(this);
-    connect(live, &shell::LiveStatus::cancelAsked, command, [this, live, command, request] {
-        command->cancel();
-        command->deleteLater();
-        live->setActivity(request.items, {tr("reading…"), Finished});
-        Q_EMIT finished();
-    });
-    connect(command, &BackgroundCommand::finished, this,
-            [this, live, command, request, invocation, output = collectOutput(command),
-             root = m_workspace->root(),
-             target = m_workspace->target()](int exitCode, const QString &errors) {
-                command->deleteLater();
-                // The user may have gone on to another target or project, whose rows these are not.
-                const bool isShown = root == m_workspace->root() && target == m_workspace->target();
-                const Advice problem = desk::CommandResult::read(*output, errors).problem;
-                const QString &cause = problem.sentence;
-                if (isShown && exitCode == 0)
-                    live->setActivity(request.items, {request.activity, Finished});
-                else if (isShown)
-                    live->setActivity(request.items, {tr("failed"), Failed, cause.section(u'\n', -1)});
-                if (exitCode != 0) {
-                    auto *again = new QAction(tr("Try again"), this);
-                    connect(
-                        again, &QAction::triggered, this,
-                        [this, request, invocation] {
-                            m_workspace->message(shell::Topic::Command)->dismiss();
-                            runInRows(request, invocation);
-                        },
-                        Qt::QueuedConnection);
-                    m_workspace->message(shell::Topic::Command)
-                        ->showMessage(look::MessageBar::Kind::Error, u"%1: %2"_s.arg(request.title, cause),
-                                      isShown ? QList{again} + m_workspace->remedyActions(problem.remedies)
-                                              : QList<QAction *>());
-                }
-                Q_EMIT finished();
-            });
-    live->setActivity(request.items, {request.activity});
-    command->start(invocation);
+    auto *command = new RowCommandController(
+        m_workspace, request, invocation, [this, request, invocation] { runInRows(request, invocation); },
+        this);
+    connect(command, &RowCommandController::finished, this, &CommandLauncher::finished);
+    command->start();
 }
 
 } // namespace csis::studio

@@ -11,6 +11,8 @@
 #include "app/studio/statelesscontroller.h"
 #include "app/studio/statuscontroller.h"
 #include "app/studio/wizardcontroller.h"
+#include "core/config/runtimes.h"
+#include "core/meta/applied.h"
 #include "widgets/editpage/editpage.h"
 #include "widgets/effect/costview.h"
 #include "widgets/preview/previewview.h"
@@ -24,6 +26,7 @@
 #include <QApplication>
 #include <QDir>
 #include <QFileDialog>
+#include <QFileInfo>
 #include <QSaveFile>
 #include <QStandardPaths>
 #include <QtConcurrentRun>
@@ -62,11 +65,12 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     connect(&m_commands, &CommandLauncher::finished, this, [this] {
         Q_EMIT m_window.workspace()->rescanAsked();
         m_prices->readCache();
-        m_window.statePage()->deployed()->invalidate();
+        m_window.overview()->schedule()->invalidate();
     });
+    connect(m_window.workspace()->live(), &shell::LiveStatus::adviceDismissed, this, [this](const QStringList &keys) { windowState().setDismissedAdvice(m_session.root(), keys); });
     KeyController::serve(m_window.workspace());
-    new StatusController(m_window.statePage()->deployed(), invoke);
-    connect(m_window.statePage()->deployed(), &shell::DeployedView::backendsRead, &m_session, &live::Session::rescan);
+    new StatusController(m_window.workspace(), m_window.overview(), invoke);
+    connect(m_window.overview()->schedule(), &shell::StatusSchedule::backendsRead, &m_session, &live::Session::rescan);
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
 }
@@ -88,6 +92,12 @@ bool Controller::openEarly(const QString &tree)
         return false;
     m_session.open(QDir(tree).absolutePath(), m_overlays);
     return true;
+}
+
+QString Controller::lastProject(const QString &settings)
+{
+    const QString root = live::WindowState(settings.isEmpty() ? QString() : settings + "/window.ini"_L1).openTree();
+    return QFileInfo(root).isDir() ? root : QString();
 }
 
 live::WindowState Controller::windowState() const
@@ -116,10 +126,13 @@ void Controller::connectSession()
         live::WindowState state = windowState();
         if (m_window.preferencesUi()->preferences().rememberTrees)
             state.addRecentTree(root);
+        state.setOpenTree(m_window.preferencesUi()->preferences().rememberTrees ? root : QString());
+        m_window.workspace()->project()->isDeployedInCloud = QFileInfo::exists(root + u"/meta-state/"_s + meta::file::applied);
+        m_window.workspace()->live()->setDismissed(state.dismissedAdvice(root));
         m_window.setRecent(state.recentTrees());
         m_window.restoreLayout(state.layout(root));
         m_treeRoot = root;
-        m_surveyed = false;
+        m_surveyedProfiles.reset();
     });
     connect(&m_session, &Session::openFailed, this,
             [this](const QString &message) { m_window.workspace()->showMessage(look::MessageBar::Kind::Error, message, {m_window.actions()->action(u"file.new"_s)}); });
@@ -154,8 +167,13 @@ void Controller::connectSession()
             m_session.setLifecycles(shown);
         }
         // Once the tree is known: what it needs of this computer.
-        if (!std::exchange(m_surveyed, true))
+        QStringList profiles;
+        for (const model::AwsRuntime *runtime : configuration() ? config::awsRuntimes(*configuration()) : QList<const model::AwsRuntime *>())
+            profiles.append(runtime->credentials.profileName);
+        if (!m_surveyedProfiles || (!profiles.isEmpty() && profiles != *m_surveyedProfiles)) {
+            m_surveyedProfiles = profiles;
             survey();
+        }
     });
     connect(&m_session, &Session::modifiedChanged, m_window.workspace(), &shell::Workspace::setModified);
     connect(&m_session, &Session::reloaded, m_window.workspace(), &shell::Workspace::fileReloaded);
@@ -183,6 +201,7 @@ void Controller::connectWindow()
     connect(m_window.actions()->action(u"file.close-tree"_s), &QAction::triggered, this, [this] {
         leaveProject([this] {
             keepLayout();
+            windowState().setOpenTree({});
             m_session.close();
         });
     });
@@ -282,8 +301,8 @@ void Controller::addStateServerTab()
 {
     auto *panel = new stateserver::StateServerPanel;
     new stateserver::StateServerController(panel);
-    const int index = m_window.statePage()->tabs()->addTab(panel, tr("State server"));
-    QTabWidget *tabs = m_window.statePage()->tabs();
+    const int index = m_window.overview()->addTab(panel, tr("State server"));
+    QTabWidget *tabs = m_window.overview();
     connect(m_window.workspace(), &shell::Workspace::verdictChanged, tabs, [this, tabs, index] {
         const auto isServer = [](const config::BuilderPtr &backend) { return dynamic_cast<const model::HttpBackend *>(backend.get()) != nullptr; };
         if (configuration())
@@ -296,7 +315,7 @@ void Controller::addStateServerTab()
         tabs->setTabVisible(index, true);
         tabs->setCurrentIndex(index);
     });
-    connect(m_window.statePage()->tabs(), &QTabWidget::currentChanged, this, [this, panel, index](int shown) {
+    connect(m_window.overview(), &QTabWidget::currentChanged, this, [this, panel, index](int shown) {
         if (shown != index || !configuration())
             return;
         for (const config::BuilderPtr &backend : configuration()->builders.value(config::BuilderClass::StateBackend)) {

@@ -36,6 +36,9 @@ public:
     explicit Controller(const QString &tree = {}, const QStringList &overlays = {}, const QString &settings = {}, QObject *parent = nullptr);
     ~Controller() override;
 
+    /// The project that was open when Studio last closed; empty if there was none, or it is gone.
+    static QString lastProject(const QString &settings = {});
+
     void open(const QString &path);
     void show();
 
@@ -112,7 +115,7 @@ private:
     QTimer m_accountTimer;
     QTimer m_layoutTimer; ///< which files are open is kept while they are, for a session that is broken off
     bool m_surveying = true;
-    bool m_surveyed = false;
+    std::optional<QStringList> m_surveyedProfiles; ///< nothing until the open project has been surveyed
 };
 
 } // namespace csis::studio

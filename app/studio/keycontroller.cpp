@@ -4,6 +4,7 @@
 
 #include "core/rules/publickeys.h"
 #include "widgets/workspace/elsewhere.h"
+#include "workers/desk/proposals.h"
 #include "workers/project/keysources.h"
 
 #include <QFileDialog>
@@ -17,6 +18,10 @@ void KeyController::serve(shell::Workspace *workspace)
     workspace->chooseKey = std::bind_front(chooseKeyFile, workspace);
     workspace->chooseUserList = std::bind_front(chooseUserList, workspace->window());
     workspace->fetchKeys = fetchKeys;
+    QObject::connect(workspace, &shell::Workspace::projectChanged, workspace, [workspace] {
+        shell::workElsewhere(workspace, &desk::ownPublicKeys,
+                             [workspace](const auto &keys) { workspace->ownKeys = *keys; });
+    });
 }
 
 void KeyController::chooseKeyFile(shell::Workspace *workspace, QObject *owner,

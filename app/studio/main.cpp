@@ -37,7 +37,7 @@ int main(int argc, char **argv)
     parser.process(app);
 
     csis::look::Look::instance().install(app);
-    csis::studio::Controller controller(parser.positionalArguments().value(0), parser.values(overlay));
+    csis::studio::Controller controller(parser.positionalArguments().value(0, csis::studio::Controller::lastProject()), parser.values(overlay));
     controller.show();
     return QApplication::exec();
 }

@@ -99,6 +99,7 @@ void SharingController::refresh(bool fetches)
             if (status.problem.isEmpty())
                 status.problem = m_fetchProblem;
             m_window->statusLine()->setSharing(status);
+            m_workspace->live()->setCommitsBehind(status.behind);
         });
 }
 
@@ -199,7 +200,7 @@ void SharingController::receive(const QList<desk::MergeConflict> &resolved)
                 return;
             }
             m_fetchProblem.clear();
-            m_window->statePage()->deployed()->invalidate();
+            m_window->overview()->schedule()->invalidate();
             if (!received->conflicts.isEmpty())
                 askToResolve(received->conflicts);
             else if (received->needsSync)

@@ -2,28 +2,182 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/statuscontroller.h"
 
+#include "widgets/workspace/elsewhere.h"
+#include "workers/files/usercache.h"
+
 #include <utility>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::studio {
+namespace {
 
-StatusController::StatusController(shell::DeployedView *view, InvocationFactory invocation) : QObject(view)
+files::UserCacheFile lastStatusFile(const QString &key)
 {
-    connect(view, &shell::DeployedView::readAsked, this, [this, invocation = std::move(invocation)] {
-        m_output.clear();
-        m_command.start(invocation({u"status"_s, u"--all"_s, u"--billed"_s, u"--json"_s}));
-    });
-    connect(view, &shell::DeployedView::cancelAsked, &m_command, &BackgroundCommand::cancel);
-    connect(&m_command, &BackgroundCommand::output, this,
-            [this](const QByteArray &bytes) { m_output += bytes; });
-    // The command also prints a status when it fails to read a part of it.
-    connect(&m_command, &BackgroundCommand::finished, this, [this, view](int, const QString &errorOutput) {
-        Result<operations::DeploymentStatus> status = operations::deploymentStatusFromJson(m_output);
-        if (!status && !errorOutput.isEmpty())
-            status.error().message = errorOutput;
-        view->setStatus(status);
+    return {u"overview"_s, u"status "_s + key};
+}
+
+files::UserCacheFile lastUsageFile(const QString &key)
+{
+    return {u"overview"_s, u"usage "_s + key};
+}
+
+} // namespace
+
+template<class Work, class Then> void StatusController::parse(Work work, Then then)
+{
+    shell::workElsewhere(this, std::move(work), [this, then, generation = m_generation](const auto &result) {
+        if (generation == m_generation)
+            then(*result);
     });
 }
 
+StatusController::StatusController(shell::Workspace *workspace, shell::OverviewPage *page,
+                                   InvocationFactory invocation)
+    : QObject(page), m_workspace(workspace), m_page(page), m_invocation(std::move(invocation))
+{
+    using shell::StatusSchedule;
+    StatusSchedule *schedule = page->schedule();
+    for (Query *query : {&m_status, &m_usage, &m_answers, &m_drift})
+        connect(&query->command, &BackgroundCommand::output, this,
+                [query](const QByteArray &bytes) { query->output += bytes; });
+    connect(schedule, &StatusSchedule::cancelAsked, this, &StatusController::cancel);
+    connect(schedule, &StatusSchedule::statusAsked, this,
+            [this] { start(m_status, {u"status"_s, u"--all"_s, u"--billed"_s, u"--quick"_s, u"--json"_s}); });
+    connect(schedule, &StatusSchedule::driftAsked, this,
+            [this] { start(m_drift, {u"state"_s, u"query"_s, u"--json"_s}); });
+    connect(schedule, &StatusSchedule::answersAsked, this, &StatusController::askInstances);
+    connect(schedule, &StatusSchedule::usageAsked, this, [this] {
+        const QStringList inView = m_page->list()->instancesInView();
+        const auto all =
+            std::ranges::count_if(m_workspace->live()->summary()->rows, &overview::DeployedRow::isInstance);
+        readUsage(inView.size() < all ? inView : QStringList());
+    });
+    connect(&m_status.command, &BackgroundCommand::finished, this,
+            [this](int, const QString &errors) { takeStatus(errors); });
+    connect(&m_usage.command, &BackgroundCommand::finished, this,
+            [this](int, const QString &errors) { takeUsage(errors); });
+    connect(
+        &m_drift.command, &BackgroundCommand::finished, this, [this, schedule](int, const QString &errors) {
+            parse(
+                [output = m_drift.output, errors] {
+                    return overview::DriftCheck::fromOutput(output, errors, QDateTime::currentDateTimeUtc());
+                },
+                [schedule](const overview::DriftCheck &drift) { schedule->setDrift(drift); });
+        });
+    connect(&m_answers.command, &BackgroundCommand::finished, this, [this] {
+        parse([output = m_answers.output] { return operations::instanceStatusesFromJson(output); },
+              [this](const QList<operations::InstanceStatus> &answers) {
+                  m_workspace->live()->addAnswers(answers);
+              });
+        m_asked.clear();
+        askInstances({});
+    });
+    for (const auto signal : {&shell::Workspace::projectChanged, &shell::Workspace::targetChanged})
+        connect(workspace, signal, this, [this] {
+            m_asked.clear();
+            m_waiting.clear();
+            loadLastKnown();
+        });
+}
+
+void StatusController::start(Query &query, const QStringList &arguments)
+{
+    query.output.clear();
+    query.command.start(m_invocation(arguments));
+}
+
+void StatusController::cancel()
+{
+    ++m_generation;
+    for (Query *query : {&m_status, &m_usage, &m_answers, &m_drift})
+        query->command.cancel();
+    m_waiting += std::exchange(m_asked, {}); // they are asked after the next status
+}
+
+QString StatusController::cacheKey() const
+{
+    return run::targetName(m_workspace->target()) + u' ' + m_workspace->root();
+}
+
+void StatusController::loadLastKnown()
+{
+    if (m_workspace->root().isEmpty())
+        return;
+    const auto load = [key = cacheKey()] {
+        const auto status = operations::deploymentStatusFromJson(lastStatusFile(key).read());
+        std::optional<overview::UsageReport> usage =
+            overview::UsageReport::fromOutput(lastUsageFile(key).read());
+        if (usage && usage->read < overview::startOfMonth(QDateTime::currentDateTimeUtc()))
+            usage.reset();
+        return std::pair(status ? std::optional(*status) : std::nullopt, usage);
+    };
+    shell::workElsewhere(this, load, [this, key = cacheKey()](const auto &known) {
+        if (key == cacheKey() && (known->first || known->second))
+            m_workspace->live()->setLastKnown(known->first, known->second);
+    });
+}
+
+// The command also prints a status when it fails to read a part of it.
+void StatusController::takeStatus(const QString &errors)
+{
+    const auto read = [output = m_status.output, errors, key = cacheKey()] {
+        Result<operations::DeploymentStatus> status = operations::deploymentStatusFromJson(output);
+        if (!status && !errors.isEmpty())
+            status.error().message = errors;
+        if (status &&
+            !std::ranges::contains(status->instances, u"unknown"_s, &operations::InstanceStatus::state))
+            std::ignore = lastStatusFile(key).write(output); // without it, the next start only shows less
+        return status;
+    };
+    parse(read, [this](const Result<operations::DeploymentStatus> &status) {
+        m_page->schedule()->setStatus(status);
+        askInstances({});
+    });
+}
+
+void StatusController::readUsage(const QStringList &instances)
+{
+    QStringList arguments{u"cost"_s, u"--json"_s, u"--so-far"_s};
+    for (const QString &name : instances)
+        arguments << u"--instance="_s + name;
+    m_isUsagePartial = !instances.isEmpty();
+    start(m_usage, arguments);
+}
+
+void StatusController::takeUsage(const QString &errors)
+{
+    const auto read = [output = m_usage.output, isPartial = m_isUsagePartial, key = cacheKey()] {
+        std::optional<overview::UsageReport> usage = overview::UsageReport::fromOutput(output);
+        if (usage && !isPartial && usage->problem.isEmpty())
+            std::ignore = lastUsageFile(key).write(output);
+        return usage;
+    };
+    parse(read,
+          [this, errors, isPartial = m_isUsagePartial](const std::optional<overview::UsageReport> &usage) {
+              overview::UsageReport known = m_workspace->live()->facts().usage;
+              if (!usage)
+                  known.problem = errors;
+              else if (isPartial)
+                  known.items.insert(usage->items); // a total needs all of them
+              else
+                  known = *usage;
+              m_workspace->live()->setUsage(known);
+              if (isPartial)
+                  readUsage({});
+          });
+}
+
+void StatusController::askInstances(const QStringList &names)
+{
+    m_waiting += names;
+    m_waiting.removeDuplicates();
+    if (!m_asked.isEmpty() || m_waiting.isEmpty())
+        return;
+    m_asked = std::exchange(m_waiting, {});
+    start(m_answers, QStringList{u"status"_s, u"--logins"_s, u"--json"_s} + m_asked);
+}
+
 } // namespace csis::studio
+
+#include "moc_statuscontroller.cpp"

@@ -22,6 +22,9 @@ struct FixSource {
     /// One fix for all of its kind, without edits when there is none.
     std::function<void(const Diagnostic &finding, const Then &then)> makeAll;
 
+    /// Fixes for a line that are only advice, and belong to no problem.
+    std::function<QList<Fix>(int line)> advice;
+
     void of(const QList<Diagnostic> &findings, const ThenCures &then) const
     {
         if (make)

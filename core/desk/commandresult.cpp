@@ -16,7 +16,7 @@ CommandResult CommandResult::read(const QByteArray &document, const QString &err
     const QJsonObject object = QJsonDocument::fromJson(document).object();
     CommandResult result{object["text"_L1].toString(errorOutput.trimmed()),
                          events::adviceFrom(object["advice"_L1]), object["option"_L1].toString(),
-                         object["choices"_L1].toVariant().toStringList()};
+                         object["choices"_L1].toVariant().toStringList(), object["outcome"_L1].toString()};
     result.problem.sentence = withoutCodeMarks(result.problem.sentenceOr(result.text));
     if (result.problem.sentence.isEmpty())
         result.problem.sentence =

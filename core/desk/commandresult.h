@@ -13,6 +13,7 @@ struct CommandResult
     Advice problem; ///< after a failure, its sentence is never empty
     QString option; ///< the argument whose value is at fault
     QStringList choices;
+    QString outcome = {}; ///< of a check
 
     /// A command that crashed has printed no document, so its last words count.
     static CommandResult read(const QByteArray &document, const QString &errorOutput);

@@ -46,7 +46,7 @@ struct MapNode
     QString group = {}; ///< identifies a collapsed group
     QRectF box = {};
     QString cost = {};       ///< the monthly estimate, as text
-    QString liveStatus = {}; ///< as the State page shows it; empty if it was not read
+    QString liveStatus = {}; ///< as the Overview shows it; empty if it was not read
 };
 
 struct MapMount

@@ -101,7 +101,8 @@ constexpr auto noticeRows = [] {
          .meaning = Nothing,
          .sentence = QT_TRANSLATE_NOOP(
              "csis::events::Notice",
-             "The backup policy of storage {item} is in error, so it takes and deletes no snapshots. State "
+             "The backup policy of storage {item} is in error, so it takes and deletes no snapshots. The "
+             "Overview "
              "shows the cause. Snapshots that came due meanwhile stay until you delete them.")},
         {.kind = BackupsExpireEarlier,
          .id = "backup.expires-earlier",

@@ -322,11 +322,12 @@ private:
         const QStringList keyless = namesOf([](const DeployedRow &row) {
             return row.isPerson() && row.isDeclared && !row.hasKey && !row.logins.isEmpty();
         });
-        if (!keyless.isEmpty())
+        if (!keyless.isEmpty() && !m_facts.isSandbox) // nobody can log in there
             m_found.append({u"user.keyless"_s,
                             Level::Warning,
                             {u"users"_s, keyless.first()},
-                            tr("Without an SSH key, %1 cannot log in.").arg(OverviewText::some(keyless)),
+                            tr("There is no SSH key for %1, who cannot log in without one.")
+                                .arg(OverviewText::some(keyless)),
                             {{Fix::EditField, tr("Add a key"), u"public_keys"_s}},
                             {},
                             {},

@@ -107,7 +107,7 @@ private:
             row.since = live->started;
             row.loginsProblem = live->loginsProblem;
             // An apply can have recorded a newer report, which names nobody.
-            if (live->logins && live->report.time >= row.report.time) {
+            if (live->report.time >= row.report.time) {
                 row.report = live->report;
                 row.loggedIn = live->logins;
             }
@@ -257,7 +257,23 @@ private:
 
 QList<DeployedRow> deployedRows(const Facts &facts)
 {
-    return RowBuilder(facts).rows();
+    if (facts.hasProject)
+        return RowBuilder(facts).rows();
+    QMap<QString, DeployedRow> rows;
+    for (const operations::InstanceStatus &one : facts.status.instances) {
+        if (one.id.isEmpty())
+            continue;
+        DeployedRow &row = rows[one.name];
+        row.item = {u"instances"_s, one.name};
+        row.type = u"instance"_s;
+        row.hasOnlyStatus = true;
+        row.state = one.state;
+        row.id = one.id;
+        row.actualType = one.machineType;
+        if (facts.usage.items.contains(row.item))
+            row.usage = facts.usage.items[row.item];
+    }
+    return rows.values();
 }
 
 } // namespace csis::overview

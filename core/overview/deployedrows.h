@@ -27,6 +27,7 @@ struct DeployedRow
     operations::StopReason stopReason;
     bool isDeployed = true; ///< otherwise it is only declared
     bool isDeclared = true;
+    bool hasOnlyStatus = false;                        ///< the project has not been read yet
     QString formerName;                                ///< under which it is still deployed
     std::optional<meta::InstanceReport::DiskUse> disk; ///< as an instance last reported it
     bool areSettingsKnown = true;                      ///< the following three, which are those in effect
@@ -64,7 +65,8 @@ struct DeployedRow
     bool isPerson() const { return type == QLatin1StringView("user"); }
 };
 
-/// Instances, storages and people, each kind by name. Empty while nothing is deployed.
+/// Instances, storages and people, each kind by name. Empty while nothing is deployed. Reading a large
+/// project takes a moment, and until then there are only the instances of the status.
 QList<DeployedRow> deployedRows(const Facts &facts);
 
 } // namespace csis::overview

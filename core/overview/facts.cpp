@@ -25,6 +25,7 @@ DriftCheck DriftCheck::fromOutput(const QByteArray &json, const QString &errorOu
 
 void Facts::setProject(const rules::Verdict &verdict)
 {
+    hasProject = true;
     configuration = verdict.loaded.configuration;
     meta = verdict.meta;
     pending = verdict.pending.items;

@@ -25,6 +25,7 @@ struct DriftCheck
 /// Everything that an overview is derived from. A part that has not been read is empty.
 struct Facts
 {
+    bool hasProject = false;                     ///< the next three have been read
     config::ConfigurationPtr configuration = {}; ///< null if it does not load
     meta::MetaState meta = {};
     QList<review::Pending> pending = {};

@@ -73,7 +73,7 @@ QString OverviewText::stopping(const DeployedRow &row, const QDateTime &now)
         return time.isValid() ? tr("It stopped itself %1, when it was idle.").arg(when(time, now))
                               : row.stopReason.text();
     }
-    if (!row.isInstance() || !row.isRunning())
+    if (!row.isInstance() || !row.isRunning() || row.hasOnlyStatus)
         return {};
     const QDateTime stop = row.schedule ? nextStop(*row.schedule, now) : QDateTime();
     if (stop.isValid())
@@ -191,7 +191,7 @@ QString OverviewText::when(const QDateTime &time, const QDateTime &now)
     if (days == 0)
         return tr("at %1").arg(clock);
     return tr("on %1 at %2")
-        .arg(QLocale().toString(local.date(), days <= daysWithOwnNames ? u"dddd" : u"d MMM yyyy"), clock);
+        .arg(QLocale().toString(local.date(), days <= daysWithOwnNames ? u"ddd" : u"d MMM yyyy"), clock);
 }
 
 } // namespace csis::overview

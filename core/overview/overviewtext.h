@@ -36,7 +36,7 @@ public:
     /// An estimate, without cents once it has two digits.
     static QString roughly(double dollars);
     static QString dateAndTime(const QDateTime &time);
-    /// As in "at 19:00" or "on Friday at 19:00", in the user's time zone.
+    /// As in "at 19:00" or "on Fri at 19:00", in the user's time zone.
     static QString when(const QDateTime &time, const QDateTime &now);
 
 private:

@@ -142,7 +142,7 @@ void checkVolumes(const Subject &subject, Findings &findings)
                                       "remove it, or let `%2` write both")
                              .arg(storage->name, subject.configuration.hints.mention(Remedies::rollBack())))
                     .advice = {RuleText::tr("`replaces_volume` needs a volume ID and `snapshot_id`. "
-                                            "Remove it, or roll %1 back in State, which writes both.")
+                                            "Remove it, or roll %1 back in the Overview, which writes both.")
                                    .arg(storage->name),
                                {Remedies::rollBack()}};
             if (secrets::isMarker(volume.type))

@@ -3,8 +3,10 @@
 #pragma once
 
 #include "core/base/plainmessage.h"
+#include "core/overview/overviewtext.h"
 #include "widgets/effect/pendinglines.h"
-#include "widgets/statepage/deployedmodel.h"
+#include "widgets/overview/rowcells.h"
+#include "widgets/workspace/views.h"
 
 namespace csis::test {
 
@@ -26,12 +28,22 @@ inline QMap<QByteArray, QString> shownViews(const rules::Verdict &verdict,
     for (const desk::MapNode &node : desk::buildMap(verdict, shell::pendingMarks(verdict), {}).nodes)
         shown["Map"] += node.notes.join(u'\n');
     const shell::LiveStatus live(nullptr);
-    shell::DeployedModel state(&live, nullptr);
-    state.setRows(shell::deployedRows(verdict, status), views);
-    for (const shell::DeployedRow &row : state.rows()) {
-        for (int column = 0; column < shell::DeployedModel::ColumnCount; ++column)
-            shown["State"] += state.text(row, column) + u'|';
-        shown["State"] += u'\n';
+    overview::Facts facts{.status = status, .now = QDateTime::currentDateTimeUtc()};
+    facts.setProject(verdict);
+    const overview::Summary summary = overview::summarize(facts);
+    for (overview::DeployedRow row : summary.rows) {
+        using namespace Qt::StringLiterals;
+        using overview::OverviewText;
+        row.state = u"running"_s; // so that it has a next stop
+        const shell::RowCells cells(summary, live, row);
+        shown["State"] += QStringList{row.item.name,
+                                      OverviewText::type(row),
+                                      cells.cell(shell::RowCells::Cost).detail,
+                                      OverviewText::backup(row, facts.now),
+                                      OverviewText::stopping(row, facts.now),
+                                      cells.note().detail,
+                                      u"\n"_s}
+                              .join(u'|');
     }
     return shown;
 }

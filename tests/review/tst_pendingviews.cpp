@@ -31,7 +31,7 @@ private Q_SLOTS:
         VERIFY_HAS(edited, "|Apply: backup: false → true|");
         QCOMPARE(conclusionOf(lab.apply()), inEffect);
         const QString applied = shownViews(lab.validate())["State"];
-        VERIFY_HAS(applied, "|08:00–12:00|");
+        VERIFY_HAS(applied, "at 12:00|");
         QVERIFY2(!applied.contains("Apply"_L1) && !applied.contains("backups off"_L1), qPrintable(applied));
     }
 
@@ -99,7 +99,7 @@ private Q_SLOTS:
         VERIFY_HAS(
             shown["Effect"],
             "Not every applied setting is known for data, shared, files, web-home, gpu-home, web, gpu.");
-        VERIFY_HAS(shown["State"], "|not recorded, idle stop 60 min|");
+        VERIFY_HAS(shown["State"], "|schedule not recorded|");
         QCOMPARE(lab.validate().pending.items.size(), 1);
         for (const QString &text : shown)
             VERIFY_HAS(text, "image: gpu → debian-13");

@@ -20,6 +20,7 @@ csis_test(shell_account WIDGETS SIMULATED SOURCES tst_account.cpp USES csis_test
 csis_test(shell_pages WIDGETS SOURCES tst_pages.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system TIMEOUT 240 LABELS slow)
 csis_test(shell_costs WIDGETS SIMULATED SOURCES tst_costs.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_deployed WIDGETS SOURCES tst_deployed.cpp userinput.h sheets.h USES csis_tests_studio)
+csis_test(shell_overview WIDGETS SIMULATED SOURCES tst_overview.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow TIMEOUT 600)
 csis_test(shell_single_file WIDGETS SOURCES tst_singlefile.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_add_users WIDGETS SIMULATED SOURCES tst_addusers.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_shorthands WIDGETS SOURCES tst_shorthands.cpp userinput.h sheets.h USES csis_tests_studio)
@@ -43,6 +44,7 @@ csis_test(shell_tour WIDGETS SOURCES tst_tour.cpp userinput.h sheets.h USES csis
 csis_test(shell_bench STANDALONE WIDGETS OPTIMIZED SIMULATED SOURCES bench_studio.cpp loopwatch.cpp
   USES csis_app_studio csis_tests_synthetic LABELS bench TIMEOUT 1800 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(shell_review_bench STANDALONE WIDGETS SIMULATED SOURCES bench_review.cpp loopwatch.cpp USES csis_tests_studio LABELS bench TIMEOUT 900)
+csis_test(shell_overview_bench STANDALONE WIDGETS SIMULATED SOURCES bench_overview.cpp loopwatch.cpp USES csis_tests_studio LABELS bench TIMEOUT 900)
 # Needs a display with real fonts and styles: starts an Xvfb of its own, is skipped where there is none.
 csis_test(shell_screenshots STANDALONE WIDGETS SOURCES tst_screenshots.cpp USES csis_tests_studio TIMEOUT 480 LABELS slow)
 # Refreshes only the pictures that the manual already has.
@@ -50,4 +52,4 @@ file(GLOB manual_pictures CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}/docs ${
 csis_test(shell_screenshots_commit COMMAND ${CMAKE_COMMAND} -E copy ${manual_pictures} ${CMAKE_SOURCE_DIR}/docs/screenshots
   LABELS screenshots)
 set_tests_properties(shell_screenshots_commit PROPERTIES WORKING_DIRECTORY ${CMAKE_BINARY_DIR} FIXTURES_REQUIRED screenshots)
-set_tests_properties(shell_tour PROPERTIES FIXTURES_SETUP screenshots)
+set_tests_properties(shell_tour shell_overview PROPERTIES FIXTURES_SETUP screenshots)

@@ -35,13 +35,17 @@ bool Studio::open(run::Target target)
     m_controller->show();
     m_controller->open(m_tree);
     window().runsPage()->setTarget(target);
-    return QTest::qWaitFor([this] { return session().isOpen(); }, 20'000) && settle();
+    if (!QTest::qWaitFor([this] { return session().isOpen(); }, 20'000))
+        return false;
+    if (!choosesFirstPage)
+        window().workspace()->action(u"view.edit"_s)->trigger();
+    return settle();
 }
 
 bool Studio::settle(int timeout)
 {
     QCoreApplication::processEvents(); // edits are told with the next turn of the loop
-    return QTest::qWaitFor([this] { return session().verdict() && session().isCurrent() && window().workspace()->refresher()->isDone() &&
+    return QTest::qWaitFor([this] { return session().verdict() && session().isCurrent() && window().workspace()->refresher()->isDone() && window().overview()->schedule()->isSettled() &&
                                            !window().workspace()->holdsErrors(); }, timeout);
 }
 

@@ -25,6 +25,8 @@ public:
     shell::MainWindow &window() { return *m_controller->window(); }
     live::Session &session() { return *m_controller->session(); }
     studio::Controller &controller() { return *m_controller; }
+    bool choosesFirstPage = false; ///< otherwise open() goes to the Edit page, even if the project is deployed
+
     /// Opens the tree and waits for its first verdict.
     bool open(run::Target target = run::Target::Sandbox);
     /// Waits until the verdict is of the newest text.

@@ -5,6 +5,7 @@
 #include "tests/support/testmain.h"
 #include "widgets/look/look.h"
 #include "widgets/operations/commanddialog.h"
+#include "widgets/overview/resourcedetails.h"
 #include "workers/desk/terminal.h"
 
 #include <QDir>
@@ -14,13 +15,14 @@
 #include <QPlainTextEdit>
 #include <QScopeGuard>
 #include <QTest>
+#include <QTextBrowser>
 
 using namespace Qt::StringLiterals;
 using namespace csis;
 using namespace csis::test;
-using Column = shell::DeployedModel::Column;
+using Column = test::RowFact;
 
-/// The State page's list, with a simulated command line. The tour runs the real one.
+/// The Overview's list, with a simulated command line. The tour runs the real one.
 class TestDeployed : public QObject
 {
     Q_OBJECT
@@ -76,21 +78,21 @@ private Q_SLOTS:
         open(studio);
         selectDeployed(studio, u"analysis"_s);
         CSIS_SHOWS(studio.window(), u"i-1 10.0.0.1"_s);
-        QCOMPARE(deployedCell(studio, u"scratch"_s, Column::NextStep), u"Apply to create it"_s);
-        QVERIFY(deployedCell(studio, u"analysis"_s, Column::Cost).startsWith(u'$'));
+        QCOMPARE(deployedCell(studio, u"scratch"_s, Column::Note), u"Apply to create it"_s);
+        QVERIFY(deployedCell(studio, u"analysis"_s, Column::Monthly).startsWith(u'$'));
         // A snapshot that is not complete is no backup.
-        QCOMPARE(deployedCell(studio, u"results"_s, Column::LastBackup), u"3 Mar 2026, 12:00"_s);
-        CSIS_SHOWS(studio.window(), u"Status read on 4 Mar 2026, 12:00:00"_s);
+        QCOMPARE(deployedCell(studio, u"results"_s, Column::Routine), u"backed up on 3 Mar 2026 at 12:00"_s);
+        CSIS_SHOWS(studio.window(), u"Read on 4 Mar 2026 at 12:00."_s);
 
         QVERIFY(QFile::remove(studio.path(u"status.txt"_s)));
         click(studio.window(), u"Refresh"_s);
         CSIS_SHOWS(studio.window(), u"Cannot read the status: No credentials."_s);
-        CSIS_SHOWS(studio.window(), u"Status read on 4 Mar 2026, 12:00:00"_s);
+        CSIS_SHOWS(studio.window(), u"This is how it was on 4 Mar 2026 at 12:00."_s);
 
         studio.window().actions()->action(u"run.sandbox"_s)->trigger();
         QVERIFY(studio.settle());
         CSIS_SHOWS(studio.window(), u"Nothing is deployed"_s);
-        QVERIFY(!visibleText(studio.window()).contains("Status read"_L1));
+        QVERIFY(!visibleText(studio.window()).contains("4 Mar"_L1));
     }
 
     void theSelectedInstanceShowsItsReport()
@@ -104,8 +106,9 @@ private Q_SLOTS:
             "instances: {notebook: {contents: {instance: i-2, report: {time: '2026-03-04T11:00:00Z',\n"
             "  confirmed: true, userdata: '3', disks: {/: {used: 1073741824, total: 8589934592}}}}}}\n");
         open(studio);
-        QCOMPARE(deployedCell(studio, u"notebook"_s, Column::Disk), u"12% used"_s);
-        const auto *text = studio.window().statePage()->deployed()->findChild<QPlainTextEdit *>();
+        CSIS_SHOWS(studio.window(), u"The userdata script of notebook failed."_s);
+        const auto *text =
+            studio.window().overview()->findChild<shell::ResourceDetails *>()->findChild<QTextBrowser *>();
         QVERIFY(!text->isVisible());
         selectDeployed(studio, u"notebook"_s);
         QVERIFY(text->isVisible());
@@ -124,7 +127,7 @@ private Q_SLOTS:
         CSIS_SHOWS(studio.window(), u"storage 'extra' was added"_s);
         keepPictures(&studio.window(), u"colleague"_s);
         report(studio, usualStatus());
-        click(*studio.window().statePage()->deployed(), u"Update meta-state"_s);
+        click(*studio.window().overview(), u"Update meta-state"_s);
         QTRY_COMPARE(studio.read(u"commands.txt"_s), "state sync --target cloud\n");
         QTRY_VERIFY(!visibleText(studio.window()).contains("'extra'"_L1));
     }
@@ -137,11 +140,11 @@ private Q_SLOTS:
         status.resized = {{{u"instances"_s, u"notebook"_s}, u"t3.medium"_s, u"g5.12xlarge"_s, 36.0, 4146.0}};
         report(studio, status);
         click(studio.window(), u"Refresh"_s);
-        QTRY_VERIFY(deployedCell(studio, u"notebook"_s, Column::Cost).startsWith("$4,146"_L1));
+        QTRY_VERIFY(deployedCell(studio, u"notebook"_s, Column::Monthly).startsWith("$4,146"_L1));
         CSIS_SHOWS(studio.window(),
                    u"Instance notebook is a g5.12xlarge in AWS, but t3.medium was applied."_s);
         keepPictures(&studio.window(), u"resized"_s);
-        click(studio.window(), u"Keep g5.12xlarge for notebook"_s);
+        click(studio.window(), u"Keep g5.12xlarge"_s);
         QTRY_COMPARE(studio.window().workspace()->configuration()->instance(u"notebook"_s)->machineType,
                      u"g5.12xlarge"_s);
 
@@ -161,8 +164,7 @@ private Q_SLOTS:
         Studio studio;
         studio.write(u"cfg/_config.yml"_s, studio.read(u"cfg/_config.yml"_s) + "broken: [\n");
         open(studio);
-        selectDeployed(studio, u"notebook"_s);
-        click(studio.window(), u"Stop…"_s);
+        clickInRow(studio, u"notebook"_s, u"Stop…"_s);
         click(*dialog(studio), u"Stop"_s);
         QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes notebook --target cloud --json\n");
     }
@@ -171,7 +173,7 @@ private Q_SLOTS:
     {
         Studio studio;
         open(studio);
-        const shell::DeployedView *view = studio.window().statePage()->deployed();
+        const shell::StatusSchedule *view = studio.window().overview()->schedule();
         run::RunFollower *run = studio.window().runsPage()->current();
         click(studio.window(), u"Refresh"_s);
         QVERIFY(view->isReading());
@@ -202,7 +204,7 @@ private Q_SLOTS:
         if (state == "not-launched"_L1) {
             studio.write(u"meta-state/launch-params.yaml"_s, "instances: {analysis: {launched: true}}\n");
             Q_EMIT workspace->rescanAsked();
-            QTRY_COMPARE(deployedCell(studio, u"notebook"_s, Column::NextStep), u"Apply to create it"_s);
+            QTRY_COMPARE(deployedCell(studio, u"notebook"_s, Column::Note), u"Apply to create it"_s);
         }
         operations::DeploymentStatus status = usualStatus();
         status.instances.last().state = state;
@@ -247,11 +249,10 @@ private Q_SLOTS:
     {
         Studio studio;
         open(studio);
-        QVERIFY(!button(studio.window(), u"Stop…"_s)->isEnabled());
         for (const QString &name : {u"analysis"_s, u"notebook"_s, u"results"_s})
             selectDeployed(studio, name, Qt::ControlModifier);
-        QVERIFY(!button(studio.window(), u"Start"_s)->isEnabled());
-        click(studio.window(), u"Stop…"_s);
+        QVERIFY(!button(studio.window(), u"Start"_s));
+        click(*studio.window().findChild<shell::ResourceDetails *>(), u"Stop…"_s);
         CSIS_SHOWS(*dialog(studio), u"Stops analysis, notebook."_s);
         QVERIFY(!QFile::exists(studio.path(u"commands.txt"_s)));
         click(*dialog(studio), u"Stop"_s);
@@ -265,35 +266,41 @@ private Q_SLOTS:
         open(studio);
         studio.playScript("shift 2\n[ $1 = status ] && exec cat status.txt\n"
                           "while [ ! -e go ]; do sleep 0.05; done\necho 'Not authorized.' >&2; exit 1\n");
-        selectDeployed(studio, u"notebook"_s);
-        click(studio.window(), u"Stop…"_s);
+        clickInRow(studio, u"notebook"_s, u"Stop…"_s);
         confirmInRows(studio, u"Stop"_s);
         QCOMPARE(deployedCell(studio, u"notebook"_s, Column::Status), u"stopping…"_s);
         studio.write(u"go"_s, {});
-        QTRY_COMPARE(deployedCell(studio, u"notebook"_s, Column::NextStep), u"Not authorized."_s);
-        QVERIFY(button(studio.window(), u"Try again"_s));
+        QTRY_COMPARE(deployedCell(studio, u"notebook"_s, Column::Note), u"Not authorized."_s);
+        CSIS_SHOWS(studio.window(), u"notebook: Not authorized. Try again"_s);
+        press(studio.window(), Qt::Key_1, Qt::ControlModifier);
+        QCOMPARE(studio.window().workspace()->messages()->text(), u"notebook: Not authorized."_s);
+
+        // The failure ends with its cause.
+        operations::DeploymentStatus status = usualStatus();
+        status.instances.last().state = u"stopped"_s;
+        report(studio, status);
+        studio.window().actions()->action(u"state.refresh"_s)->trigger();
+        QTRY_COMPARE(studio.window().workspace()->messages()->text(), QString());
     }
 
     void aPendingRenameKeepsTheStatusAndCost()
     {
         Studio studio;
         open(studio);
-        const QString cost = deployedCell(studio, u"results"_s, Column::Cost);
+        const QString cost = deployedCell(studio, u"results"_s, Column::Monthly);
         const QString file = u"storages/storages.yaml"_s;
         studio.write(
             file, studio.read(file).replace("name: results\n", "name: outputs\n    moved_from: [results]\n"));
-        QTRY_COMPARE(deployedCell(studio, u"outputs"_s, Column::NextStep),
-                     u"Apply to rename it from results"_s);
+        QTRY_COMPARE(deployedCell(studio, u"outputs"_s, Column::Note), u"Apply to rename it from results"_s);
         QCOMPARE(deployedCell(studio, u"outputs"_s, Column::Status), u"in use"_s);
-        QTRY_COMPARE(deployedCell(studio, u"outputs"_s, Column::Cost), cost);
+        QTRY_COMPARE(deployedCell(studio, u"outputs"_s, Column::Monthly), cost);
     }
 
     void aRejectedValueCanBeCorrected()
     {
         Studio studio;
         open(studio);
-        selectDeployed(studio, u"results"_s);
-        click(studio.window(), u"Restore a snapshot…"_s);
+        clickInRow(studio, u"results"_s, u"Restore a snapshot…"_s, true);
         auto *name = dialog(studio)->findChild<QLineEdit *>();
         QCOMPARE(name->text(), u"results-restored"_s);
         keepPictures(dialog(studio), u"restore"_s);
@@ -316,8 +323,7 @@ private Q_SLOTS:
     {
         Studio studio;
         open(studio);
-        selectDeployed(studio, u"results"_s);
-        click(studio.window(), u"Roll back…"_s);
+        clickInRow(studio, u"results"_s, u"Roll back…"_s, true);
         keepPictures(dialog(studio), u"roll-back"_s);
         click(*dialog(studio), u"Request rollback"_s);
         CSIS_SHOWS(studio.window(), u"The next apply rolls back results."_s);
@@ -329,7 +335,8 @@ private Q_SLOTS:
     {
         Studio studio;
         open(studio);
-        click(studio.window(), u"Import a storage…"_s);
+        runFromPalette(studio, u"Import a storage"_s);
+        QTRY_VERIFY(dialog(studio));
         QCOMPARE(dialog(studio)->findChild<QComboBox *>()->findText(u"results"_s), -1);
         QTest::keyClicks(dialog(studio)->findChild<QLineEdit *>(), u"vol-9"_s);
         click(*dialog(studio), u"Import"_s);
@@ -345,14 +352,14 @@ private Q_SLOTS:
         QVERIFY(QFile::setPermissions(studio.path(u"terminal"_s), QFile::ReadOwner | QFile::ExeOwner));
         qputenv("TERMINAL", studio.path(u"terminal"_s).toUtf8());
         const auto restore = qScopeGuard([] { qunsetenv("TERMINAL"); });
-        selectDeployed(studio, u"notebook"_s);
-        click(studio.window(), u"Forward a port…"_s);
+        clickInRow(studio, u"notebook"_s, u"Forward a port…"_s, true);
         auto *port = dialog(studio)->findChild<QLineEdit *>();
         QTest::keyClicks(port, u"8888;"_s);
         QVERIFY(!button(*dialog(studio), u"Open terminal"_s)->isEnabled());
         QTest::keyClick(port, Qt::Key_Backspace);
         click(*dialog(studio), u"Open terminal"_s);
         QTRY_COMPARE(studio.read(u"commands.txt"_s),
+                     "connect notebook --target cloud --forward=8888 --user=alice --check --json\n"
                      "connect notebook --target cloud --forward=8888 --user=alice\n");
         QTRY_VERIFY(!dialog(studio));
     }

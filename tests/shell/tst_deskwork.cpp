@@ -454,8 +454,8 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         QTest::keyClick(&window, Qt::Key_4, Qt::ControlModifier);
-        window.statePage()->tabs()->setCurrentIndex(1);
-        shell::StateView *state = window.statePage()->view();
+        window.overview()->setCurrentIndex(1);
+        shell::StateView *state = window.overview()->metaState();
         QTRY_COMPARE(state->storages()->rowCount(), 1);
         QCOMPARE(state->storages()->item(0, 1)->text(), u"archived"_s);
         QCOMPARE(state->storages()->item(0, 2)->text(), u"active"_s);

@@ -70,9 +70,9 @@ private:
     // Chooses the row of a recorded thing, and gives the buttons beside it.
     static QStringList chosen(Studio &studio, const QString &table, const QString &name)
     {
-        shell::StateView *view = studio.window().statePage()->view();
+        shell::StateView *view = studio.window().overview()->metaState();
         studio.window().actions()->action(u"view.state"_s)->trigger();
-        studio.window().statePage()->tabs()->setCurrentWidget(view);
+        studio.window().overview()->setCurrentWidget(view);
         view->showTable(table);
         QTableWidget *rows = view->table(table);
         (void)QTest::qWaitFor([&] { return rows->rowCount() > 0 && !rows->findItems(name, Qt::MatchExactly).isEmpty(); });
@@ -89,7 +89,7 @@ private:
 
     static void begin(Studio &studio, const QString &word, bool byKey = true)
     {
-        for (QPushButton *button : studio.window().statePage()->view()->findChildren<QPushButton *>()) {
+        for (QPushButton *button : studio.window().overview()->metaState()->findChildren<QPushButton *>()) {
             if (button->text() != word || !button->isVisible())
                 continue;
             if (!byKey) {

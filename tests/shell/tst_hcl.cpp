@@ -264,6 +264,7 @@ private Q_SLOTS:
         studio.controller().open(project.request.root);
         studio.window().runsPage()->setTarget(run::Target::Cloud);
         QVERIFY(studio.settle());
+        press(studio.window(), Qt::Key_1, Qt::ControlModifier);
         // This window has never seen the applied text.
         putCursor(studio, u"t3.nano"_s);
         QTRY_COMPARE(

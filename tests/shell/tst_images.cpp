@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 using namespace csis;
 using namespace csis::test;
 
-/// The State page's Images tab, with a simulated command line.
+/// The Overview's Images tab, with a simulated command line.
 class TestImages : public QObject
 {
     Q_OBJECT
@@ -40,11 +40,11 @@ class TestImages : public QObject
         activate(studio.window());
         press(studio.window(), Qt::Key_4, Qt::ControlModifier);
         clickTab(studio.window(), u"Images"_s);
-        QTRY_COMPARE(studio.window().statePage()->images()->tree()->topLevelItemCount(), 2);
+        QTRY_COMPARE(studio.window().overview()->images()->tree()->topLevelItemCount(), 2);
     }
     static QTreeWidgetItem *clickRow(Studio &studio, const QString &text)
     {
-        const QTreeWidget *tree = studio.window().statePage()->images()->tree();
+        const QTreeWidget *tree = studio.window().overview()->images()->tree();
         QTreeWidgetItem *row = tree->findItems(text, Qt::MatchExactly | Qt::MatchRecursive).value(0);
         QTest::mouseClick(tree->viewport(), Qt::LeftButton, {}, tree->visualItemRect(row).center());
         return row;
@@ -74,7 +74,7 @@ private Q_SLOTS:
         open(studio);
         studio.write(u".csis/sandbox/meta-state/pins.yaml"_s, "instances: {analysis: ami-stock}\n");
         studio.session().rescan();
-        const QTreeWidget *tree = studio.window().statePage()->images()->tree();
+        const QTreeWidget *tree = studio.window().overview()->images()->tree();
         QTRY_VERIFY(tree->findItems(u"notebook"_s, Qt::MatchRecursive).isEmpty());
         QCOMPARE(tree->findItems(u"analysis"_s, Qt::MatchRecursive).size(), 1);
         QCOMPARE(clickRow(studio, u"analysis"_s)->text(3), u"behind"_s);

@@ -8,7 +8,6 @@
 #include "widgets/look/look.h"
 #include "widgets/run/historyview.h"
 #include "widgets/shell/sharedialog.h"
-#include "widgets/statepage/billedview.h"
 #include "widgets/welcome/projectwizard.h"
 
 #include <QRadioButton>
@@ -25,7 +24,7 @@ class TestLab : public QObject
 {
     Q_OBJECT
     using Status = desk::Review::Status;
-    using Column = shell::DeployedModel::Column;
+    using Column = test::RowFact;
     static constexpr int commandTimeout = 120'000;
 
     QTemporaryDir m_home;
@@ -225,20 +224,21 @@ private Q_SLOTS:
         approveOnce();
         press(window(), Qt::Key_4, Qt::ControlModifier);
         awaitCell(u"gpu"_s, Column::Status, u"running"_s);
-        awaitCell(u"gpu"_s, Column::Schedule, u"idle stop 60 min"_s);
-        awaitCell(u"member"_s, Column::Status, u"on 2 instances"_s);
+        awaitCell(u"gpu"_s, Column::Routine, u"stops after 60 idle minutes"_s);
+        awaitCell(u"member"_s, Column::Status, u"on gpu, web"_s);
     }
 
     void renameAUserAndRestoreASnapshot()
     {
         selectDeployed(*m_studio, u"data"_s);
-        QCOMPARE(deployedCell(*m_studio, u"data"_s, Column::LastBackup), u"none yet"_s);
-        click(window(), u"Snapshot…"_s);
+        QCOMPARE(deployedCell(*m_studio, u"data"_s, Column::Routine), u"no backup yet"_s);
+        clickInRow(*m_studio, u"data"_s, u"Snapshot…"_s);
         confirmInRows(*m_studio, u"Take snapshot"_s);
         QCOMPARE(deployedCell(*m_studio, u"data"_s, Column::Status), u"taking a snapshot…"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(button(window(), u"Restore a snapshot…"_s)->isEnabled(), commandTimeout);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            deployedCell(*m_studio, u"data"_s, Column::Routine).startsWith("backed up"_L1), commandTimeout);
         keepPictures(&window(), u"lab-state"_s);
-        click(window(), u"Restore a snapshot…"_s);
+        clickInRow(*m_studio, u"data"_s, u"Restore a snapshot…"_s, true);
         click(window(), u"Declare storage"_s);
         QTRY_VERIFY_WITH_TIMEOUT(window().findChild<shell::EditSheet *>(), commandTimeout);
         CSIS_SHOWS(window(), u"exists only in the sandbox"_s);
@@ -286,7 +286,7 @@ private Q_SLOTS:
         runFromPalette(*m_studio, u"Get changes"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!window().workspace()->configuration()->user(u"analyst"_s), 30'000);
         QVERIFY(m_studio->settle());
-        awaitCell(u"analyst"_s, Column::NextStep, u"Apply to revoke the access"_s);
+        awaitCell(u"analyst"_s, Column::Note, u"Apply to revoke the access"_s);
         plan();
         CSIS_SHOWS(window(), u"analyst loses access to gpu, web, and their sessions end."_s);
         approveOnce();
@@ -309,22 +309,21 @@ private Q_SLOTS:
         click(window(), u"Delete everything"_s);
         awaitReview(*m_studio, Status::Applied);
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        auto *billed = window().findChild<shell::BilledView *>()->findChild<QTreeWidget *>();
-        QTRY_VERIFY_WITH_TIMEOUT(!billed->findItems(u"Snapshot of web-home"_s, Qt::MatchExactly).isEmpty(),
-                                 commandTimeout);
-        QCOMPARE(billed->findItems(u"Snapshot of the root volume of web"_s, Qt::MatchExactly).size(), 1);
+        const QAbstractItemModel *rows = window().overview()->list()->model();
+        const auto count = [rows](const QString &title) {
+            return rows
+                ->match(rows->index(0, 0), Qt::DisplayRole, title, -1, Qt::MatchExactly | Qt::MatchRecursive)
+                .size();
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(count(u"Snapshot of web-home"_s), 1, commandTimeout);
+        QCOMPARE(count(u"Snapshot of the root volume of web"_s), 1);
         keepPictures(&window(), u"lab-billed"_s);
         QCOMPARE(lifecycle::deployedItems(m_studio->session().verdict()->meta).size(), 0);
 
-        billed->scrollToItem(billed->findItems(u"Snapshot of web-home"_s, Qt::MatchExactly).first());
-        const int before = billed->topLevelItemCount();
-        QTest::mouseClick(
-            billed->viewport(), Qt::LeftButton, {},
-            billed->visualItemRect(billed->findItems(u"Snapshot of web-home"_s, Qt::MatchExactly).first())
-                .center());
-        click(window(), u"Delete…"_s);
+        clickInRow(*m_studio, u"Snapshot of web-home"_s, u"Delete…"_s);
         finishCommand(*m_studio, u"Delete"_s, u"web-home"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(billed->topLevelItemCount(), before - 1, commandTimeout);
+        QTRY_COMPARE_WITH_TIMEOUT(count(u"Snapshot of web-home"_s), 0, commandTimeout);
+        QCOMPARE(count(u"Snapshot of the root volume of web"_s), 1);
     }
 };
 

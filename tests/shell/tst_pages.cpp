@@ -387,7 +387,7 @@ private Q_SLOTS:
         openActive(studio);
         press(studio.window(), Qt::Key_4, Qt::ControlModifier);
         clickTab(studio.window(), u"Meta-state"_s);
-        studio.window().statePage()->view()->storages()->selectRow(0);
+        studio.window().overview()->metaState()->storages()->selectRow(0);
         CSIS_SHOWS(studio.window(), u"renames it to scratch"_s);
     }
 
@@ -624,7 +624,7 @@ private Q_SLOTS:
         const QStringList effects = studio.window().editPage()->effect()->sentences();
         QVERIFY(effects.value(0).startsWith(
             u"Storage results: Grow\nencrypted: false → true, which cannot be applied\nsize: 10 → 20."));
-        const QTableWidget *table = studio.window().statePage()->view()->storages();
+        const QTableWidget *table = studio.window().overview()->metaState()->storages();
         QCOMPARE(table->rowCount(), 1);
         QCOMPARE(table->item(0, 5)->text(), u"29 Nov 2026, 17:02"_s);
         runFromPalette(studio, u"Target: cloud"_s);

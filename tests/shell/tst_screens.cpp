@@ -611,7 +611,7 @@ private Q_SLOTS:
     {
         chooseFromMenu(m_web, "Stop…");
         finishDialog("Stop");
-        QTRY_VERIFY_WITH_TIMEOUT(!window().workspace()->live()->isBusy(), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(window().workspace()->live()->stateOf(m_web) == "stopped"_L1, patience);
         edit("admin: true", "admin: false");
         review();
         SCREEN_HAS("When web starts: owner loses sudo on web.");

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/languages.h"
 #include "tests/shell/userinput.h"
-#include "tests/simulation/project.h"
+#include "tests/simulation/simulatedload.h"
 #include "tests/support/program.h"
 #include "tests/support/testmain.h"
 
@@ -80,9 +80,39 @@ private Q_SLOTS:
         }
         QTRY_VERIFY_WITH_TIMEOUT(window.workspace()->live()->status().read.isValid(), 60'000);
         keepPictures(&window, u"small-state"_s);
-        if (window.statePage()->deployed()->table()->horizontalScrollBar()->maximum() > 0)
-            cutOff << u"the last column of State"_s;
+        QVERIFY(studio.settle());
+        QTest::qWait(50);
+        for (const QToolButton *one : window.overview()->findChildren<QToolButton *>()) {
+            if (one->isVisible() && one->width() < one->sizeHint().width())
+                cutOff << one->text();
+        }
         QVERIFY2(cutOff.isEmpty(), qPrintable(cutOff.join(u"; "_s)));
+        QCOMPARE(window.size(), QSize(1024, 700));
+    }
+
+    void theOverviewOfAClassFitsInGerman()
+    {
+        const SimulatedProject project(classProject(10));
+        CSIS_ENDS_WITH(project.apply(), 0);
+        backdate(project.request.root);
+        simulateLoad("room01", [](int ago) { return ago % 24 > 9 ? -1 : 1; });
+        simulateReport(project.validate().meta, "room01", {u"s01"_s, u"s02"_s});
+        Studio studio;
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        openActive(studio);
+        studio.controller().open(project.request.root);
+        shell::MainWindow &window = studio.window();
+        window.runsPage()->setTarget(run::Target::Cloud);
+        window.resize(1024, 700);
+        QTRY_VERIFY_WITH_TIMEOUT(window.workspace()->live()->summary()->facts.usage.read.isValid() &&
+                                     window.workspace()->live()->summary()->rows.first().loggedIn,
+                                 60'000);
+        for (const QString &name : {u"small-class"_s, u"small-class-selected"_s}) {
+            QTest::qWait(50);
+            keepPictures(&window, name);
+            QCOMPARE(clippedTexts(window).join(u'\n'), QString());
+            selectDeployed(studio, u"room01"_s);
+        }
         QCOMPARE(window.size(), QSize(1024, 700));
     }
 };

@@ -34,7 +34,7 @@ using namespace Qt::StringLiterals;
 using namespace csis;
 using namespace csis::test;
 using Status = desk::Review::Status;
-using Column = shell::DeployedModel::Column;
+using Column = test::RowFact;
 
 /// Performs the README tour with OpenTofu and the sandbox, then operates on what it deployed. The functions
 /// depend on their order.
@@ -209,21 +209,24 @@ private Q_SLOTS:
 
     void seeWhatIsDeployed()
     {
-        readmeSays("4. **See what is deployed.** `Ctrl+2` opens the Map and `Ctrl+4` the State page.");
-        press(window(), Qt::Key_2, Qt::ControlModifier);
+        readmeSays("4. **See what is going on.** Click **Overview**. It shows what runs, what that costs, "
+                   "and what needs attention. Click **Map** to see the mounts.");
+        click(window(), u"Overview"_s);
+        CSIS_SHOWS(window(), u"2 of 2 running"_s);
+        click(window(), u"Map"_s);
         QTRY_COMPARE(std::ranges::count(window().mapPage()->view()->graph().nodes, desk::MapStatus::Deployed,
                                         &desk::MapNode::status),
                      7);
         screenshot(u"map"_s);
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 5);
+        QTRY_COMPARE(window().overview()->metaState()->storages()->rowCount(), 5);
         QVERIFY(m_studio->settle());
         QCOMPARE(window().editPage()->effect()->sentences(), QStringList());
         QVERIFY(!QFile::exists(m_studio->path(u"meta-state/storage-state.yaml"_s)));
         awaitCell(u"analysis"_s, Column::Status, u"running"_s);
         QCOMPARE(deployedCell(*m_studio, u"data"_s, Column::Type), u"EBS 100 GiB"_s);
         selectDeployed(*m_studio, u"analysis"_s);
-        screenshot(u"state"_s);
+        screenshot(u"sandbox-overview"_s);
     }
 
     void changeSomething()
@@ -391,30 +394,33 @@ private Q_SLOTS:
         click(window(), u"Start the sandbox"_s);
         finishCommand();
         awaitCell(u"reports"_s, Column::Status, u"running"_s);
-        selectDeployed(*m_studio, u"reports"_s);
-        click(window(), u"Stop…"_s);
+        clickInRow(*m_studio, u"reports"_s, u"Stop…"_s);
         confirmInRows(*m_studio, u"Stop"_s);
         awaitCell(u"reports"_s, Column::Status, u"stopped"_s);
-        click(window(), u"Start"_s);
+        clickInRow(*m_studio, u"reports"_s, u"Start"_s);
         awaitCell(u"reports"_s, Column::Status, u"running"_s);
     }
 
     void checkDriftImportAndVerify()
     {
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        click(window(), u"Update meta-state"_s);
+        runFromPalette(*m_studio, u"Update meta-state"_s);
         finishCommand();
         click(window(), u"Check for drift"_s);
-        finishCommand();
-        click(window(), u"Import by tag…"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window()).contains("found no drift"_L1),
+                                  qPrintable(visibleText(window())), 120'000);
+        runFromPalette(*m_studio, u"Import by tag"_s);
         finishCommand(u"Import"_s);
         press(window(), Qt::Key_1, Qt::ControlModifier);
         choose(*m_studio, {u"instances"_s, u"web"_s});
         runFromPalette(*m_studio, u"web: Verify"_s);
-        finishCommand();
+        awaitCell(u"web"_s, Column::Note, u"The verification was only simulated."_s);
+        QVERIFY(!window().findChild<shell::CommandDialog *>());
+        screenshot(u"verified"_s);
+        press(window(), Qt::Key_1, Qt::ControlModifier);
         QTRY_VERIFY(!window()
-                         .statePage()
-                         ->view()
+                         .overview()
+                         ->metaState()
                          ->table(u"verifications"_s)
                          ->findItems(u"ok (simulated)"_s, Qt::MatchExactly)
                          .isEmpty());
@@ -512,9 +518,9 @@ private Q_SLOTS:
     {
         activate(window());
         press(window(), Qt::Key_4, Qt::ControlModifier);
-        click(window(), u"Reset sandbox…"_s);
+        runFromPalette(*m_studio, u"Reset sandbox"_s);
         finishCommand(u"Reset"_s);
-        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 0);
+        QTRY_COMPARE(window().overview()->metaState()->storages()->rowCount(), 0);
         press(window(), Qt::Key_F5);
         awaitStatus(Status::DryRunPassed);
     }

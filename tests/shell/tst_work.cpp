@@ -423,13 +423,13 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         window.actions()->action(u"view.state"_s)->trigger();
-        window.statePage()->tabs()->setCurrentIndex(1);
-        QTRY_COMPARE(window.statePage()->view()->storages()->rowCount(), 2);
-        QVERIFY(window.statePage()->view()->driftText().contains(u"Check for drift"_s));
-        QTableWidget *table = window.statePage()->view()->storages();
+        window.overview()->setCurrentIndex(1);
+        QTRY_COMPARE(window.overview()->metaState()->storages()->rowCount(), 2);
+        QVERIFY(window.overview()->metaState()->driftText().contains(u"Check for drift"_s));
+        QTableWidget *table = window.overview()->metaState()->storages();
         for (int row = 0; row < 2; ++row) {
             QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualItemRect(table->item(row, 0)).center());
-            const QString may = window.statePage()->view()->mayText();
+            const QString may = window.overview()->metaState()->mayText();
             if (table->item(row, 0)->text() == u"old"_s)
                 QVERIFY2(may.contains(u"Declare it again"_s), qPrintable(may));
             else

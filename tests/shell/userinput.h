@@ -8,6 +8,7 @@
 #include "widgets/look/textblock.h"
 #include "widgets/map/mapview.h"
 #include "widgets/operations/commanddialog.h"
+#include "widgets/overview/buttonrow.h"
 #include "widgets/run/approvalbar.h"
 
 #include <QAbstractButton>
@@ -18,6 +19,7 @@
 #include <QMenu>
 #include <QTabBar>
 #include <QTest>
+#include <QToolButton>
 #include <QWidget>
 
 #include <algorithm>
@@ -166,28 +168,86 @@ inline void pickSuggestion(QLineEdit *line, const QString &typed, const QString 
     QTRY_COMPARE(line->text(), value);
 }
 
-/// Clicks a row of the State page's list.
-inline void selectDeployed(Studio &studio, const QString &name, Qt::KeyboardModifiers modifiers = {})
+/// Unfolds the groups of the Overview until the row is in view, and returns it.
+inline QModelIndex revealRow(Studio &studio, const QString &name)
 {
-    const shell::DeployedView *view = studio.window().statePage()->deployed();
-    const auto find = [&] {
-        return view->model()
-            ->match(view->model()->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly)
-            .value(0);
-    };
-    QTRY_VERIFY2(find().isValid(), qPrintable(name));
-    QTest::mouseClick(view->table()->viewport(), Qt::LeftButton, modifiers,
-                      view->table()->visualRect(find()).center());
+    shell::ResourceView *list = studio.window().overview()->list();
+    const QAbstractItemModel *model = list->model();
+    QModelIndex row;
+    (void)QTest::qWaitFor([&] {
+        row =
+            model->match(model->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly | Qt::MatchRecursive)
+                .value(0);
+        return row.isValid() && list->isVisible();
+    });
+    list->scrollTo(row);
+    return row;
 }
 
-inline QString deployedCell(Studio &studio, const QString &name, shell::DeployedModel::Column column)
+/// Clicks a row of the Overview.
+inline void selectDeployed(Studio &studio, const QString &name, Qt::KeyboardModifiers modifiers = {})
 {
-    const shell::DeployedModel *model = studio.window().statePage()->deployed()->model();
-    for (const shell::DeployedRow &row : model->rows()) {
-        if (row.item.name == name)
-            return model->text(row, column);
-    }
-    return {};
+    const QModelIndex row = revealRow(studio, name);
+    QVERIFY2(row.isValid(), qPrintable(name));
+    const shell::ResourceView *list = studio.window().overview()->list();
+    QTest::mouseClick(list->viewport(), Qt::LeftButton, modifiers, list->visualRect(row).center());
+}
+
+/// The texts of the buttons in a row of the Overview that is in view.
+inline QStringList rowButtons(Studio &studio, const QString &name)
+{
+    const shell::ResourceView *list = studio.window().overview()->list();
+    const shell::ButtonRow *buttons = list->buttonsOf(list->resources()->key(revealRow(studio, name)));
+    QStringList texts;
+    for (const QToolButton *one : buttons ? buttons->buttons() : QList<QToolButton *>())
+        texts.append(one->text());
+    return texts;
+}
+
+/// Clicks a button of a row, or chooses that entry of the row's menu if `isInMenu`.
+inline void clickInRow(Studio &studio, const QString &name, const QString &text, bool isInMenu = false)
+{
+    const QString shown = isInMenu ? u"More"_s : text;
+    QTRY_VERIFY2_WITH_TIMEOUT(rowButtons(studio, name).contains(shown),
+                              qPrintable(rowButtons(studio, name).join(u'|')), 60'000);
+    const shell::ResourceView *list = studio.window().overview()->list();
+    click(*list->buttonsOf(list->resources()->key(revealRow(studio, name))), shown);
+    if (!isInMenu)
+        return;
+    QTRY_VERIFY(qobject_cast<QMenu *>(QApplication::activePopupWidget()));
+    auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
+    const QList<QAction *> actions = menu->actions();
+    const auto found = std::ranges::find(actions, text, &QAction::text);
+    QVERIFY2(found != actions.end(), qPrintable(text));
+    menu->setActiveAction(*found);
+    QTest::keyClick(menu, Qt::Key_Return);
+}
+
+enum class RowFact { Status, Type, Routine, Note, Use, People, SoFar, Monthly };
+
+/// What the Overview has in a row, even while another page is shown. An uptime counts as "running".
+inline QString deployedCell(Studio &studio, const QString &name, RowFact fact)
+{
+    using Cells = shell::RowCells;
+    const shell::LiveStatus &live = *studio.window().workspace()->live();
+    const QList<overview::DeployedRow> &rows = live.summary()->rows;
+    const auto row =
+        std::ranges::find_if(rows, [&](const overview::DeployedRow &one) { return one.item.name == name; });
+    if (row == rows.end())
+        return {};
+    const Cells cells(*live.summary(), live, *row);
+    const Cells::Cell status = cells.cell(Cells::Status);
+    return QStringList{status.text.startsWith("up "_L1)
+                           ? u"running"_s
+                           : status.text.section(row->isPerson() ? u"\n"_s : u", "_s, 0, 0),
+                       cells.cell(Cells::Type).text,
+                       status.detail,
+                       cells.note().detail,
+                       cells.cell(Cells::Use).text,
+                       cells.cell(Cells::People).text,
+                       cells.cell(Cells::Cost).text,
+                       cells.cell(Cells::Cost).detail}
+        .at(int(fact));
 }
 
 inline void openActive(Studio &studio)
@@ -257,6 +317,7 @@ inline void finishCommand(Studio &studio, const QString &confirmation = {}, cons
     const bool succeeded = dialog->exitCode() == 0;
     const QString output = dialog->output();
     keepPictures(dialog, dialog->windowTitle().section(u' ', 0, 0).toLower());
+    QCOMPARE(clippedTexts(*dialog).join(u'\n'), QString());
     click(*dialog, u"Close"_s);
     QTRY_VERIFY(!dialog);
     activate(studio.window());
@@ -264,7 +325,7 @@ inline void finishCommand(Studio &studio, const QString &confirmation = {}, cons
     QVERIFY(studio.settle());
 }
 
-/// Confirms a command that shows its progress in the rows of the State page.
+/// Confirms a command that shows its progress in the rows of the Overview.
 inline void confirmInRows(Studio &studio, const QString &confirmation)
 {
     QTRY_VERIFY(studio.window().findChild<shell::CommandDialog *>());

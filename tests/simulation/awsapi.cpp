@@ -5,6 +5,7 @@
 #include "tests/simulation/account.h"
 
 #include <QCryptographicHash>
+#include <QJsonArray>
 #include <QRegularExpression>
 #include <QUrlQuery>
 
@@ -54,6 +55,11 @@ public:
         if (action == "GetRole"_L1) // somebody else has created every role
             return u"<GetRoleResult><Role><RoleName>%1</RoleName></Role></GetRoleResult>"_s.arg(
                 parameter(u"RoleName"_s).toHtmlEscaped());
+        if (action == "GetMetricStatistics"_L1) // see simulatedload.h
+            return u"<GetMetricStatisticsResult><Datapoints>%1</Datapoints></GetMetricStatisticsResult>"_s
+                .arg(m_account.find(u"metrics"_s, parameter(u"Dimensions.member.1.Value"_s))
+                         .value(u"points")
+                         .toString());
         if (action == "DescribeInstanceTypeOfferings"_L1)
             return u"<instanceTypeOfferingSet><item><location>us-east-2a</location></item><item><location>us-east-2b</location></item></instanceTypeOfferingSet>"_s;
         if (action == "StopInstances"_L1 || action == "StartInstances"_L1) {
@@ -71,6 +77,9 @@ public:
         }
         if (action == "DescribeSecurityGroups"_L1 && parameter(u"Filter.1.Name"_s) == "group-name"_L1)
             return u"<securityGroupInfo/>"_s;
+        if (!m_query.hasQueryItem(u"Filter.1.Name"_s) && !m_query.hasQueryItem(u"GroupId.1"_s) &&
+            (action == "DescribeSecurityGroups"_L1 || action == "DescribeVpcEndpoints"_L1))
+            return u"<securityGroupInfo/><vpcEndpointSet/>"_s;
         if (action == "ModifyInstanceAttribute"_L1 && m_query.hasQueryItem(u"InstanceType.Value"_s))
             return change(u"instance_type"_s, parameter(u"InstanceType.Value"_s));
         if (action == "ModifyInstanceAttribute"_L1) {
@@ -137,6 +146,7 @@ private:
                u"instanceType>"
                "<instanceState><name>{instance_state}</name></instanceState><privateIpAddress>{private_ip}</"
                "privateIpAddress>"
+               "<launchTime>{launch_time}</launchTime><stateReason><code>{state_reason}</code></stateReason>"
                "<networkInterfaceSet><item><networkInterfaceId>en{id}</"
                "networkInterfaceId><attachment><deviceIndex>0</deviceIndex></attachment>"
                "%1</item></networkInterfaceSet>"_s.arg(
@@ -233,6 +243,9 @@ Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
                 R"({"Parameter": {"Value": ")" + simulatedAmi(body[u"Name"].toString()).toUtf8() + "\"}}"};
     if (action == "DescribeParameters"_L1)
         return {200, R"({"Parameters": []})"};
+    if (const QJsonObject report = SimulatedAccount().find(u"report"_s, body[u"CommandId"].toString());
+        !report.isEmpty())
+        return {200, QJsonDocument(report).toJson()};
     if (action != "SendCommand"_L1)
         return {
             200,
@@ -242,6 +255,9 @@ Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
     if (instance[u"instance_state"] != "running"_L1 ||
         !SimulatedAccount().refusalOf(u"commands to "_s + instance[u"tags"][u"Name"].toString()).isEmpty())
         return {400, R"({"__type": "InvalidInstanceId"})"};
+    if (const QString id = instance[u"id"].toString(); body[u"Comment"].toString().startsWith("status "_L1) &&
+                                                       !SimulatedAccount().find(u"report"_s, id).isEmpty())
+        return {200, R"({"Command": {"CommandId": ")" + id.toUtf8() + "\"}}"};
     // The ID carries what an unmount prints.
     const QString printed = QRegularExpression(u"unmounted: [^']+"_s)
                                 .match(body[u"Parameters"][u"commands"].toVariant().toStringList().join(u' '))
@@ -280,6 +296,23 @@ Reply simulatedAwsReply(const QByteArray &request)
     if (request.startsWith("GET /schedules/") || request.startsWith("GET /2015-02-01/access-points") ||
         request.startsWith("GET /2015-02-01/mount-targets"))
         return {404, R"({"__type": "ResourceNotFoundException"})"};
+    if (request.startsWith("GET /2015-02-01/file-systems") &&
+        !request.startsWith("GET /2015-02-01/file-systems/")) {
+        QJsonArray list;
+        for (const QJsonObject &one : SimulatedAccount().all(u"aws_efs_file_system"_s)) {
+            QJsonArray tags;
+            for (const QString &key : one[u"tags"].toObject().keys())
+                tags.append(QJsonObject{{u"Key"_s, key}, {u"Value"_s, one[u"tags"][key]}});
+            list.append(QJsonObject{{u"FileSystemId"_s, one[u"id"]},
+                                    {u"LifeCycleState"_s, u"available"_s},
+                                    {u"Encrypted"_s, one[u"encrypted"]},
+                                    {u"PerformanceMode"_s, one[u"performance_mode"]},
+                                    {u"Tags"_s, tags}});
+        }
+        return {200, QJsonDocument(QJsonObject{{u"FileSystems"_s, list}}).toJson()};
+    }
+    if (request.contains("/lifecycle-configuration "))
+        return {200, R"({"LifecyclePolicies": []})"};
     if (request.startsWith("GET /policies "))
         return {200, R"({"Policies": []})"};
     if (action == "GetCallerIdentity"_L1)

@@ -57,6 +57,8 @@ public:
     /// What Studio would get for the files on disk.
     rules::Verdict validate() const;
 
+    const StandIn &aws() const { return m_aws; }
+
     runs::RunRequest request; ///< of the following runs
     bool approves = true;
     std::function<void(const events::Event &, runs::ProjectRun &)> onEvent;

@@ -8,3 +8,5 @@ csis_test(folder_cloud WIDGETS SOURCES tst_foldercloud.cpp USES csis_tests_studi
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(project_flows WIDGETS SOURCES tst_projectflows.cpp USES csis_tests_studio NEEDS cs-image-system LABELS e2e long TIMEOUT 1800 COST 300
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
+csis_test(month_of_metrics STANDALONE WIDGETS SOURCES tst_month.cpp ../cloud/standin.cpp USES csis_tests_studio NEEDS cs-image-system LABELS e2e TIMEOUT 900
+  ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)

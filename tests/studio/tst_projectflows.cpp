@@ -85,7 +85,7 @@ class TestProjectFlows : public QObject
     {
         press(window(), Qt::Key_4, Qt::ControlModifier);
         QCOMPARE(m_aws->query(u"str(ec2.describe_volumes()).count('tofu-estate')"_s), u"2"_s);
-        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 2);
+        QTRY_COMPARE(window().overview()->metaState()->storages()->rowCount(), 2);
     }
 
     void expectNotice(events::Notice kind)
@@ -223,7 +223,7 @@ private Q_SLOTS:
         keepPictures(&window(), u"builder-migration"_s);
         approve();
         expectTaggedAndRecordedVolumes();
-        const QTableWidget *locations = window().statePage()->view()->table(u"locations"_s);
+        const QTableWidget *locations = window().overview()->metaState()->table(u"locations"_s);
         QTRY_COMPARE(locations->findItems(u"stateless://"_s, Qt::MatchStartsWith).size(), 1);
         QCOMPARE(volumeSizes(), u"[20, 20]"_s);
     }
@@ -284,7 +284,7 @@ private Q_SLOTS:
         m_aws->variables.insert(u"XDG_CACHE_HOME"_s, qEnvironmentVariable("XDG_CACHE_HOME")); // for cleanup()
         Q_EMIT window().workspace()->rescanAsked();
         QTRY_COMPARE(window().workspace()->configuration()->storage(u"data"_s)->size.value_or(0), 600);
-        window().statePage()->deployed()->invalidate(); // as after two minutes
+        window().overview()->schedule()->invalidate(); // as after two minutes
         QTRY_VERIFY_WITH_TIMEOUT(window().workspace()->verdict()->pending.items.isEmpty(), runTimeout);
         QCOMPARE(m_studio->read(u"meta-state/resources.yaml"_s), records);
 
@@ -292,7 +292,7 @@ private Q_SLOTS:
         qputenv("AWS_MAX_ATTEMPTS", "1");
         const auto restore = qScopeGuard(
             [] { std::ranges::for_each(std::array{"AWS_ENDPOINT_URL_S3", "AWS_MAX_ATTEMPTS"}, qunsetenv); });
-        window().statePage()->deployed()->invalidate();
+        window().overview()->schedule()->invalidate();
         QTRY_VERIFY_WITH_TIMEOUT(visibleText(window()).contains(u"when the backend was last read"_s),
                                  runTimeout);
         QVERIFY(window().workspace()->verdict()->pending.items.isEmpty());

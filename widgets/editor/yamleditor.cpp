@@ -263,6 +263,8 @@ void YamlEditor::offerFixes(const QList<Diagnostic> &line, const QList<Diagnosti
             });
         });
     }
+    for (const Fix &fix : m_fixSource.advice ? m_fixSource.advice(caretLine()) : QList<Fix>())
+        offer(fix.title, [this, fix] { Q_EMIT fixChosen(fix); });
     if (menu->isEmpty())
         menu->addAction(found.isEmpty() ? tr("No problem at the cursor") : tr("No quick fix is available"))
             ->setEnabled(false);

@@ -35,6 +35,7 @@ LineHints::LineHints(Workspace *workspace) : QObject(workspace), m_workspace(wor
     connect(workspace->tabs(), &EditorTabs::currentFileChanged, this, &LineHints::refresh,
             Qt::QueuedConnection);
     connect(workspace->tabs(), &EditorTabs::hintsNeeded, this, &LineHints::refresh, Qt::QueuedConnection);
+    connect(workspace->live(), &LiveStatus::summaryChanged, this, &LineHints::refresh);
 }
 
 void LineHints::refresh()
@@ -51,6 +52,12 @@ void LineHints::refresh()
     };
     if (tabs->showsHints()) {
         addChanges(*editor->document());
+        for (const overview::Attention &one : m_workspace->live()->summary()->attention) {
+            if (const model::Item *item =
+                    one.level == overview::Attention::Level::Advice ? project->item(one.item) : nullptr;
+                item && isWanted(*item))
+                add(project->locate(one.item), one.brief);
+        }
         for (const model::Instance &instance : project->instances) {
             if (isWanted(instance))
                 addInstance(instance);

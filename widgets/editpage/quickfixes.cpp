@@ -64,7 +64,25 @@ FixSource QuickFixes::source()
                     reportOutdated();
             });
     };
+    source.advice = [this](int line) { return adviceAt(line); };
     return source;
+}
+
+QList<Fix> QuickFixes::adviceAt(int line)
+{
+    const rules::VerdictPtr verdict = m_workspace->validated();
+    const model::Item *item =
+        verdict && verdict->loaded.configuration
+            ? verdict->loaded.configuration->itemAt(m_workspace->tabs()->currentFile(), line)
+            : nullptr;
+    QList<Fix> fixes;
+    for (const overview::Attention &one : m_workspace->live()->summary()->attention) {
+        if (!item || one.item != item->ref() || one.level != overview::Attention::Level::Advice)
+            continue;
+        fixes.append({one.buttons.first().title, {}});
+        m_offered.insert(fixes.last().title, [this, one] { Q_EMIT m_workspace->adviceAccepted(one); });
+    }
+    return fixes;
 }
 
 void QuickFixes::collect(const QList<Diagnostic> &problems, const FixSource::ThenCures &then)

@@ -26,6 +26,7 @@ public:
 private:
     void collect(const QList<Diagnostic> &problems, const FixSource::ThenCures &then);
     QList<Fix> operationsFor(const Diagnostic &problem);
+    QList<Fix> adviceAt(int line);
     void reportOutdated();
 
     Workspace *m_workspace;

@@ -87,6 +87,7 @@ void MessageBar::showMessage(Kind kind, const QString &text, const QList<QAction
     setAccessibleName(text);
     refresh();
     show();
+    Q_EMIT shown();
     QAccessibleEvent event(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&event);
 }

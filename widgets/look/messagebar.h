@@ -32,6 +32,7 @@ public:
     Kind kind() const { return m_kind; }
 
 Q_SIGNALS:
+    void shown();
     void dismissed();
 
 protected:

@@ -18,7 +18,7 @@
 
 namespace csis::shell {
 
-/// The Map page. It requests a new diagram only while it is visible.
+/// The map of the Overview. It requests a new diagram only while it is visible.
 class MapPage : public QWidget
 {
     Q_OBJECT

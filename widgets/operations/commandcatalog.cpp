@@ -139,7 +139,8 @@ CommandCatalog::Requests CommandCatalog::projectRequests() const
              u"destroy"_s, tr("Delete everything"),
              tr("Deletes all of this project's instances, storages and images, and what was created to "
                 "prepare the "
-                "account. You first see the list and type the project's name. Afterward, State shows what is "
+                "account. You first see the list and type the project's name. Afterward, the Overview shows "
+                "what is "
                 "still billed."),
              tr("Show what is deleted"),
              {{.label = tr("Keep the roles, endpoints and state bucket"), .option = u"--keep-bootstrap"_s},
@@ -279,6 +280,7 @@ CommandCatalog::Requests CommandCatalog::recoveryRequests() const
     all[u"snapshot-restore"_s].newStorageOption = u"--as"_s;
     all[u"snapshot-restore"_s].withheld = {u"--in-place"_s}; // that is "Roll back"
     all[u"snapshot-delete"_s].isIrreversible = true;
+    all[u"snapshot-list"_s].printsDocument = true;
     return all;
 }
 

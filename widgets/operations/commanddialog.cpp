@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/commanddialog.h"
 
+#include "core/base/remedies.h"
 #include "widgets/look/card.h"
 #include "widgets/look/look.h"
 #include "widgets/run/targetstrip.h"
 
 #include <QAction>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QTextCursor>
@@ -35,9 +37,12 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     header->addWidget(strip);
     if (!target || request.editsOnlyFiles)
         strip->hide();
-    auto *explanation = new QLabel(request.explanation);
-    explanation->setTextFormat(Qt::PlainText);
-    explanation->setWordWrap(true);
+    m_explanation->setText(request.explanation);
+    for (QLabel *label : {m_explanation, m_lastLines}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+    }
+    m_lastLines->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_output->setReadOnly(true);
     m_output->setFont(look::Look::fixedFont());
     m_output->setMinimumHeight(220);
@@ -45,8 +50,8 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     m_progress->setRange(0, 0);
     m_progress->setAccessibleName(tr("The command is running"));
     auto *buttons = new QHBoxLayout;
-    m_hidesOutput = !request.applyPrompt.isEmpty();
-    m_isCheck = request.isCheck;
+    m_printsJson = !request.applyPrompt.isEmpty();
+    m_printsDocument = request.printsDocument || !request.outputName.isEmpty();
     m_showLog->setText(tr("Show the log"));
     m_showLog->setCheckable(true);
     m_showLog->setAutoDefault(false);
@@ -64,17 +69,19 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     auto *layout = new QVBoxLayout(this);
     layout->setSpacing(look::space);
     layout->addLayout(header);
-    layout->addWidget(explanation);
+    layout->addWidget(m_explanation);
     layout->addWidget(m_form);
     layout->addWidget(m_typed);
     m_typed->ask(tr("This cannot be undone."), request.namesToConfirm);
     if (!request.namesToConfirm.isEmpty())
         look::emphasize(m_confirm, look::Role::Destroy);
+    layout->addWidget(m_lastLines);
     layout->addWidget(m_output, 100);
     layout->addStretch(1);
     layout->addWidget(m_result);
     layout->addLayout(buttons);
     m_output->hide();
+    m_lastLines->hide();
     m_showLog->hide();
     m_progress->hide();
     m_form->setVisible(!request.fields.isEmpty());
@@ -94,6 +101,14 @@ CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::T
     connect(m_confirm, &QPushButton::clicked, this, &CommandDialog::confirmed);
 }
 
+// A window does not grow by itself for text that wraps.
+bool CommandDialog::event(QEvent *event)
+{
+    if (event->type() == QEvent::LayoutRequest && isVisible() && heightForWidth(width()) > height())
+        resize(width(), heightForWidth(width()));
+    return QDialog::event(event);
+}
+
 void CommandDialog::setRunning()
 {
     m_exitCode.reset();
@@ -104,10 +119,11 @@ void CommandDialog::setRunning()
     m_result->dismiss();
     m_output->clear();
     m_resultBytes.clear();
-    m_showLog->setVisible(m_hidesOutput);
+    m_lastLines->clear();
+    m_showLog->setVisible(!m_printsDocument);
     m_progress->show();
     m_close->setText(tr("Stop"));
-    if (m_hidesOutput)
+    if (!m_printsDocument)
         return;
     m_output->show();
     resize(size().expandedTo({720, 440}));
@@ -118,13 +134,23 @@ void CommandDialog::appendOutput(const QByteArray &bytes)
     m_output->moveCursor(QTextCursor::End);
     m_output->insertPlainText(m_decoder.decode(bytes));
     m_output->ensureCursorVisible();
+    m_lastLines->setText(lastLines());
+    m_lastLines->setVisible(!m_printsDocument && !m_printsJson);
+}
+
+// They have the result, or what the user must do, such as entering the code of a sign-in.
+QString CommandDialog::lastLines() const
+{
+    constexpr int mostLines = 10;
+    constexpr int mostCharacters = 1500;
+    return withoutCodeMarks(output().right(mostCharacters).trimmed().section(u'\n', -mostLines));
 }
 
 void CommandDialog::appendResult(const QByteArray &bytes)
 {
-    if (!m_hidesOutput)
+    if (!m_printsJson)
         appendOutput(bytes);
-    if (m_save || m_hidesOutput)
+    if (m_save || m_printsJson)
         m_resultBytes += bytes;
 }
 
@@ -141,17 +167,23 @@ void CommandDialog::setFinished(int exitCode, bool stopped)
     if (m_save)
         m_save->setVisible(exitCode == 0);
     m_close->setText(tr("Close"));
+    if (!mayRetry)
+        m_close->setFocus();
     const auto result = desk::CommandResult::read(m_resultBytes, output());
-    if (m_hidesOutput && !output().contains(result.text))
+    if (m_printsJson && !output().contains(result.text))
         appendOutput(result.text.toUtf8());
     if (stopped)
         m_result->showMessage(Info, tr("Stopped."), {}, false);
     else if (exitCode == 0)
-        m_result->showMessage(m_isCheck ? Info : Ok, tr("Finished."), {}, false);
-    else if (m_hidesOutput)
+        m_result->showMessage(Ok, tr("Finished."), {}, false);
+    else if (m_printsJson)
         showProblem(result);
     else
-        m_result->showMessage(Error, tr("That did not succeed, for the reason above."), {}, false);
+        m_result->showMessage(
+            Error, m_printsDocument || lastLines().isEmpty() ? tr("That did not succeed.") : lastLines(), {},
+            false);
+    if (exitCode != 0)
+        m_lastLines->hide();
 }
 
 void CommandDialog::showProblem(const desk::CommandResult &result)

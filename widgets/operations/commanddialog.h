@@ -11,6 +11,7 @@
 #include "widgets/workspace/commandrequest.h"
 
 #include <QDialog>
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
@@ -21,8 +22,8 @@
 
 namespace csis::shell {
 
-/// Confirms a command, then shows its progress, output and result. One that prepares an apply shows its
-/// output only on request, and a problem at its field.
+/// Confirms a command, then shows its progress and result, and a problem at its field. The raw output appears
+/// only on request, unless it is a document that the user asked for.
 class CommandDialog : public QDialog
 {
     Q_OBJECT
@@ -32,6 +33,7 @@ public:
     QStringList arguments() const { return m_form->arguments(); }
     QString value(const QString &option) const { return m_form->value(option); }
     CommandForm *form() const { return m_form; }
+    void setExplanation(const QString &text) { m_explanation->setText(text); }
     void showProblem(const desk::CommandResult &result);
     void setRunning();
     void appendOutput(const QByteArray &bytes);
@@ -49,10 +51,17 @@ Q_SIGNALS:
     void remedyChosen(const csis::Remedy &remedy);
     void saveAsked(const QByteArray &result);
 
+protected:
+    bool event(QEvent *event) override;
+
 private:
+    QString lastLines() const;
+
     run::StopClicks m_stopClicks;
     CommandForm *m_form;
     look::TypedConfirmation *m_typed = new look::TypedConfirmation;
+    QLabel *m_explanation = new QLabel;
+    QLabel *m_lastLines = new QLabel;
     QPlainTextEdit *m_output;
     QProgressBar *m_progress;
     look::MessageBar *m_result;
@@ -60,8 +69,8 @@ private:
     QPushButton *m_close;
     QPushButton *m_save = nullptr;
     QPushButton *m_showLog = new QPushButton;
-    bool m_hidesOutput = false;
-    bool m_isCheck = false;
+    bool m_printsJson = false;
+    bool m_printsDocument = false;
     QByteArray m_resultBytes;
     QStringDecoder m_decoder{QStringDecoder::Utf8};
     std::optional<int> m_exitCode;

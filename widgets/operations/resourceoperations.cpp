@@ -110,16 +110,13 @@ void ResourceOperations::start(Operation operation, const model::ItemRef &item)
         guideMove(item.name);
         break;
     case Operation::Verify:
-        Q_EMIT m_workspace->commandAsked(
-            {.title = tr("Verify instance %1").arg(item.name),
-             .explanation = m_workspace->target() == run::Target::Sandbox
-                                ? tr("Sandbox instances do not boot, so this check is simulated. It does not "
-                                     "count toward a "
-                                     "release.")
-                                : tr("Checks that the instance booted the expected build and finished its "
-                                     "launch script."),
-             .arguments = {u"verify"_s, u"instance"_s, item.name},
-             .isCheck = true});
+        Q_EMIT m_workspace->rowNeeded(item);
+        Q_EMIT m_workspace->commandAsked({.title = tr("Verify instance %1").arg(item.name),
+                                          .explanation = {},
+                                          .arguments = {u"verify"_s, u"instance"_s, item.name},
+                                          .items = {item},
+                                          .activity = tr("verifying…"),
+                                          .isCheck = true});
         break;
     }
 }
@@ -167,7 +164,10 @@ void ResourceOperations::perform(const Remedy &remedy)
     else if (remedy.task == task::upgradeParent)
         openWithName(u"upgrade-image"_s);
     else if (remedy.task == task::show)
-        Q_EMIT m_workspace->commandAsked({remedy.title, {}, remedy.arguments});
+        Q_EMIT m_workspace->commandAsked({.title = remedy.title,
+                                          .explanation = {},
+                                          .arguments = remedy.arguments,
+                                          .printsDocument = true});
     else if (remedy.task == task::start)
         Q_EMIT m_workspace->commandAsked({.title = remedy.title,
                                           .explanation = tr("This starts the instance now."),

@@ -247,7 +247,7 @@ void ReviewCards::rebuild()
     }
     m_summary->setReview(m_review, m_limit, m_remediesEnabled);
     m_summary->setVisible(!m_review.rows.isEmpty());
-    m_overview->setText(m_review.sandbox ? tr("Show in State") : tr("Connect from State"));
+    m_overview->setText(m_review.sandbox ? tr("Show in the Overview") : tr("Connect from the Overview"));
     m_overview->setVisible(!m_review.resources.isEmpty() && m_review.status == desk::Review::Status::Applied);
 
     QLayout *below = renew(m_below);

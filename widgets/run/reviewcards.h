@@ -51,7 +51,7 @@ private:
     QWidget *m_above = new QWidget;
     SummaryCard *m_summary = new SummaryCard;
     QWidget *m_below = new QWidget;
-    QPushButton *m_overview = new QPushButton(tr("Show in State"));
+    QPushButton *m_overview = new QPushButton(tr("Show in the Overview"));
     QPushButton *m_log = new QPushButton(tr("Show the log"));
     QHash<model::ItemRef, bool> m_expanded; ///< the user's choices
     QString m_filter;

@@ -398,7 +398,7 @@ void RunsPage::start(run::RunChoice choice)
     m_requested = choice;
     m_approval.reset();
     m_evaluated.clear();
-    m_workspace->live()->forget(LiveStatus::Activity::Phase::Failed);
+    m_workspace->live()->forgetResults();
     m_declined = m_plansAgain = false;
     m_stopClicks = {};
     m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
@@ -482,7 +482,7 @@ void RunsPage::reportResult()
     m_workspace->message(Topic::Run)->dismiss();
     if (m_follower->choice().isShutdown && m_follower->state().exitCode == 0)
         m_workspace->message(Topic::Run)
-            ->showMessage(Ok, tr("The deletion has finished. State lists what is still billed."),
+            ->showMessage(Ok, tr("The deletion has finished. The Overview lists what is still billed."),
                           {m_workspace->action(u"view.state"_s)});
     else if (review.kind == events::RunKind::Bootstrap && review.status == desk::Review::Status::Applied &&
              m_workspace->verdict() && !m_workspace->verdict()->pending.items.isEmpty())

@@ -3,7 +3,7 @@
 #include "widgets/shell/itemactions.h"
 
 #include "widgets/look/icons.h"
-#include "widgets/statepage/rowcommands.h"
+#include "widgets/overview/rowcommands.h"
 
 using namespace Qt::StringLiterals;
 
@@ -13,7 +13,7 @@ QList<PaletteEntry> ItemActions::operator()(const model::ItemRef &item) const
 {
     if (!workspace->verdict())
         return {};
-    QList<DeployedRow> rows = deployedRows(*workspace->verdict(), workspace->live()->status());
+    QList<DeployedRow> rows = overview::deployedRows(workspace->overviewFacts());
     rows.removeIf([&](const DeployedRow &row) { return row.item != item; });
     QList<PaletteEntry> entries = RowCommands(workspace, rows).entries() + resources->entries(item);
     if (!workspace->configuration() || !workspace->configuration()->item(item))

@@ -50,7 +50,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
               {"edit.duplicate", "edit.move-up", "edit.move-down"},
               {"edit.tab-leaves"}});
     menu(MenuText::tr("&View"),
-         {{"view.edit", "view.map", "view.runs", "view.state"},
+         {{"view.state", "view.map", "view.edit", "view.runs"},
           {"view.outline", "view.preview", "view.item", "view.effect", "view.history", "view.files",
            "view.problems", "view.log", "view.search", "view.references", "view.help", "view.editor",
            "view.next"},
@@ -92,10 +92,11 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                 {"run.review", "run.plan-on-save"},
                                 {"run.sandbox", "run.cloud"},
                                 {"run.set-up", "run.overlay", "run.commit"}});
-    menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.prices", "tools.found"},
-                                  {"state.drift", "state.import", "tools.state-server"},
-                                  {"sandbox.reset", "sandbox.move-records"},
-                                  {"tools.keys", "tools.settings"}});
+    menu(MenuText::tr("&Tools"),
+         {{"tools.validate", "tools.prices", "tools.found"},
+          {"state.refresh", "state.drift", "state.import-storage", "state.import", "tools.state-server"},
+          {"sandbox.reset", "sandbox.move-records"},
+          {"tools.keys", "tools.settings"}});
     menu(MenuText::tr("&Help"), {{"help.manual", "help.what"}, {"help.about"}});
 
     QObject::connect(edit, &QMenu::aboutToShow, workspace, [workspace] {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/mainwindow.h"
 
+#include "core/lifecycle/removals.h"
 #include "core/model/singlefile.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/look/icons.h"
@@ -168,10 +169,10 @@ void MainWindow::makePages()
     auto *group = new QActionGroup(this);
     m_pages->setObjectName(u"pages"_s);
     m_pages->addWidget(m_welcome);
-    const auto add = [&](QWidget *page, const QString &id, const QString &icon, const QString &title) {
+    const auto add = [&](QWidget *page, const QString &id, const QString &icon, const QString &title, Qt::Key key) {
         const int index = m_pages->addWidget(page);
         QAction *action = actions()->add(u"view."_s + id, icon, title,
-                                         {QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_0 + index))},
+                                         {QKeySequence(Qt::CTRL | key)},
                                          [this, page] { showPage(page); });
         page->setObjectName(id);
         action->setCheckable(true);
@@ -181,22 +182,29 @@ void MainWindow::makePages()
         connect(m_pages, &QStackedWidget::currentChanged, action,
                 [action, index](int shown) { action->setChecked(shown == index); });
     };
-    add(m_editPage, u"edit"_s, u"rename"_s, tr("Edit"));
-    add(m_mapPage, u"map"_s, u"graph"_s, tr("Map"));
-    add(m_runsPage, u"runs"_s, u"runs"_s, tr("Runs"));
-    add(m_statePage, u"state"_s, u"state"_s, tr("State"));
+    add(m_overview, u"state"_s, u"state"_s, tr("Overview"), Qt::Key_4);
+    add(m_editPage, u"edit"_s, u"rename"_s, tr("Edit"), Qt::Key_1);
+    add(m_runsPage, u"runs"_s, u"runs"_s, tr("Runs"), Qt::Key_3);
+    connect(actions()->action(u"view.state"_s), &QAction::triggered, this, [this] { m_overview->showResources(false); });
+    actions()->add(u"view.map"_s, u"graph"_s, tr("Map"), {QKeySequence(Qt::CTRL | Qt::Key_2)}, [this] {
+        showPage(m_overview);
+        m_overview->showResources(true);
+    });
     connect(m_workspace, &Workspace::projectChanged, this, [this, bar] {
         const bool open = !m_workspace->root().isEmpty();
         bar->setVisible(open);
         showPage(open ? static_cast<QWidget *>(m_editPage) : m_welcome);
         (open ? static_cast<QWidget *>(m_editPage->outline()) : m_welcome)->setFocus();
+        m_choosesFirstPage = open;
     });
+    connect(m_workspace, &Workspace::verdictChanged, this, &MainWindow::chooseFirstPage);
+    connect(m_workspace->live(), &LiveStatus::summaryChanged, this, &MainWindow::chooseFirstPage);
+    connect(m_workspace->tabs(), &EditorTabs::edited, this, [this] { m_choosesFirstPage = false; });
 
     auto *centre = new QWidget;
     auto *layout = new QVBoxLayout(centre);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_preferencesUi->foundBar());
     layout->addWidget(m_workspace->messages());
     layout->addWidget(m_pages, 1);
     setCentralWidget(centre);
@@ -216,29 +224,32 @@ void MainWindow::connectPages()
     // The effect of Undo and Redo must be visible.
     for (const QString &id : {u"edit.undo"_s, u"edit.redo"_s})
         connect(m_workspace->action(id), &QAction::triggered, this, [this] {
-            if (!m_mapPage->isVisible())
+            if (!mapPage()->isVisible())
                 showPage(m_editPage);
         });
     connect(m_runsPage, &RunsPage::planFindingsChanged, this,
             [this](const QList<desk::MapMark> &marks, const desk::Review &review) {
-                m_mapPage->setPlanMarks(marks);
-                m_statePage->view()->setDrift(review);
+                mapPage()->setPlanMarks(marks);
+                m_overview->metaState()->setDrift(review);
             });
 
     const run::RunFollower *current = m_runsPage->current();
     connect(current, &run::RunFollower::changed, this, [this, current] {
-        m_statePage->deployed()->setRunActive(current->state().isActive());
+        m_overview->setRunActive(current->state().isActive());
         m_editPage->planOnSave()->setRunActive(current->state().isActive());
         const QString status =
             m_runsPage->view()->follower() == current ? m_runsPage->view()->statusText() : QString();
         m_statusLine->setRunStatus(status.isEmpty() ? status : tr("run: %1").arg(status));
     });
-    connect(m_pages, &QStackedWidget::currentChanged, this, [this] { m_statePage->deployed()->setWatched(m_pages->currentWidget() == m_mapPage); });
+    connect(m_workspace, &Workspace::rowNeeded, this, [this](const model::ItemRef &item) {
+        m_workspace->action(u"view.state"_s)->trigger();
+        m_overview->list()->reveal(ResourceModel::key(item));
+    });
     connect(current, &run::RunFollower::finished, this, [this, current] {
         if (current->choice().kind == events::RunKind::Bootstrap && current->state().exitCode == 0)
             m_sharedState->offerMigration();
     });
-    connect(m_runsPage, &RunsPage::connectionAsked, m_statePage->deployed(), &DeployedView::connectTo);
+    connect(m_runsPage, &RunsPage::connectionAsked, m_overview, &OverviewPage::connectTo);
     const auto alert = [this] {
         if (m_preferencesUi->preferences().notify && !isActiveWindow())
             QApplication::alert(this);
@@ -247,8 +258,18 @@ void MainWindow::connectPages()
     connect(current, &run::RunFollower::asked, this, alert);
 }
 
+void MainWindow::chooseFirstPage()
+{
+    const bool hasRows = !m_workspace->live()->summary()->rows.isEmpty();
+    if (!(hasRows || m_workspace->isTargetValidated()) || !std::exchange(m_choosesFirstPage, false))
+        return;
+    if (hasRows || m_workspace->isDeployedInCloud() || !lifecycle::deployedItems(m_workspace->verdict()->meta).isEmpty())
+        m_workspace->action(u"view.state"_s)->trigger();
+}
+
 void MainWindow::showPage(QWidget *page)
 {
+    m_choosesFirstPage = false;
     if (m_pages->currentWidget() == page)
         return;
     QWidget *focus = page->focusProxy() ? page : page->focusWidget();
@@ -286,11 +307,7 @@ void MainWindow::openPalette()
 {
     QList<PaletteEntry> entries = actionEntries(actions()->all());
     if (m_workspace->configuration()) {
-        model::ItemRef item = m_editPage->currentItem();
-        if (m_mapPage->isVisible())
-            item = m_mapPage->view()->selectedItem();
-        else if (m_statePage->isVisible())
-            item = m_statePage->currentItem();
+        const model::ItemRef item = m_overview->isVisible() ? m_overview->currentItem() : m_editPage->currentItem();
         for (PaletteEntry entry : m_workspace->itemActions(item)) {
             entry.text = item.name + u": "_s + entry.text;
             entries.append(entry);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "widgets/overview/overviewpage.h"
 #include "widgets/shell/accountguide.h"
 #include "widgets/shell/sharedstateguide.h"
 #include "widgets/statepage/itemhistory.h"
@@ -9,12 +10,10 @@
 #include "widgets/workspace/editortabs.h"
 #include "widgets/editpage/editpage.h"
 #include "widgets/operations/itemoperations.h"
-#include "widgets/mappage/mappage.h"
 #include "widgets/workspace/palette.h"
 #include "widgets/shell/preferencesui.h"
 #include "widgets/operations/resourceoperations.h"
 #include "widgets/runspage/runspage.h"
-#include "widgets/statepage/statepage.h"
 #include "widgets/shell/statusline.h"
 #include "widgets/welcome/welcome.h"
 #include "widgets/workspace/workspace.h"
@@ -41,7 +40,7 @@ struct CloseQuestion
 
 enum class CloseAnswer { SaveAndClose, Discard, CloseWhenFinished, Cancel };
 
-/// The shell around the Edit, Map, Runs and State pages. It opens no file and starts no process.
+/// The shell around the Overview, Edit and Runs pages. It opens no file and starts no process.
 class MainWindow : public QMainWindow
 {
     Q_OBJECT
@@ -51,9 +50,9 @@ public:
 
     Workspace *workspace() const { return m_workspace; }
     EditPage *editPage() const { return m_editPage; }
-    MapPage *mapPage() const { return m_mapPage; }
+    MapPage *mapPage() const { return m_overview->map(); }
     RunsPage *runsPage() const { return m_runsPage; }
-    StatePage *statePage() const { return m_statePage; }
+    OverviewPage *overview() const { return m_overview; }
     ResourceOperations *resources() const { return m_resources; }
     PreferencesUi *preferencesUi() const { return m_preferencesUi; }
     AccountGuide *account() const { return m_account; }
@@ -94,6 +93,7 @@ private:
     void makePages();
     void connectPages();
     void showPage(QWidget *page);
+    void chooseFirstPage();
     void startFromTemplate();
     void openPalette();
     void refreshTitle();
@@ -102,8 +102,7 @@ private:
     ItemOperations *m_items = new ItemOperations(m_workspace);
     ResourceOperations *m_resources = new ResourceOperations(m_workspace);
     EditPage *m_editPage = new EditPage(m_workspace, m_items, new ItemHistory(m_workspace));
-    MapPage *m_mapPage = new MapPage(m_workspace, m_items, m_resources);
-    StatePage *m_statePage = new StatePage(m_workspace, m_resources);
+    OverviewPage *m_overview = new OverviewPage(m_workspace, m_items, m_resources);
     RunsPage *m_runsPage = new RunsPage(m_workspace, m_resources);
     SharedStateGuide *m_sharedState = new SharedStateGuide(m_workspace, m_items);
     AccountGuide *m_account = new AccountGuide(m_workspace);
@@ -115,6 +114,7 @@ private:
     QMenu *m_recent = nullptr;
     QStringList m_templates;
     bool m_closing = false;
+    bool m_choosesFirstPage = false; ///< until the project is known, unless the user is faster
 };
 
 } // namespace csis::shell

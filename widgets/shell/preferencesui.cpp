@@ -45,7 +45,7 @@ desk::Surroundings obstaclesOf(desk::Surroundings facts, run::Target target)
 } // namespace
 
 PreferencesUi::PreferencesUi(Workspace *workspace)
-    : QObject(workspace), m_workspace(workspace), m_foundBar(new look::MessageBar(workspace->window()))
+    : QObject(workspace), m_workspace(workspace), m_foundBar(workspace->message(Topic::Environment))
 {
     m_foundBar->setObjectName(u"found"_s);
     connect(workspace, &Workspace::projectChanged, this, [this] {

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/statepage/imagesview.h"
 
+#include "core/overview/overviewtext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
-#include "widgets/statepage/deployedmodel.h"
 #include "widgets/workspace/elsewhere.h"
 
 #include <QHeaderView>
@@ -41,9 +41,10 @@ void addBuild(QTreeWidgetItem *image, const lifecycle::SeriesStatus &series, con
     if (build.raw.has(u"simulated"_s))
         status.append(ImagesView::tr("simulated: no modification or test ran"));
     const QDateTime time = QDateTime::fromString(build.raw[u"time"_s].text(), Qt::ISODate);
-    auto *row = new QTreeWidgetItem(image, {build.buildId, build.raw[u"parent"_s].text(),
-                                            time.isValid() ? DeployedModel::timeText(time) : QString(),
-                                            status.join(u"; "_s)});
+    auto *row =
+        new QTreeWidgetItem(image, {build.buildId, build.raw[u"parent"_s].text(),
+                                    time.isValid() ? overview::OverviewText::dateAndTime(time) : QString(),
+                                    status.join(u"; "_s)});
     for (const QString &instance : meta.pins.instances.keys(build.buildId))
         addInstance(row, instance, !isHead);
 }

@@ -6,6 +6,8 @@
 #include "core/model/item.h"
 #include "widgets/run/runchoice.h"
 
+#include <functional>
+
 namespace csis::shell {
 
 /// A value that the user enters or chooses before a command starts.
@@ -44,7 +46,7 @@ struct CommandRequest
     QStringList arguments;
     QString confirmation = {}; ///< label of the button that starts it; if empty, it starts at once
     QList<CommandField> fields = {};
-    bool interactive = false; ///< it needs a terminal
+    bool interactive = false; ///< it needs a terminal, which opens once the command has passed `--check`
     /// If set, the command prepares an apply. Its dialog shows no output, and closes with this message.
     QString applyPrompt = {};
     /// The command, as in "snapshot delete", whose declaration gives the fields their types and adds a field
@@ -69,7 +71,11 @@ struct CommandRequest
     QString snapshotOption = {};
     QString newStorageOption = {};
     QString proposedInstance = {};
-    bool isCheck = false; ///< its output has the result, and exit code 0 does not mean that all is well
+    bool isCheck = false;        ///< its result appears in the rows of `items`
+    bool printsDocument = false; ///< its standard output is the point, as it is if `outputName` is set
+    /// If set, `items` are asked who is logged in, and this gives the explanation anew when they have
+    /// answered.
+    std::function<QString()> currentExplanation = {};
 };
 
 } // namespace csis::shell

@@ -6,17 +6,112 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-void LiveStatus::setStatus(const operations::DeploymentStatus &status)
+void LiveStatus::setStatus(const Result<operations::DeploymentStatus> &status)
 {
-    m_status = status;
-    forget(Activity::Phase::Finished);
+    QHash<model::ItemRef, QString> before;
+    for (const model::ItemRef &item : m_activities.keys())
+        before.insert(item, stateOf(item));
+    m_isCurrent = status.has_value();
+    m_facts.isStale = !status;
+    m_facts.statusError = status ? QString() : status.error().message;
+    if (status)
+        m_facts.status = *status;
+    mergeAnswers();
+    m_activities.removeIf([&](const auto &entry) {
+        const QString &state = before[entry.key()];
+        const QString now = stateOf(entry.key());
+        const bool hasChanged = !state.isEmpty() && state != now && now != "unknown"_L1;
+        return entry.value().phase == Activity::Phase::Finished ||
+               (entry.value().phase != Activity::Phase::Running && hasChanged);
+    });
+    Q_EMIT changed();
+}
+
+void LiveStatus::setLastKnown(const std::optional<operations::DeploymentStatus> &status,
+                              const std::optional<overview::UsageReport> &usage)
+{
+    if (status && !m_facts.status.read.isValid()) {
+        // What was wrong then may not be wrong now.
+        m_facts.status = {.instances = status->instances,
+                          .storages = status->storages,
+                          .appliedElsewhere = {},
+                          .problems = {},
+                          .read = status->read,
+                          .billed = status->billed,
+                          .resized = status->resized};
+        m_facts.isStale = true;
+    }
+    if (usage && !m_facts.usage.read.isValid())
+        m_facts.usage = *usage;
+    Q_EMIT changed();
+}
+
+void LiveStatus::addAnswers(const QList<operations::InstanceStatus> &answers)
+{
+    for (operations::InstanceStatus one : answers) {
+        if (!one.logins)
+            one.report = m_answers.value(one.id).report;
+        m_answers.insert(one.id, one);
+    }
+    mergeAnswers();
+    Q_EMIT changed();
+}
+
+void LiveStatus::mergeAnswers()
+{
+    for (operations::InstanceStatus &instance : m_facts.status.instances) {
+        const auto answer = m_answers.constFind(instance.id);
+        if (answer == m_answers.cend())
+            continue;
+        // A disk is still full after its instance has stopped.
+        if (answer->report.time >= instance.report.time)
+            instance.report = answer->report;
+        if (answer->state != instance.state || answer->started != instance.started)
+            continue;
+        instance.stopReason = answer->stopReason;
+        instance.logins = instance.report == answer->report ? answer->logins : std::nullopt;
+        instance.loginsProblem = answer->loginsProblem;
+    }
+}
+
+void LiveStatus::setUsage(const overview::UsageReport &usage)
+{
+    m_facts.usage = usage;
+    Q_EMIT changed();
+}
+
+void LiveStatus::setDrift(const std::optional<overview::DriftCheck> &drift)
+{
+    m_facts.drift = drift;
+    Q_EMIT changed();
+}
+
+void LiveStatus::setCommitsBehind(int count)
+{
+    if (std::exchange(m_facts.commitsBehind, count) != count)
+        Q_EMIT changed();
+}
+
+void LiveStatus::setDismissed(const QStringList &keys)
+{
+    m_facts.dismissed = keys;
+    Q_EMIT changed();
+}
+
+void LiveStatus::setSummary(overview::SummaryPtr summary)
+{
+    m_summary = std::move(summary);
+    Q_EMIT summaryChanged();
 }
 
 void LiveStatus::clear()
 {
-    m_status = {};
+    m_facts = {.commitsBehind = m_facts.commitsBehind,
+               .dismissed = m_facts.dismissed}; // they are the same for both targets
     m_isCurrent = false;
+    m_answers.clear();
     m_activities.clear();
+    setSummary(std::make_shared<overview::Summary>());
     Q_EMIT changed();
 }
 
@@ -33,15 +128,10 @@ void LiveStatus::setActivity(const QList<model::ItemRef> &items, const Activity 
     Q_EMIT changed();
 }
 
-void LiveStatus::forget(Activity::Phase phase)
+void LiveStatus::forgetResults()
 {
-    m_activities.removeIf([phase](const auto &entry) { return entry.value().phase == phase; });
+    m_activities.removeIf([](const auto &entry) { return entry.value().phase > Activity::Phase::Finished; });
     Q_EMIT changed();
-}
-
-bool LiveStatus::isBusy() const
-{
-    return std::ranges::contains(m_activities, Activity::Phase::Running, &Activity::phase);
 }
 
 QString LiveStatus::stateOf(const model::ItemRef &item) const
@@ -50,12 +140,12 @@ QString LiveStatus::stateOf(const model::ItemRef &item) const
         const auto found = std::ranges::find_if(list, [&](const auto &one) { return one.name == item.name; });
         return found == list.end() ? QString() : found->state;
     };
-    return item.kind == "instances"_L1 ? stateIn(m_status.instances) : stateIn(m_status.storages);
+    return item.kind == "instances"_L1 ? stateIn(status().instances) : stateIn(status().storages);
 }
 
 QString LiveStatus::text(const model::ItemRef &item, const QString &state) const
 {
-    if (const std::optional<Activity> current = activity(item))
+    if (const std::optional<Activity> current = activity(item); current && !current->text.isEmpty())
         return current->text;
     static const QHash<QString, QString> words{
         {u"running"_s, tr("running")},          {u"stopped"_s, tr("stopped")},

@@ -29,6 +29,8 @@ struct OpenProject : QObject
     int settledErrors = 0; ///< how many there were when the user began to type
     ViewsPtr views;
     bool isValidated = false; ///< the verdict is that of the current text
+    bool isTargetValidated = false;
+    bool isDeployedInCloud = false; ///< when it was opened
     QList<desk::PastRun> runs;
     QList<QPointer<QWidget>> windows;
     QList<std::function<void()>> afterValidation;

@@ -28,17 +28,11 @@ protected:
 
 PageHeader::PageHeader(const QString &title, const QList<QAction *> &actions) : m_subtitle(new QLabel)
 {
-    auto *heading = new QLabel(title);
-    QFont large = look::Look::heading(font());
-    large.setPointSizeF(large.pointSizeF() * 1.3);
-    heading->setFont(large);
     m_subtitle->setWordWrap(true);
     m_subtitle->setTextFormat(Qt::PlainText);
     m_subtitle->setForegroundRole(QPalette::PlaceholderText);
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(look::spaceLarge, look::spaceSmall, look::space, look::spaceSmall);
-    layout->addWidget(heading);
-    layout->addSpacing(look::spaceSmall);
     layout->addWidget(m_subtitle, 1);
     auto *buttons = new HeaderButtons(title);
     auto *spacer = new QWidget;

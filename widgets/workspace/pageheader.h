@@ -8,7 +8,7 @@
 
 namespace csis::shell {
 
-/// The title row of a page, with a line of explanation and the page's actions.
+/// The first row of a view: a line of explanation, and the view's actions, whose accessible name is `title`.
 class PageHeader : public QWidget
 {
     Q_OBJECT

@@ -13,6 +13,7 @@ ViewsPtr viewsOf(const rules::Verdict &latest, const QStringList &files, const V
     auto made = std::make_shared<Views>();
     made->shown = shownProject(latest, before ? before->shown : ShownProject());
     const rules::Verdict &verdict = *made->shown.verdict;
+    made->prices = prices;
     made->effects = effectsOf(verdict);
     if (before)
         made->machineTypes = before->machineTypes;

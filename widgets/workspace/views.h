@@ -18,6 +18,7 @@ struct Views {
     ShownProject shown; ///< from which the others are made
     outline::OutlineRowsPtr outline;
     Effects effects;
+    cost::PriceBook prices;
     cost::Estimate cost;
     cost::Estimate appliedCost; ///< of the deployed items that have pending changes
     MachineTypeLists machineTypes;

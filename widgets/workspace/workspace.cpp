@@ -63,11 +63,27 @@ void Workspace::setProject(const QString &root, const QStringList &files, const 
     m_project->files = files;
     m_project->overlays = overlays;
     m_refresher->clear();
+    m_live->setCommitsBehind(0);
     m_live->clear();
     m_messages->clear();
     for (QAction *one : m_actions->all())
         one->setEnabled(!root.isEmpty() || one->property("always").toBool());
     Q_EMIT projectChanged();
+}
+
+overview::Facts Workspace::overviewFacts() const
+{
+    overview::Facts facts = m_live->facts();
+    // After a change of target, the verdict is still that of the other one.
+    if (isTargetValidated())
+        facts.setProject(*verdict());
+    else
+        facts.status.billed.reset(); // its commands need the project
+    if (views())
+        facts.prices = views()->prices;
+    facts.isSandbox = m_target == run::Target::Sandbox;
+    facts.now = QDateTime::currentDateTimeUtc();
+    return facts;
 }
 
 void Workspace::setRoot(const QString &root)
@@ -93,7 +109,7 @@ void Workspace::setTarget(run::Target target)
 {
     if (std::exchange(m_target, target) == target)
         return;
-    m_project->isValidated = false;
+    m_project->isValidated = m_project->isTargetValidated = false;
     m_live->clear();
     message(Topic::Reply)->dismiss();
     Q_EMIT targetChanged();
@@ -279,6 +295,7 @@ void Workspace::setVerdict(const rules::VerdictPtr &verdict, bool current, const
     m_project->views = views ? views : viewsOf(*verdict, m_project->files, m_project->views);
     m_project->verdict = shown().loads ? verdict : shown().verdict;
     m_project->isValidated = current;
+    m_project->isTargetValidated |= current;
     if (!holdsErrors())
         m_project->settledErrors = errorLevel(shown());
     if (m_tabs->view(model::impliedFile) &&

@@ -49,6 +49,9 @@ public:
     Selection *selection() const { return m_selection; }
     LiveStatus *live() const { return m_live; }
 
+    /// What live() knows, together with the project as the views show it.
+    overview::Facts overviewFacts() const;
+
     /// An empty `root` closes the project.
     void setProject(const QString &root, const QStringList &files, const QStringList &overlays = {});
     OpenProject *project() const { return m_project.get(); }
@@ -70,6 +73,8 @@ public:
     void setSources(const FileReader &bytes, const FileReader &disk);
     QByteArray bytes(const QString &file) const { return m_bytes ? m_bytes(file) : QByteArray(); }
     QByteArray diskBytes(const QString &file) const { return m_disk ? m_disk(file) : QByteArray(); }
+    /// Whether the project's own meta-state records an apply, whatever the target is.
+    bool isDeployedInCloud() const { return m_project->isDeployedInCloud; }
     void setModified(const QString &file, bool modified);
     const QStringList &unsaved() const { return m_project->unsaved; }
     void fileReloaded(const QString &file);
@@ -95,6 +100,8 @@ public:
     {
         return m_project->verdict ? m_project->verdict->loaded.configuration : nullptr;
     }
+    /// False from a change of target until verdict() is that of the new one.
+    bool isTargetValidated() const { return m_project->isTargetValidated; }
     bool isCurrent() const { return m_project->isValidated; }
     /// The validation result of the current text, or null while it is being validated or is unfinished.
     rules::VerdictPtr validated();
@@ -125,6 +132,8 @@ public:
     std::function<void(QObject *owner, const QList<rules::KeyAccount> &accounts,
                        const rules::KeysFetched &report)>
         fetchKeys;
+    /// The public keys in the user's ~/.ssh, each as its type and its key.
+    QStringList ownKeys;
     /// What can be done with an item. Every page offers these.
     std::function<QList<PaletteEntry>(const model::ItemRef &)> itemActions;
 
@@ -139,6 +148,10 @@ Q_SIGNALS:
     void aboutToCommit();
     void statusShown(const QString &text);
     void editorNeeded();
+    /// Shows the item's row in the Overview.
+    void rowNeeded(const csis::model::ItemRef &item);
+    /// Carries out the first button of an entry of the Overview.
+    void adviceAccepted(const csis::overview::Attention &advice);
     void pastRunNeeded(const QString &id);
     /// Gives the focus to the row of the form that is shown.
     void fieldNeeded(const QString &key);

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/proposals.h"
 
+#include "core/rules/publickeys.h"
 #include "workers/cloud/credentials.h"
+#include "workers/files/diskfiles.h"
 
 #include <QDir>
 
@@ -22,6 +24,21 @@ Proposals findProposals(const QString &parentDirectory)
             found.keyFile = u"~/"_s + file;
     }
     return found;
+}
+
+QStringList ownPublicKeys()
+{
+    constexpr qint64 largestKeyFile = 16384;
+    QStringList keys;
+    for (const QFileInfo &file :
+         QDir(QDir::home().filePath(u".ssh"_s)).entryInfoList({u"*.pub"_s}, QDir::Files)) {
+        const QByteArray text = file.size() <= largestKeyFile
+                                    ? files::DiskFiles().read(file.filePath()).value_or(QByteArray())
+                                    : QByteArray();
+        if (const Result<QString> key = rules::cleanPublicKey(QString::fromUtf8(text)))
+            keys.append(*key);
+    }
+    return keys;
 }
 
 Result<QStringList> awsProfileNames()

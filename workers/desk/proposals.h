@@ -19,6 +19,9 @@ struct Proposals
 
 Proposals findProposals(const QString &parentDirectory);
 
+/// The keys in ~/.ssh/*.pub, without their comments.
+QStringList ownPublicKeys();
+
 /// The profiles in the user's AWS configuration.
 Result<QStringList> awsProfileNames();
 

@@ -41,7 +41,7 @@ Result<LiveUpdate> LiveReports::requestFor(const FoundInstance &found) const
 
 Result<LiveUpdate::Outcome> LiveReports::ask(const FoundInstance &found, const LiveUpdate &request)
 {
-    constexpr int secondsToAnswer = 60;
+    constexpr int secondsToAnswer = 30;
     const QString &name = found.access.instance->name;
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const auto script = [&](const QDateTime &deadline) { return request.script(now, deadline); };

@@ -18,6 +18,11 @@ QString layoutKey(const QString &root)
     return u"layout/"_s + sha256Hex(root.toUtf8()).left(24);
 }
 
+QString adviceKey(const QString &root)
+{
+    return u"advice/"_s + sha256Hex(root.toUtf8()).left(24);
+}
+
 QString foundKey(const QString &root)
 {
     return u"found/"_s + sha256Hex(root.toUtf8()).left(24);
@@ -52,6 +57,26 @@ QByteArray WindowState::layout(const QString &root) const
 void WindowState::setLayout(const QString &root, const QByteArray &layout)
 {
     m_settings.setValue(layoutKey(root), layout);
+}
+
+QString WindowState::openTree() const
+{
+    return m_settings.value(u"open"_s).toString();
+}
+
+void WindowState::setOpenTree(const QString &root)
+{
+    m_settings.setValue(u"open"_s, root);
+}
+
+QStringList WindowState::dismissedAdvice(const QString &root) const
+{
+    return m_settings.value(adviceKey(root)).toStringList();
+}
+
+void WindowState::setDismissedAdvice(const QString &root, const QStringList &keys)
+{
+    m_settings.setValue(adviceKey(root), keys);
 }
 
 QString WindowState::foundSeen(const QString &root) const

@@ -17,6 +17,11 @@ public:
 
     QStringList recentTrees() const;
     void addRecentTree(const QString &root);
+    /// The project to open at the next start.
+    QString openTree() const;
+    void setOpenTree(const QString &root);
+    QStringList dismissedAdvice(const QString &root) const;
+    void setDismissedAdvice(const QString &root, const QStringList &keys);
     QByteArray layout(const QString &root) const;
     void setLayout(const QString &root, const QByteArray &layout);
     /// What the user has read and closed of what was found for a tree (desk::missingMark).

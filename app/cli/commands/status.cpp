@@ -17,13 +17,16 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 namespace {
 
-QString activityOf(const overview::DeployedRow &row, const QDateTime &now)
+QString activityOf(const overview::DeployedRow &row, const overview::Facts &facts)
 {
+    const QDateTime &now = facts.now;
     using overview::OverviewText;
     QStringList parts{OverviewText::type(row), OverviewText::uptime(row, now),
                       row.isRunning() ? OverviewText::stopping(row, now) : QString()};
     parts.removeAll(QString());
-    return parts.join(u", "_s);
+    const QString text = parts.join(u", "_s);
+    return facts.configuration && facts.configuration->opened ? facts.configuration->opened->conceal(text)
+                                                              : text;
 }
 
 QStringList instanceTable(const overview::Summary &summary, bool withAddress)
@@ -46,7 +49,7 @@ QStringList instanceTable(const overview::Summary &summary, bool withAddress)
             continue;
         lines.append(QString());
         if (const overview::DeployedRow *row = summary.row({u"instances"_s, one.name})) {
-            lines.append(one.name + u": "_s + activityOf(*row, summary.facts.now));
+            lines.append(one.name + u": "_s + activityOf(*row, summary.facts));
             if (row->loggedIn || !row->loginsProblem.isEmpty())
                 lines.append(one.name + u": "_s + overview::OverviewText::logins(*row, summary.facts.now));
         }

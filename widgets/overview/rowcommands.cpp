@@ -1,12 +1,13 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "widgets/statepage/rowcommands.h"
+#include "widgets/overview/rowcommands.h"
 
 #include "core/config/itemedits.h"
+#include "core/cost/instancetypes.h"
+#include "core/overview/overviewtext.h"
 #include "widgets/look/icons.h"
 #include "widgets/operations/commandcatalog.h"
 #include "widgets/operations/guided.h"
-#include "widgets/statepage/deployedmodel.h"
 
 using namespace Qt::StringLiterals;
 
@@ -39,31 +40,52 @@ CommandRequest inRows(CommandRequest request, const QString &kind, const QString
 
 } // namespace
 
-QList<RowCommands::Button> RowCommands::buttons()
+PaletteEntry RowCommands::entry(const QString &icon, const QString &text, const CommandRequest &request) const
 {
-    return {{u"run"_s, tr("Start"), &RowCommands::start},
-            {u"stop"_s, tr("Stop…"), &RowCommands::stop},
-            {u"executable"_s, tr("Connect…"), &RowCommands::connect},
-            {u"follow"_s, tr("Forward a port…"), &RowCommands::forwardPort},
-            {u"duplicate"_s, tr("Snapshot…"), &RowCommands::snapshot},
-            {u"undo"_s, tr("Restore a snapshot…"), &RowCommands::restore},
-            {u"runs"_s, tr("Roll back…"), &RowCommands::rollBack}};
+    return {u"row."_s + text, text, {}, look::icon(icon), [workspace = m_workspace, request] {
+                Q_EMIT workspace->commandAsked(request);
+            }};
 }
 
 QList<PaletteEntry> RowCommands::entries() const
 {
     QList<PaletteEntry> all;
-    const auto add = [&](const QString &text, const QIcon &icon, const CommandRequest &request) {
-        all.append({u"row."_s + text, text, {}, icon, [workspace = m_workspace, request] {
-                        Q_EMIT workspace->commandAsked(request);
-                    }});
+    const auto add = [&](const QString &icon, const QString &text, const Result<CommandRequest> &request) {
+        if (request)
+            all.append(entry(icon, text, *request));
     };
-    for (const Button &button : buttons()) {
-        if (const Result<CommandRequest> request = (this->*button.request)())
-            add(button.text, look::icon(button.icon), *request);
-    }
+    add(u"run"_s, tr("Start"), start());
+    add(u"stop"_s, tr("Stop…"), stop());
+    add(u"executable"_s, tr("Connect…"), connect());
+    add(u"follow"_s, tr("Forward a port…"), forwardPort());
+    add(u"duplicate"_s, tr("Snapshot…"), snapshot());
+    add(u"undo"_s, tr("Restore a snapshot…"), restore());
+    add(u"runs"_s, tr("Roll back…"), rollBack());
     for (const CommandRequest &request : others())
-        add(request.title + u'…', {}, request);
+        add({}, request.title + u'…', request);
+    return all;
+}
+
+QList<PaletteEntry> RowCommands::buttons() const
+{
+    if (m_rows.size() == 1 && isBusy(m_rows.first()))
+        return {
+            {u"row.cancel"_s,
+             tr("Stop waiting"),
+             {},
+             {},
+             [live = m_workspace->live(), item = m_rows.first().item] { Q_EMIT live->cancelAsked(item); }}};
+    QList<PaletteEntry> all;
+    const auto add = [&](const QString &text, const Result<CommandRequest> &request, const auto &suits) {
+        if (request && std::ranges::any_of(m_rows, suits))
+            all.append(entry({}, text, *request));
+    };
+    add(tr("Start"), start(), [](const DeployedRow &row) { return row.state == "stopped"_L1; });
+    add(tr("Stop…"), stop(), &DeployedRow::isRunning);
+    add(tr("Connect…"), connect(), &DeployedRow::isRunning);
+    if (std::ranges::all_of(m_rows, &DeployedRow::isVolume))
+        add(tr("Snapshot…"), snapshot(),
+            [](const DeployedRow &row) { return row.state == "in-use"_L1 || row.state == "available"_L1; });
     return all;
 }
 
@@ -82,16 +104,26 @@ QList<CommandRequest> RowCommands::others() const
         return {catalog.request(u"member-kit"_s, {{u"--member"_s, name}}),
                 catalog.request(u"member-policy"_s, {{u"--member"_s, name}}),
                 catalog.request(u"ssh-config"_s, {{u"--user"_s, name}})};
-    if (!row.isInstance() || isBusy(row))
+    const Result<CommandRequest> reboot = restart();
+    if (!reboot)
         return {};
-    return {inRows({tr("Restart %1").arg(name),
-                    tr("This ends all sessions and programs there."),
-                    {u"reboot"_s, u"--yes"_s},
-                    tr("Restart")},
-                   row.item.kind, {name}, tr("restarting…")),
-            {tr("Show the boot messages of %1").arg(name),
-             tr("What the instance printed on its console."),
-             {u"console-log"_s, name}}};
+    return {*reboot,
+            {.title = tr("Show the boot messages of %1").arg(name),
+             .explanation = tr("What the instance printed on its console."),
+             .arguments = {u"console-log"_s, name},
+             .printsDocument = true}};
+}
+
+Result<CommandRequest> RowCommands::restart() const
+{
+    if (m_rows.size() != 1 || !m_rows.first().isInstance() || isBusy(m_rows.first()))
+        return unavailable(tr("Select one running instance."));
+    const model::ItemRef &item = m_rows.first().item;
+    return inRows({tr("Restart %1").arg(item.name),
+                   tr("This ends all sessions and programs there."),
+                   {u"reboot"_s, u"--yes"_s},
+                   tr("Restart")},
+                  item.kind, {item.name}, tr("restarting…"));
 }
 
 QStringList RowCommands::instancesExcept(const QString &state) const
@@ -118,13 +150,53 @@ Result<CommandRequest> RowCommands::stop() const
     const QStringList names = instancesExcept(u"stopped"_s);
     if (names.isEmpty())
         return unavailable(tr("Select one or more running instances."));
-    return inRows({tr("Stop instances"),
-                   tr("Stops %1. This ends all sessions and programs there. Nothing is deleted, and volumes "
-                      "are still billed.")
-                       .arg(names.join(u", "_s)),
-                   {u"stop"_s, u"--yes"_s},
-                   tr("Stop")},
-                  u"instances"_s, names, tr("stopping…"));
+    QList<DeployedRow> rows = m_rows;
+    rows.removeIf(
+        [&](const DeployedRow &row) { return !row.isInstance() || !names.contains(row.item.name); });
+    CommandRequest request{tr("Stop instances"), stopExplanation(rows), {u"stop"_s, u"--yes"_s}, tr("Stop")};
+    request.currentExplanation = [rows, live = m_workspace->live()]() mutable {
+        for (DeployedRow &row : rows) {
+            if (const DeployedRow *newer = live->summary()->row(row.item))
+                row = *newer;
+        }
+        return stopExplanation(rows);
+    };
+    return inRows(request, u"instances"_s, names, tr("stopping…"));
+}
+
+QString RowCommands::stopExplanation(const QList<DeployedRow> &rows)
+{
+    using overview::OverviewText;
+    QStringList names;
+    QStringList logins;
+    QStringList unknown;
+    QStringList erased;
+    QStringList perhapsErased;
+    for (const DeployedRow &row : rows) {
+        names.append(row.item.name);
+        if (rows.size() == 1 || (row.loggedIn && !row.loggedIn->isEmpty()))
+            logins.append(OverviewText::logins(row, QDateTime::currentDateTimeUtc()));
+        else if (!row.loggedIn)
+            unknown.append(row.item.name);
+        const cost::InstanceType *type = cost::instanceType(OverviewText::type(row));
+        if (!type || type->cpus == 0)
+            perhapsErased.append(row.item.name);
+        else if (type->instanceStoreGB > 0)
+            erased.append(row.item.name);
+    }
+    if (!unknown.isEmpty())
+        logins.append(tr("It is not known who is logged in to %1.").arg(unknown.join(u", "_s)));
+    QStringList paragraphs{
+        tr("Stops %1. This ends all sessions and programs there.").arg(names.join(u", "_s)),
+        logins.join(u'\n')};
+    if (!erased.isEmpty())
+        paragraphs
+            << tr("This erases the instance store of %1, such as /opt/dlami/nvme.").arg(erased.join(u", "_s));
+    if (!perhapsErased.isEmpty())
+        paragraphs << tr("If %1 has an instance store, this erases it.").arg(perhapsErased.join(u", "_s));
+    paragraphs << tr("EBS volumes are kept, and are still billed.");
+    paragraphs.removeAll(QString());
+    return paragraphs.join(u"\n\n"_s);
 }
 
 Result<QString> RowCommands::loginTarget() const
@@ -142,6 +214,15 @@ CommandField RowCommands::userField() const
     if (const auto project = m_workspace->configuration()) {
         for (const QString &name : project->names(u"users"_s))
             field.choices.append({name, name});
+        const QStringList accounts = m_rows.value(0).people;
+        const auto isOwn = [this](const QString &key) {
+            return m_workspace->ownKeys.contains(key.simplified().section(u' ', 0, 1));
+        };
+        for (const model::User &user : project->users) {
+            if (field.value.isEmpty() && (accounts.isEmpty() || accounts.contains(user.name)) &&
+                std::ranges::any_of(user.publicKeys, isOwn))
+                field.value = user.name;
+        }
     }
     return field;
 }
@@ -163,7 +244,9 @@ Result<CommandRequest> RowCommands::connect() const
                                           .option = u"--command"_s,
                                           .hint = tr("a shell"),
                                           .isAdvanced = true}},
-                              .interactive = true};
+                              .interactive = true,
+                              .items = {{u"instances"_s, name}},
+                              .activity = tr("connecting…")};
     });
 }
 
@@ -181,7 +264,9 @@ Result<CommandRequest> RowCommands::forwardPort() const
                               .arguments = {u"connect"_s, name},
                               .confirmation = tr("Open terminal"),
                               .fields = {port, userField(), identityField()},
-                              .interactive = true};
+                              .interactive = true,
+                              .items = {{u"instances"_s, name}},
+                              .activity = tr("connecting…")};
     });
 }
 
@@ -210,7 +295,8 @@ Result<CommandRequest> RowCommands::restore() const
         return unavailable(tr("Select one EBS volume that has a snapshot."));
     CommandField snapshot{tr("Snapshot"), u"name"_s};
     for (const operations::SnapshotStatus &one : *row.snapshots)
-        snapshot.choices.append({one.id, u"%1 (%2)"_s.arg(DeployedModel::timeText(one.taken), one.id)});
+        snapshot.choices.append(
+            {one.id, u"%1 (%2)"_s.arg(overview::OverviewText::dateAndTime(one.taken), one.id)});
     const CommandField name{.label = tr("New storage"),
                             .option = u"--as"_s,
                             .value =

@@ -3,14 +3,16 @@
 #pragma once
 
 #include "core/base/result.h"
-#include "widgets/statepage/deployedrows.h"
+#include "core/overview/deployedrows.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QCoreApplication>
 
 namespace csis::shell {
 
-/// The commands for the selected rows of the State page. An error says why a command is not available.
+using overview::DeployedRow;
+
+/// The commands for some rows of the Overview. An error says why a command is not available.
 class RowCommands
 {
     Q_DECLARE_TR_FUNCTIONS(csis::shell::RowCommands)
@@ -21,19 +23,15 @@ public:
     {
     }
 
-    /// A command that has a button on the State page.
-    struct Button
-    {
-        QString icon;
-        QString text;
-        Result<CommandRequest> (RowCommands::*request)() const;
-    };
-    static QList<Button> buttons();
     /// Every command that is available for the rows.
     QList<PaletteEntry> entries() const;
 
+    /// The few of those that get a button, because they suit the state of all the rows.
+    QList<PaletteEntry> buttons() const;
+
     Result<CommandRequest> start() const;
     Result<CommandRequest> stop() const;
+    Result<CommandRequest> restart() const;
     Result<CommandRequest> connect() const;
     Result<CommandRequest> forwardPort() const;
     Result<CommandRequest> snapshot() const;
@@ -45,6 +43,8 @@ public:
     QList<CommandRequest> others() const;
 
 private:
+    PaletteEntry entry(const QString &icon, const QString &text, const CommandRequest &request) const;
+    static QString stopExplanation(const QList<DeployedRow> &rows);
     bool isBusy(const DeployedRow &row) const;
     QStringList instancesExcept(const QString &state) const;
     /// The name of the one instance to log in to.
