@@ -2026,6 +2026,58 @@
         <source>  `home: none`       moves its homes to a volume with backups</source>
         <translation>  `home: none`       verschiebt ihre Home-Verzeichnisse auf ein Volume mit Backups</translation>
     </message>
+    <message>
+        <source>Possible savings:</source>
+        <translation>Mögliche Einsparungen:</translation>
+    </message>
+    <message>
+        <source>To see what this project has cost this month, add --so-far.</source>
+        <translation>Mit --so-far sehen Sie, was dieses Projekt in diesem Monat gekostet hat.</translation>
+    </message>
+    <message>
+        <source>cost: instance &apos;%1&apos; is neither declared nor deployed</source>
+        <translation>cost: Die Instanz „%1“ ist weder deklariert noch bereitgestellt</translation>
+    </message>
+    <message>
+        <source>There is no room for the optional permission to read running hours. Print it with --metrics.</source>
+        <translation>Für die optionale Berechtigung, Laufzeiten zu lesen, ist kein Platz. Geben Sie sie mit --metrics aus.</translation>
+    </message>
+    <message>
+        <source>Needs attention:</source>
+        <translation>Zu beachten:</translation>
+    </message>
+    <message>
+        <source>Run `%1`.</source>
+        <translation>Führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>Set `%1: %2` in its entry, and apply.</source>
+        <translation>Setzen Sie `%1: %2` im Eintrag, und wenden Sie das an.</translation>
+    </message>
+    <message>
+        <source>Change `%1` in its entry, and apply.</source>
+        <translation>Ändern Sie `%1` im Eintrag, und wenden Sie das an.</translation>
+    </message>
+    <message>
+        <source>Set `state: archived` in its entry, and apply.</source>
+        <translation>Setzen Sie `state: archived` im Eintrag, und wenden Sie das an.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>This estimate covers instances and EBS volumes, without data transfer or discounts.</source>
+        <translation>Diese Schätzung umfasst Instanzen und EBS-Volumes, ohne Datenübertragung und Rabatte.</translation>
+    </message>
+    <message>
+        <source>You may not read CloudWatch. `%1` prints the permission to ask for.</source>
+        <translation>Sie dürfen CloudWatch nicht lesen. `%1` gibt die nötige Berechtigung aus.</translation>
+    </message>
+    <message>
+        <source>Cannot read the running hours: %1</source>
+        <translation>Die Laufzeiten lassen sich nicht lesen: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -4965,10 +5017,6 @@
         <translation>Die Instanz {item} wird nicht mehr verwaltet und bleibt daher mit ihren Speichern und den Rollen des Kontos bestehen. Um sie einzubeziehen, holen Sie sie zuerst zurück und wenden Sie an.</translation>
     </message>
     <message>
-        <source>The backup policy of storage {item} is in error, so it takes and deletes no snapshots. State shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
-        <translation>Die Sicherungsrichtlinie des Speichers {item} ist fehlerhaft und erstellt und löscht daher keine Snapshots. „Zustand“ zeigt die Ursache. Inzwischen fällige Snapshots bleiben, bis Sie sie löschen.</translation>
-    </message>
-    <message>
         <source>The higher `keep_days` of storage {item} applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
         <translation>Der höhere Wert von `keep_days` des Speichers {item} gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
     </message>
@@ -4991,6 +5039,10 @@
     <message>
         <source>The failed change has left instance {item} stopped.</source>
         <translation>Nach der fehlgeschlagenen Änderung ist die Instanz {item} gestoppt.</translation>
+    </message>
+    <message>
+        <source>The backup policy of storage {item} is in error, so it takes and deletes no snapshots. The Overview shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
+        <translation>Die Sicherungsrichtlinie des Speichers {item} ist fehlerhaft und erstellt und löscht daher keine Snapshots. Der Überblick zeigt die Ursache. Inzwischen fällige Snapshots bleiben, bis Sie sie löschen.</translation>
     </message>
 </context>
 <context>
@@ -10151,6 +10203,423 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::overview::Attention</name>
+    <message>
+        <source>Review</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Sign in…</source>
+        <translation>Anmelden…</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Cannot read the status: %1</source>
+        <translation>Der Status kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>The sandbox does not answer, so the status is unknown.</source>
+        <translation>Die Sandbox antwortet nicht, daher ist der Status unbekannt.</translation>
+    </message>
+    <message>
+        <source>Start the sandbox</source>
+        <translation>Sandbox starten</translation>
+    </message>
+    <message>
+        <source>Your AWS sign-in has expired or is missing, so the status is unknown.</source>
+        <translation>Ihre AWS-Anmeldung ist abgelaufen oder fehlt, daher ist der Status unbekannt.</translation>
+    </message>
+    <message>
+        <source>The status of %1 could not be read from AWS.</source>
+        <translation>Der Status von %1 ließ sich nicht aus AWS lesen.</translation>
+    </message>
+    <message>
+        <source>What your colleagues have applied could not be read.</source>
+        <translation>Was andere im Team angewendet haben, konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>A part of the status could not be read.</source>
+        <translation>Ein Teil des Status ließ sich nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Show the runs</source>
+        <translation>Läufe anzeigen</translation>
+    </message>
+    <message>
+        <source>An apply did not finish its work on %1.</source>
+        <translation>Ein Apply hat seine Arbeit an %1 nicht beendet.</translation>
+    </message>
+    <message>
+        <source>The last apply failed, and some changes are not applied.</source>
+        <translation>Das letzte Apply ist fehlgeschlagen, und einige Änderungen sind nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>Get changes</source>
+        <translation>Änderungen holen</translation>
+    </message>
+    <message>
+        <source>This project was shut down. A review offers to deploy it again.</source>
+        <translation>Dieses Projekt wurde stillgelegt. Eine Prüfung bietet an, es wieder bereitzustellen.</translation>
+    </message>
+    <message>
+        <source>Changes were applied from another checkout: %1</source>
+        <translation>Aus einem anderen Checkout wurden Änderungen angewendet: %1</translation>
+    </message>
+    <message>
+        <source>Update meta-state</source>
+        <translation>Meta-Zustand aktualisieren</translation>
+    </message>
+    <message>
+        <source>A colleague has shared changes that you do not have yet.</source>
+        <translation>Jemand im Team hat Änderungen geteilt, die Sie noch nicht haben.</translation>
+    </message>
+    <message>
+        <source>%1 was applied, but does not exist in AWS.</source>
+        <translation>%1 wurde angewendet, existiert aber nicht in AWS.</translation>
+    </message>
+    <message>
+        <source>Keep %1</source>
+        <translation>%1 behalten</translation>
+    </message>
+    <message>
+        <source>changed in AWS</source>
+        <translation>in AWS geändert</translation>
+    </message>
+    <message>
+        <source>Grow to %1 GiB</source>
+        <translation>Auf %1 GiB vergrößern</translation>
+    </message>
+    <message>
+        <source>Grow it</source>
+        <translation>Vergrößern</translation>
+    </message>
+    <message>
+        <source>The root volume of %1 is %2% full.</source>
+        <translation>Das Root-Volume von %1 ist zu %2 % voll.</translation>
+    </message>
+    <message>
+        <source>%1 is %2% full.</source>
+        <translation>%1 ist zu %2 % voll.</translation>
+    </message>
+    <message>
+        <source>%1% full</source>
+        <translation>zu %1 % voll</translation>
+    </message>
+    <message>
+        <source>The backup of %1 is overdue.</source>
+        <translation>Die Sicherung von %1 ist überfällig.</translation>
+    </message>
+    <message>
+        <source>Take a snapshot…</source>
+        <translation>Snapshot erstellen…</translation>
+    </message>
+    <message>
+        <source>backup overdue</source>
+        <translation>Sicherung überfällig</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Verbinden …</translation>
+    </message>
+    <message>
+        <source>%1 reports a problem: %2</source>
+        <translation>%1 meldet ein Problem: %2</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Überprüfen</translation>
+    </message>
+    <message>
+        <source>reports a problem</source>
+        <translation>meldet ein Problem</translation>
+    </message>
+    <message>
+        <source>The userdata script of %1 failed.</source>
+        <translation>Das Userdata-Skript von %1 ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>userdata failed</source>
+        <translation>userdata fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The security updates of %1 fail: %2</source>
+        <translation>Die Sicherheitsupdates von %1 schlagen fehl: %2</translation>
+    </message>
+    <message>
+        <source>updates fail</source>
+        <translation>Updates schlagen fehl</translation>
+    </message>
+    <message>
+        <source>Some security updates of %1 take effect only after a restart.</source>
+        <translation>Einige Sicherheitsupdates von %1 wirken erst nach einem Neustart.</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>Neu starten…</translation>
+    </message>
+    <message>
+        <source>needs a restart</source>
+        <translation>braucht einen Neustart</translation>
+    </message>
+    <message>
+        <source>%1 differs in AWS: %2</source>
+        <translation>%1 weicht in AWS ab: %2</translation>
+    </message>
+    <message>
+        <source>The check for drift is incomplete: %1</source>
+        <translation>Die Suche nach Abweichungen ist unvollständig: %1</translation>
+    </message>
+    <message>
+        <source>Add a key</source>
+        <translation>Schlüssel hinzufügen</translation>
+    </message>
+    <message>
+        <source>The access of %1 is not revoked yet.</source>
+        <translation>Der Zugang von %1 ist noch nicht entzogen.</translation>
+    </message>
+    <message>
+        <source>Not everything could be checked.</source>
+        <translation>Nicht alles ließ sich prüfen.</translation>
+    </message>
+    <message>
+        <source>Running hours and the cost so far are unknown, because you may not read CloudWatch.</source>
+        <translation>Laufzeiten und bisherige Kosten sind unbekannt, weil Sie CloudWatch nicht lesen dürfen.</translation>
+    </message>
+    <message>
+        <source>Show the permission to ask for</source>
+        <translation>Nötige Berechtigung anzeigen</translation>
+    </message>
+    <message>
+        <source>Running hours and the cost so far could not be read.</source>
+        <translation>Laufzeiten und bisherige Kosten ließen sich nicht lesen.</translation>
+    </message>
+    <message>
+        <source>There is no SSH key for %1, who cannot log in without one.</source>
+        <translation>Für %1 gibt es keinen SSH-Schlüssel und damit keine Anmeldung.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::OverviewText</name>
+    <message>
+        <source>It is not known what runs</source>
+        <translation>Es ist nicht bekannt, was läuft</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running, %3 unknown</source>
+        <translation>%1 von %2 in Betrieb, %3 unbekannt</translation>
+    </message>
+    <message>
+        <source>No instances</source>
+        <translation>Keine Instanzen</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation>%1 von %2 in Betrieb</translation>
+    </message>
+    <message>
+        <source>%1 an hour now</source>
+        <translation>derzeit %1 pro Stunde</translation>
+    </message>
+    <message>
+        <source>about %1 so far this month</source>
+        <translation>bisher etwa %1 in diesem Monat</translation>
+    </message>
+    <message>
+        <source>about %1 so far this month, without %2</source>
+        <translation>bisher etwa %1 in diesem Monat, ohne %2</translation>
+    </message>
+    <message>
+        <source>cost so far unknown</source>
+        <translation>bisherige Kosten unbekannt</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>Administrator</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>up %1 min</source>
+        <translation>läuft seit %1 Min.</translation>
+    </message>
+    <message>
+        <source>up %1 hours</source>
+        <translation>läuft seit %1 Stunden</translation>
+    </message>
+    <message>
+        <source>up %1 days</source>
+        <translation>läuft seit %1 Tagen</translation>
+    </message>
+    <message>
+        <source>It stopped itself %1, when it was idle.</source>
+        <translation>Sie hat sich %1 im Leerlauf selbst gestoppt.</translation>
+    </message>
+    <message>
+        <source>stops when idle, or %1</source>
+        <translation>stoppt im Leerlauf oder %1</translation>
+    </message>
+    <message>
+        <source>stops %1</source>
+        <translation>stoppt %1</translation>
+    </message>
+    <message>
+        <source>stops after %1 idle minutes</source>
+        <translation>stoppt nach %1 Min. Leerlauf</translation>
+    </message>
+    <message>
+        <source>does not stop by itself</source>
+        <translation>stoppt nicht von selbst</translation>
+    </message>
+    <message>
+        <source>schedule not recorded</source>
+        <translation>Zeitplan nicht verzeichnet</translation>
+    </message>
+    <message>
+        <source>It is not known who is logged in to %1.</source>
+        <translation>Es ist nicht bekannt, wer auf %1 angemeldet ist.</translation>
+    </message>
+    <message>
+        <source>It is not known who is logged in to %1: %2</source>
+        <translation>Es ist nicht bekannt, wer auf %1 angemeldet ist: %2</translation>
+    </message>
+    <message>
+        <source>Nobody was logged in to %1 %2.</source>
+        <translation>Auf %1 war %2 niemand angemeldet.</translation>
+    </message>
+    <message>
+        <source>Logged in to %1 %2: %3.</source>
+        <translation>Auf %1 %2 angemeldet: %3.</translation>
+    </message>
+    <message>
+        <source>backed up %1</source>
+        <translation>gesichert %1</translation>
+    </message>
+    <message>
+        <source>backups not read</source>
+        <translation>Sicherungen nicht gelesen</translation>
+    </message>
+    <message>
+        <source>backups not recorded</source>
+        <translation>Sicherungen nicht verzeichnet</translation>
+    </message>
+    <message>
+        <source>backups off</source>
+        <translation>ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>no backup yet</source>
+        <translation>noch keine Sicherung</translation>
+    </message>
+    <message>
+        <source>backups on, not checked</source>
+        <translation>Sicherungen an, nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Apply: %1</source>
+        <translation>Anwenden: %1</translation>
+    </message>
+    <message>
+        <source>Apply to revoke the access</source>
+        <translation>Anwenden, um den Zugang zu entziehen</translation>
+    </message>
+    <message>
+        <source>Apply to change the access</source>
+        <translation>Anwenden, um den Zugang zu ändern</translation>
+    </message>
+    <message>
+        <source>Apply to rename it from %1</source>
+        <translation>Anwenden, um %1 umzubenennen</translation>
+    </message>
+    <message>
+        <source>Apply to create it</source>
+        <translation>Zum Erstellen anwenden</translation>
+    </message>
+    <message>
+        <source>Its running hours are unknown.</source>
+        <translation>Ihre Laufzeit ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>CloudWatch has no metrics of it yet.</source>
+        <translation>CloudWatch hat noch keine Metriken zu ihr.</translation>
+    </message>
+    <message>
+        <source>It has not run in %1 days.</source>
+        <translation>Sie lief in %1 Tagen nicht.</translation>
+    </message>
+    <message>
+        <source>It ran %1 h in %2 days, and its CPU was busy for %3 h.</source>
+        <translation>Sie lief in %2 Tagen %1 Std., und ihre CPU war %3 Std. beschäftigt.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>um %1</translation>
+    </message>
+    <message>
+        <source>on %1 at %2</source>
+        <translation>am %1 um %2</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::Savings</name>
+    <message>
+        <source>%1 ran %2 hours in %3 days, and its CPU was busy in %4 of them.</source>
+        <translation>%1 lief in %3 Tagen %2 Stunden, und die CPU war in %4 davon beschäftigt.</translation>
+    </message>
+    <message>
+        <source>Its GPU is not measured, but idle stop checks that too, and would have saved up to %1.</source>
+        <translation>Die GPU wird nicht gemessen, aber der Leerlaufstopp prüft auch sie und hätte bis zu %1 gespart.</translation>
+    </message>
+    <message>
+        <source>Stopping it when idle would have saved up to %1.</source>
+        <translation>Ein Stopp im Leerlauf hätte bis zu %1 gespart.</translation>
+    </message>
+    <message>
+        <source>Add idle stop</source>
+        <translation>Leerlaufstopp hinzufügen</translation>
+    </message>
+    <message>
+        <source>idle stop would save up to %1 a month</source>
+        <translation>ein Leerlaufstopp spart bis zu %1 im Monat</translation>
+    </message>
+    <message>
+        <source>No instance has used %1 for %2 days. Archiving it keeps its data, and would save up to %3 a month.</source>
+        <translation>Seit %2 Tagen hat keine Instanz %1 verwendet. Archivieren erhält die Daten und spart bis zu %3 im Monat.</translation>
+    </message>
+    <message>
+        <source>Archive…</source>
+        <translation>Archivieren …</translation>
+    </message>
+    <message>
+        <source>unused: archiving would save up to %1 a month</source>
+        <translation>ungenutzt: Archivieren spart bis zu %1 im Monat</translation>
+    </message>
+    <message>
+        <source>A snapshot is older than %1 days. Deleting it would save up to %2 a month.</source>
+        <translation>Ein Snapshot ist älter als %1 Tage. Ihn zu löschen spart bis zu %2 im Monat.</translation>
+    </message>
+    <message>
+        <source>%3 snapshots are older than %1 days. Deleting them would save up to %2 a month.</source>
+        <translation>%3 Snapshots sind älter als %1 Tage. Sie zu löschen spart bis zu %2 im Monat.</translation>
+    </message>
+    <message>
+        <source>That can include the last copy of a deleted volume.</source>
+        <translation>Darunter kann die letzte Kopie eines gelöschten Volumes sein.</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen …</translation>
+    </message>
+</context>
+<context>
     <name>csis::packer</name>
     <message>
         <source>no build yet</source>
@@ -11742,10 +12211,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 ist keine Snapshot-ID.</translation>
     </message>
     <message>
-        <source>`replaces_volume` needs a volume ID and `snapshot_id`. Remove it, or roll %1 back in State, which writes both.</source>
-        <translation>`replaces_volume` braucht eine Volume-ID und `snapshot_id`. Entfernen Sie es, oder setzen Sie %1 auf einen Snapshot zurück, was beides einträgt.</translation>
-    </message>
-    <message>
         <source>The project&apos;s modules do not support %1. Upgrade them.</source>
         <translation>Die Module des Projekts unterstützen %1 nicht. Aktualisieren Sie sie.</translation>
     </message>
@@ -13085,6 +13550,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Do not use the snapshot</source>
         <translation>Den Snapshot nicht verwenden</translation>
     </message>
+    <message>
+        <source>`replaces_volume` needs a volume ID and `snapshot_id`. Remove it, or roll %1 back in the Overview, which writes both.</source>
+        <translation>`replaces_volume` braucht eine Volume-ID und `snapshot_id`. Entfernen Sie es, oder setzen Sie %1 auf einen Snapshot zurück, was beides einträgt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -13619,14 +14088,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Gate-Details</translation>
     </message>
     <message>
-        <source>Show in State</source>
-        <translation>Unter Zustand zeigen</translation>
-    </message>
-    <message>
-        <source>Connect from State</source>
-        <translation>Unter Zustand verbinden</translation>
-    </message>
-    <message>
         <source>What is deleted</source>
         <translation>Was gelöscht wird</translation>
     </message>
@@ -13665,6 +14126,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Show the log</source>
         <translation>Protokoll anzeigen</translation>
+    </message>
+    <message>
+        <source>Show in the Overview</source>
+        <translation>Im Überblick zeigen</translation>
+    </message>
+    <message>
+        <source>Connect from the Overview</source>
+        <translation>Im Überblick verbinden</translation>
     </message>
 </context>
 <context>
@@ -16014,10 +16483,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Die Instanz %1 ist %2 und kann daher nicht neu starten. Verwenden Sie `%3`.</translation>
     </message>
     <message>
-        <source>The backup policy %1 of storage &apos;%2&apos; is in error (%3), so it takes and deletes no snapshots. Fix the cause, and run `%4` to enable it again.</source>
-        <translation>Die Sicherungsrichtlinie %1 von Speicher &apos;%2&apos; ist fehlerhaft (%3) und erstellt und löscht daher keine Snapshots. Beheben Sie die Ursache und führen Sie `%4` aus, um sie wieder zu aktivieren.</translation>
-    </message>
-    <message>
         <source>Meta-state has no volume ID for storage &apos;%1&apos;. Run `%2` to record it.</source>
         <translation>Der Meta-Zustand enthält keine Volume-ID für den Speicher „%1“. Führen Sie `%2` aus, um sie aufzuzeichnen.</translation>
     </message>
@@ -16490,10 +16955,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Dieser Checkout hat keine Aufzeichnung der Instanz &apos;%1&apos;, und Sie dürfen das Backend nicht lesen; holen Sie die Änderungen, oder fragen Sie Ihre Administration</translation>
     </message>
     <message>
-        <source>The role %1 does not exist, so the backups or schedules of %2 do not run. Run `%3`.</source>
-        <translation>Die Rolle %1 existiert nicht, daher laufen die Backups oder Zeitpläne von %2 nicht. Führen Sie `%3` aus.</translation>
-    </message>
-    <message>
         <source>%1 (%2) has this project&apos;s tag, but this checkout has no record of it. Pull to get that.</source>
         <translation>%1 (%2) trägt das Tag dieses Projekts, aber dieser Checkout hat keine Aufzeichnung davon. Holen Sie die Änderungen, um sie zu erhalten.</translation>
     </message>
@@ -16586,6 +17047,38 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>%1 With its ID, --discard deletes it.</source>
         <translation>%1 Zum Löschen geben Sie die ID mit --discard an.</translation>
+    </message>
+    <message>
+        <source>Nothing is known that would prevent a session on %1.</source>
+        <translation>Es ist nichts bekannt, was eine Sitzung auf %1 verhindern würde.</translation>
+    </message>
+    <message>
+        <source>its entry is missing, or the configuration has an error</source>
+        <translation>ihr Eintrag fehlt, oder die Konfiguration hat einen Fehler</translation>
+    </message>
+    <message>
+        <source>its runtime does not use Systems Manager</source>
+        <translation>ihre Runtime verwendet Systems Manager nicht</translation>
+    </message>
+    <message>
+        <source>the instance is simulated</source>
+        <translation>die Instanz ist simuliert</translation>
+    </message>
+    <message>
+        <source>it sent no report (%1)</source>
+        <translation>sie hat keinen Bericht gesendet (%1)</translation>
+    </message>
+    <message>
+        <source>The role %1 does not exist, so the backups or schedules of %2 do not run.</source>
+        <translation>Die Rolle %1 existiert nicht, daher laufen die Sicherungen oder Zeitpläne von %2 nicht.</translation>
+    </message>
+    <message>
+        <source>The backup policy %1 of storage &apos;%2&apos; is in error (%3), so it takes and deletes no snapshots. Once the cause is fixed, an apply enables it again.</source>
+        <translation>Die Sicherungsrichtlinie %1 des Speichers „%2“ hat einen Fehler (%3) und erstellt und löscht daher keine Snapshots. Ist die Ursache behoben, aktiviert ein Apply sie wieder.</translation>
+    </message>
+    <message>
+        <source>%1 Run `%2`.</source>
+        <translation>%1 Führen Sie `%2` aus.</translation>
     </message>
 </context>
 <context>
@@ -17906,7 +18399,68 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     </message>
 </context>
 <context>
-    <name>csis::shell::BilledView</name>
+    <name>csis::shell::AttentionSource</name>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Dismiss this advice</source>
+        <translation>Diesen Rat ausblenden</translation>
+    </message>
+    <message>
+        <source>Permission to read running hours</source>
+        <translation>Berechtigung zum Lesen der Laufzeiten</translation>
+    </message>
+    <message>
+        <source>Ask the account&apos;s administrator to attach this policy to your role.</source>
+        <translation>Bitten Sie die Verwaltung des Kontos, diese Richtlinie an Ihre Rolle anzuhängen.</translation>
+    </message>
+    <message>
+        <source>%1 now has “%2: %3”. Nothing changes in AWS until you apply.</source>
+        <translation>%1 hat jetzt „%2: %3“. In AWS ändert sich nichts, bis Sie das anwenden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The Overview has %n more problem(s).</source>
+        <translation>
+            <numerusform>Der Überblick hat %n weiteres Problem.</numerusform>
+            <numerusform>Der Überblick hat %n weitere Probleme.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::AttentionView</name>
+    <message>
+        <source>Needs attention</source>
+        <translation>Zu beachten</translation>
+    </message>
+    <message>
+        <source>Show fewer</source>
+        <translation>Weniger anzeigen</translation>
+    </message>
+    <message>
+        <source>Show all %1</source>
+        <translation>Alle %1 anzeigen</translation>
+    </message>
+    <message>
+        <source>It is not known yet whether anything needs attention.</source>
+        <translation>Noch ist nicht bekannt, ob etwas zu beachten ist.</translation>
+    </message>
+    <message>
+        <source>Nothing needs attention. Settings other than types and sizes were not checked for drift.</source>
+        <translation>Nichts ist zu beachten. Andere Einstellungen als Typen und Größen wurden nicht auf Abweichungen geprüft.</translation>
+    </message>
+    <message>
+        <source>Nothing needs attention.</source>
+        <translation>Nichts ist zu beachten.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::BilledCommands</name>
+    <message>
+        <source>Snapshot of the root volume of %1</source>
+        <translation>Snapshot des Root-Volumes von %1</translation>
+    </message>
     <message>
         <source>Snapshot of %1</source>
         <translation>Snapshot von %1</translation>
@@ -17935,38 +18489,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>Delete…</source>
         <translation>Löschen …</translation>
     </message>
-    <message>
-        <source>A snapshot counts with the size of its volume. AWS bills only the blocks in use.</source>
-        <translation>Ein Snapshot zählt mit der Größe seines Volumes. AWS berechnet nur die belegten Blöcke.</translation>
-    </message>
-    <message>
-        <source>What else is billed</source>
-        <translation>Was außerdem berechnet wird</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>ID</source>
-        <translation>ID</translation>
-    </message>
-    <message>
-        <source>Created</source>
-        <translation>Erstellt</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>Kosten</translation>
-    </message>
-    <message>
-        <source>Also billed: up to %1</source>
-        <translation>Außerdem berechnet: bis zu %1</translation>
-    </message>
-    <message>
-        <source>Snapshot of the root volume of %1</source>
-        <translation>Snapshot des Root-Volumes von %1</translation>
-    </message>
     <message numerus="yes">
         <source>… and %n more</source>
         <translation>
@@ -17991,6 +18513,17 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
             <numerusform>%n AMI löschen</numerusform>
             <numerusform>%n AMIs löschen</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ButtonRow</name>
+    <message>
+        <source>Show the log</source>
+        <translation>Protokoll anzeigen</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Protokoll</translation>
     </message>
 </context>
 <context>
@@ -18459,10 +18992,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Alles löschen</translation>
     </message>
     <message>
-        <source>Deletes all of this project&apos;s instances, storages and images, and what was created to prepare the account. You first see the list and type the project&apos;s name. Afterward, State shows what is still billed.</source>
-        <translation>Löscht alle Instanzen, Speicher und Images dieses Projekts und was zur Vorbereitung des Kontos erstellt wurde. Sie sehen zuerst die Liste und geben den Projektnamen ein. Danach zeigt „Zustand“, was weiter berechnet wird.</translation>
-    </message>
-    <message>
         <source>Export a user&apos;s kit</source>
         <translation>Paket für einen Benutzer exportieren</translation>
     </message>
@@ -18481,6 +19010,10 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>The snapshot of a deleted storage is the last copy of its data.</source>
         <translation>Der Snapshot eines gelöschten Speichers ist die letzte Kopie seiner Daten.</translation>
+    </message>
+    <message>
+        <source>Deletes all of this project&apos;s instances, storages and images, and what was created to prepare the account. You first see the list and type the project&apos;s name. Afterward, the Overview shows what is still billed.</source>
+        <translation>Löscht alle Instanzen, Speicher und Images dieses Projekts und was zur Vorbereitung des Kontos erstellt wurde. Sie sehen zuerst die Liste und geben den Projektnamen ein. Danach zeigt der Überblick, was weiter berechnet wird.</translation>
     </message>
 </context>
 <context>
@@ -18534,8 +19067,8 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Protokoll anzeigen</translation>
     </message>
     <message>
-        <source>That did not succeed, for the reason above.</source>
-        <translation>Das ist aus dem oben genannten Grund nicht gelungen.</translation>
+        <source>That did not succeed.</source>
+        <translation>Das ist nicht gelungen.</translation>
     </message>
 </context>
 <context>
@@ -18632,248 +19165,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>%1 was deleted from the disk. It declared these deployed items: %2.</source>
         <translation>%1 wurde vom Datenträger gelöscht. Die Datei deklarierte diese bereitgestellten Einträge: %2.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::shell::DeployedModel</name>
-    <message>
-        <source>not read</source>
-        <translation>nicht gelesen</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Type</source>
-        <translation>Typ</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Status</translation>
-    </message>
-    <message>
-        <source>Last backup</source>
-        <translation>Letzte Sicherung</translation>
-    </message>
-    <message>
-        <source>Administrator</source>
-        <translation>Administrator</translation>
-    </message>
-    <message>
-        <source>idle stop %1 min</source>
-        <translation>Leerlaufstopp %1 min</translation>
-    </message>
-    <message>
-        <source>always on</source>
-        <translation>immer an</translation>
-    </message>
-    <message>
-        <source>none yet</source>
-        <translation>noch keine</translation>
-    </message>
-    <message>
-        <source>backups off</source>
-        <translation>ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>no account</source>
-        <translation>kein Konto</translation>
-    </message>
-    <message numerus="yes">
-        <source>on %n instance(s)</source>
-        <translation>
-            <numerusform>auf %n Instanz</numerusform>
-            <numerusform>auf %n Instanzen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Apply to rename it from %1</source>
-        <translation>Anwenden, um %1 umzubenennen</translation>
-    </message>
-    <message>
-        <source>Apply to revoke the access</source>
-        <translation>Anwenden, um den Zugang zu entziehen</translation>
-    </message>
-    <message>
-        <source>Add an SSH key</source>
-        <translation>SSH-Schlüssel hinzufügen</translation>
-    </message>
-    <message>
-        <source>Apply to create it</source>
-        <translation>Zum Erstellen anwenden</translation>
-    </message>
-    <message>
-        <source>Apply: %1</source>
-        <translation>Anwenden: %1</translation>
-    </message>
-    <message>
-        <source>Read its report: %1</source>
-        <translation>Bericht lesen: %1</translation>
-    </message>
-    <message>
-        <source>Grow the disk, which is nearly full</source>
-        <translation>Die fast volle Platte vergrößern</translation>
-    </message>
-    <message>
-        <source>Restart it to finish the updates</source>
-        <translation>Neu starten, um die Updates abzuschließen</translation>
-    </message>
-    <message>
-        <source>%1% used</source>
-        <translation>%1 % belegt</translation>
-    </message>
-    <message>
-        <source>Disk</source>
-        <translation>Platte</translation>
-    </message>
-    <message>
-        <source>Schedule</source>
-        <translation>Zeitplan</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>Kosten</translation>
-    </message>
-    <message>
-        <source>Next step</source>
-        <translation>Nächster Schritt</translation>
-    </message>
-    <message>
-        <source>not recorded</source>
-        <translation>nicht aufgezeichnet</translation>
-    </message>
-    <message>
-        <source>Apply to change the access</source>
-        <translation>Anwenden, um den Zugang zu ändern</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>%1 (applied: %2)</source>
-        <translation>%1 (angewendet: %2)</translation>
-    </message>
-    <message>
-        <source>%1 GiB (applied: %2)</source>
-        <translation>%1 GiB (angewendet: %2)</translation>
-    </message>
-    <message>
-        <source>Review it, because it was changed in AWS</source>
-        <translation>Prüfen Sie das, weil es in AWS geändert wurde</translation>
-    </message>
-</context>
-<context>
-    <name>csis::shell::DeployedView</name>
-    <message numerus="yes">
-        <source>… and %n more</source>
-        <translation>
-            <numerusform>… und %n weiterer</numerusform>
-            <numerusform>… und %n weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing is deployed</source>
-        <translation>Nichts ist bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Reading the status…</source>
-        <translation>Status wird gelesen …</translation>
-    </message>
-    <message>
-        <source>Operations</source>
-        <translation>Aktionen</translation>
-    </message>
-    <message>
-        <source>Import a storage…</source>
-        <translation>Speicher importieren …</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>Mehr</translation>
-    </message>
-    <message>
-        <source>Copy ID</source>
-        <translation>ID kopieren</translation>
-    </message>
-    <message>
-        <source>Copy address</source>
-        <translation>Adresse kopieren</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>Aktualisieren</translation>
-    </message>
-    <message>
-        <source>Status read on %1.</source>
-        <translation>Status gelesen am %1.</translation>
-    </message>
-    <message>
-        <source>The status has not been read.</source>
-        <translation>Der Status wurde nicht gelesen.</translation>
-    </message>
-    <message>
-        <source>Cannot read the status: %1</source>
-        <translation>Der Status kann nicht gelesen werden: %1</translation>
-    </message>
-    <message>
-        <source>Start the sandbox</source>
-        <translation>Sandbox starten</translation>
-    </message>
-    <message>
-        <source>Details of the selected row</source>
-        <translation>Details der gewählten Zeile</translation>
-    </message>
-    <message>
-        <source>Stop waiting</source>
-        <translation>Nicht mehr warten</translation>
-    </message>
-    <message>
-        <source>Changes were applied from another checkout. Get them, or update the meta-state.
-%1</source>
-        <translation>Aus einem anderen Checkout wurden Änderungen angewendet. Holen Sie sie, oder aktualisieren Sie den Meta-Zustand.
-%1</translation>
-    </message>
-    <message>
-        <source>Has an account on %1.</source>
-        <translation>Hat ein Konto auf %1.</translation>
-    </message>
-    <message>
-        <source>Instances and storages appear here after an apply to this target.</source>
-        <translation>Instanzen und Speicher erscheinen hier nach dem Anwenden auf dieses Ziel.</translation>
-    </message>
-    <message>
-        <source>A run is active</source>
-        <translation>Ein Lauf ist aktiv</translation>
-    </message>
-    <message>
-        <source>What it creates appears here when it has finished.</source>
-        <translation>Was er anlegt, erscheint hier, sobald er beendet ist.</translation>
-    </message>
-    <message>
-        <source>Instances, storages and users</source>
-        <translation>Instanzen, Speicher und Benutzer</translation>
-    </message>
-    <message>
-        <source>%1 is not running now.</source>
-        <translation>%1 läuft gerade nicht.</translation>
-    </message>
-    <message>
-        <source>What your colleagues have applied could not be read.</source>
-        <translation>Was andere im Team angewendet haben, konnte nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>This project was shut down. A review offers to deploy it again.</source>
-        <translation>Dieses Projekt wurde stillgelegt. Eine Prüfung bietet an, es wieder bereitzustellen.</translation>
     </message>
 </context>
 <context>
@@ -20203,10 +20494,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Läufe</translation>
     </message>
     <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
         <source>%1[*] · %2 · CSIS Studio</source>
         <translation>%1[*] · %2 · CSIS Studio</translation>
     </message>
@@ -20436,6 +20723,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>State server</source>
         <translation>Zustandsserver</translation>
     </message>
+    <message>
+        <source>Overview</source>
+        <translation>Überblick</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ManualWindow</name>
@@ -20594,6 +20885,20 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::MessageArea</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n weitere</numerusform>
+            <numerusform>%n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show all messages</source>
+        <translation>Alle Meldungen anzeigen</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::Navigator</name>
     <message>
         <source>&amp;Next problem</source>
@@ -20634,6 +20939,184 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::OverviewPage</name>
+    <message>
+        <source>Overview</source>
+        <translation>Überblick</translation>
+    </message>
+    <message>
+        <source>Resources</source>
+        <translation>Ressourcen</translation>
+    </message>
+    <message>
+        <source>Meta-state</source>
+        <translation>Meta-Zustand</translation>
+    </message>
+    <message>
+        <source>Images</source>
+        <translation>Images</translation>
+    </message>
+    <message>
+        <source>Recorded in %1meta-state/</source>
+        <translation>Verzeichnet in %1meta-state/</translation>
+    </message>
+    <message>
+        <source>Start the sandbox</source>
+        <translation>Sandbox starten</translation>
+    </message>
+    <message>
+        <source>Starts the AWS emulator with the resources that it had.</source>
+        <translation>Startet den AWS-Emulator mit seinen bisherigen Ressourcen.</translation>
+    </message>
+    <message>
+        <source>Update meta-state</source>
+        <translation>Meta-Zustand aktualisieren</translation>
+    </message>
+    <message>
+        <source>Reads from the state backends what other checkouts and CI jobs have applied, and records it in the meta-state. No resource is changed.</source>
+        <translation>Liest aus den Zustands-Backends, was andere Checkouts und CI-Jobs angewendet haben, und zeichnet es im Meta-Zustand auf. Keine Ressource wird geändert.</translation>
+    </message>
+    <message>
+        <source>Import by tag</source>
+        <translation>Nach Tag importieren</translation>
+    </message>
+    <message>
+        <source>Adds this project&apos;s images and storages that exist in the account but are missing from the meta-state. No resource is changed.</source>
+        <translation>Erfasst Images und Speicher dieses Projekts, die im Konto existieren, aber im Meta-Zustand fehlen. Keine Ressource wird geändert.</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Reset sandbox</source>
+        <translation>Sandbox zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Deletes the sandbox&apos;s emulated resources, states and meta-state. Your configuration and your AWS account are not affected.</source>
+        <translation>Löscht die emulierten Ressourcen, die Zustände und den Meta-Zustand der Sandbox. Ihre Konfiguration und Ihr AWS-Konto sind nicht betroffen.</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Move old sandbox records</source>
+        <translation>Alte Sandbox-Einträge verschieben</translation>
+    </message>
+    <message>
+        <source>Earlier versions wrote the results of sandbox runs to the real meta-state. This moves them to the sandbox. Nothing is deleted.</source>
+        <translation>Frühere Versionen schrieben die Ergebnisse von Sandbox-Läufen in den echten Meta-Zustand. Sie werden in die Sandbox verschoben. Nichts wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>Refresh the Overview</source>
+        <translation>Überblick aktualisieren</translation>
+    </message>
+    <message>
+        <source>Check for drift</source>
+        <translation>Abweichungen suchen</translation>
+    </message>
+    <message>
+        <source>Import a storage…</source>
+        <translation>Speicher importieren …</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>%1 is not running now.</source>
+        <translation>%1 läuft gerade nicht.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::OverviewTab</name>
+    <message>
+        <source>These are estimates for the instances and EBS volumes, without data transfer or discounts.</source>
+        <translation>Das sind Schätzungen für die Instanzen und EBS-Volumes, ohne Datenübertragung und Rabatte.</translation>
+    </message>
+    <message>
+        <source>Reading the status…</source>
+        <translation>Status wird gelesen …</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Liste</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <translation>Karte</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>This is how it was %1.</source>
+        <translation>So war es %1.</translation>
+    </message>
+    <message>
+        <source>Read %1.</source>
+        <translation>Gelesen %1.</translation>
+    </message>
+    <message>
+        <source>The status has not been read.</source>
+        <translation>Der Status wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>The cost so far was read %1.</source>
+        <translation>Die bisherigen Kosten wurden %1 gelesen.</translation>
+    </message>
+    <message>
+        <source>Checking for drift…</source>
+        <translation>Abweichungen werden gesucht…</translation>
+    </message>
+    <message>
+        <source>The sandbox is simulated, and costs nothing.</source>
+        <translation>Die Sandbox ist simuliert und kostet nichts.</translation>
+    </message>
+    <message>
+        <source>AWS reports %1 this month for the whole account.</source>
+        <translation>AWS meldet für das ganze Konto %1 in diesem Monat.</translation>
+    </message>
+    <message>
+        <source>A run is active</source>
+        <translation>Ein Lauf ist aktiv</translation>
+    </message>
+    <message>
+        <source>What it creates appears here when it has finished.</source>
+        <translation>Was er anlegt, erscheint hier, sobald er beendet ist.</translation>
+    </message>
+    <message>
+        <source>This project is deployed in AWS</source>
+        <translation>Dieses Projekt ist in AWS bereitgestellt</translation>
+    </message>
+    <message>
+        <source>The selected target is the sandbox, which has nothing.</source>
+        <translation>Das gewählte Ziel ist die Sandbox, und sie ist leer.</translation>
+    </message>
+    <message>
+        <source>Nothing is deployed</source>
+        <translation>Nichts ist bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Instances and storages appear here after an apply to this target.</source>
+        <translation>Instanzen und Speicher erscheinen hier nach dem Anwenden auf dieses Ziel.</translation>
+    </message>
+    <message>
+        <source>The check %1 found no drift.</source>
+        <translation>Die Prüfung %1 hat keine Abweichung gefunden.</translation>
     </message>
 </context>
 <context>
@@ -20928,10 +21411,66 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
-    <name>csis::shell::ResizedBar</name>
+    <name>csis::shell::ResourceDetails</name>
     <message>
-        <source>Keep %1 for %2</source>
-        <translation>%1 für %2 behalten</translation>
+        <source>Details of the selected row</source>
+        <translation>Details der gewählten Zeile</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n row(s) selected</source>
+        <translation>
+            <numerusform>%n Zeile ausgewählt</numerusform>
+            <numerusform>%n Zeilen ausgewählt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show its history</source>
+        <translation>Verlauf anzeigen</translation>
+    </message>
+    <message>
+        <source>Has an account on %1.</source>
+        <translation>Hat ein Konto auf %1.</translation>
+    </message>
+    <message>
+        <source>Mounted on %1.</source>
+        <translation>Eingehängt auf %1.</translation>
+    </message>
+    <message>
+        <source>Accounts: %1</source>
+        <translation>Konten: %1</translation>
+    </message>
+    <message>
+        <source>Schedule: %1</source>
+        <translation>Zeitplan: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ResourceModel</name>
+    <message>
+        <source>Shared and unattached storage: %1</source>
+        <translation>Gemeinsame und nicht angehängte Speicher: %1</translation>
+    </message>
+    <message>
+        <source>People: %1</source>
+        <translation>Personen: %1</translation>
+    </message>
+    <message>
+        <source>People: %1, of whom %2 without a key</source>
+        <translation>Personen: %1, davon %2 ohne Schlüssel</translation>
+    </message>
+    <message numerus="yes">
+        <source>Also billed: %n resource(s), up to %1</source>
+        <translation>
+            <numerusform>Außerdem berechnet: %n Ressource, bis zu %1</numerusform>
+            <numerusform>Außerdem berechnet: %n Ressourcen, bis zu %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also billed: %n resource(s), %1</source>
+        <translation>
+            <numerusform>Außerdem berechnet: %n Ressource, %1</numerusform>
+            <numerusform>Außerdem berechnet: %n Ressourcen, %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20939,14 +21478,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Verify instance %1</source>
         <translation>Instanz %1 überprüfen</translation>
-    </message>
-    <message>
-        <source>Sandbox instances do not boot, so this check is simulated. It does not count toward a release.</source>
-        <translation>Sandbox-Instanzen starten nicht, daher ist diese Prüfung simuliert. Sie zählt nicht für eine Freigabe.</translation>
-    </message>
-    <message>
-        <source>Checks that the instance booted the expected build and finished its launch script.</source>
-        <translation>Prüft, ob die Instanz den erwarteten Build gestartet und ihr Startskript abgeschlossen hat.</translation>
     </message>
     <message>
         <source>There is no other storage to attach to %1.</source>
@@ -21220,6 +21751,29 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Restart</source>
         <translation>Neu starten</translation>
     </message>
+    <message>
+        <source>verifying…</source>
+        <translation>wird überprüft…</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ResourceView</name>
+    <message>
+        <source>Instances, storages and people</source>
+        <translation>Instanzen, Speicher und Personen</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>Copy ID</source>
+        <translation>ID kopieren</translation>
+    </message>
+    <message>
+        <source>Copy address</source>
+        <translation>Adresse kopieren</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ReviewOffer</name>
@@ -21242,6 +21796,100 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The change is taken back.</source>
         <translation>Die Änderung ist zurückgenommen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::RowCells</name>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>People</source>
+        <translation>Personen</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>Kosten</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>auf %1</translation>
+    </message>
+    <message>
+        <source>%1 an hour</source>
+        <translation>%1/Std.</translation>
+    </message>
+    <message>
+        <source>has no SSH key</source>
+        <translation>hat keinen SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>no account</source>
+        <translation>kein Konto</translation>
+    </message>
+    <message>
+        <source>not attached</source>
+        <translation>nicht angehängt</translation>
+    </message>
+    <message>
+        <source>not read</source>
+        <translation>nicht gelesen</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>no metrics</source>
+        <translation>keine Metriken</translation>
+    </message>
+    <message>
+        <source>%1 of %2 GiB</source>
+        <translation>%1 von %2 GiB</translation>
+    </message>
+    <message>
+        <source>logged in</source>
+        <translation>angemeldet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n account(s)</source>
+        <translation>
+            <numerusform>%n Konto</numerusform>
+            <numerusform>%n Konten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>logins unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>%1 people: %2</source>
+        <translation>%1 Personen: %2</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>bisher %1</translation>
+    </message>
+    <message>
+        <source>so far unknown</source>
+        <translation>bisher unbekannt</translation>
+    </message>
+    <message>
+        <source>Use</source>
+        <translation>Nutzung</translation>
     </message>
 </context>
 <context>
@@ -21479,16 +22127,40 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Zurücksetzen…</translation>
     </message>
     <message>
-        <source>Stops %1. This ends all sessions and programs there. Nothing is deleted, and volumes are still billed.</source>
-        <translation>Stoppt %1. Das beendet dort alle Sitzungen und Programme. Nichts wird gelöscht, und Volumes werden weiter berechnet.</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>Stoppen</translation>
     </message>
     <message>
         <source>The next apply rolls back %1.</source>
         <translation>Das nächste Anwenden setzt %1 zurück.</translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation>Nicht mehr warten</translation>
+    </message>
+    <message>
+        <source>It is not known who is logged in to %1.</source>
+        <translation>Es ist nicht bekannt, wer auf %1 angemeldet ist.</translation>
+    </message>
+    <message>
+        <source>Stops %1. This ends all sessions and programs there.</source>
+        <translation>Stoppt %1. Das beendet dort alle Sitzungen und Programme.</translation>
+    </message>
+    <message>
+        <source>This erases the instance store of %1, such as /opt/dlami/nvme.</source>
+        <translation>Das löscht den Instanzspeicher von %1, etwa /opt/dlami/nvme.</translation>
+    </message>
+    <message>
+        <source>If %1 has an instance store, this erases it.</source>
+        <translation>Falls %1 einen Instanzspeicher hat, wird er gelöscht.</translation>
+    </message>
+    <message>
+        <source>EBS volumes are kept, and are still billed.</source>
+        <translation>EBS-Volumes bleiben erhalten und werden weiter berechnet.</translation>
+    </message>
+    <message>
+        <source>connecting…</source>
+        <translation>wird verbunden…</translation>
     </message>
 </context>
 <context>
@@ -21648,10 +22320,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Fix the errors in the project first.</source>
         <translation>Beheben Sie zuerst die Fehler im Projekt.</translation>
     </message>
-    <message>
-        <source>The deletion has finished. State lists what is still billed.</source>
-        <translation>Das Löschen ist beendet. „Zustand“ zeigt, was weiter berechnet wird.</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Review %n change(s)</source>
         <translation>
@@ -21666,6 +22334,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Include at least one part of the project.</source>
         <translation>Wählen Sie mindestens einen Teil des Projekts.</translation>
+    </message>
+    <message>
+        <source>The deletion has finished. The Overview lists what is still billed.</source>
+        <translation>Das Löschen ist beendet. Der Überblick zeigt, was noch berechnet wird.</translation>
     </message>
 </context>
 <context>
@@ -21873,89 +22545,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>not set</source>
         <translation>nicht gesetzt</translation>
-    </message>
-</context>
-<context>
-    <name>csis::shell::StatePage</name>
-    <message>
-        <source>Check for drift</source>
-        <translation>Abweichungen suchen</translation>
-    </message>
-    <message>
-        <source>Compares the meta-state with the resources in the account. No resource is changed.</source>
-        <translation>Vergleicht den Meta-Zustand mit den Ressourcen im Konto. Keine Ressource wird geändert.</translation>
-    </message>
-    <message>
-        <source>Import</source>
-        <translation>Importieren</translation>
-    </message>
-    <message>
-        <source>Adds this project&apos;s images and storages that exist in the account but are missing from the meta-state. No resource is changed.</source>
-        <translation>Erfasst Images und Speicher dieses Projekts, die im Konto existieren, aber im Meta-Zustand fehlen. Keine Ressource wird geändert.</translation>
-    </message>
-    <message>
-        <source>Reset sandbox</source>
-        <translation>Sandbox zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Deletes the sandbox&apos;s emulated resources, states and meta-state. Your configuration and your AWS account are not affected.</source>
-        <translation>Löscht die emulierten Ressourcen, die Zustände und den Meta-Zustand der Sandbox. Ihre Konfiguration und Ihr AWS-Konto sind nicht betroffen.</translation>
-    </message>
-    <message>
-        <source>Reset</source>
-        <translation>Zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Move old sandbox records</source>
-        <translation>Alte Sandbox-Einträge verschieben</translation>
-    </message>
-    <message>
-        <source>Earlier versions wrote the results of sandbox runs to the real meta-state. This moves them to the sandbox. Nothing is deleted.</source>
-        <translation>Frühere Versionen schrieben die Ergebnisse von Sandbox-Läufen in den echten Meta-Zustand. Sie werden in die Sandbox verschoben. Nichts wird gelöscht.</translation>
-    </message>
-    <message>
-        <source>Move</source>
-        <translation>Verschieben</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
-        <source>Meta-state</source>
-        <translation>Meta-Zustand</translation>
-    </message>
-    <message>
-        <source>%1 target, recorded in %2meta-state/</source>
-        <translation>Ziel %1, erfasst in %2meta-state/</translation>
-    </message>
-    <message>
-        <source>Update meta-state</source>
-        <translation>Meta-Zustand aktualisieren</translation>
-    </message>
-    <message>
-        <source>Reads from the state backends what other checkouts and CI jobs have applied, and records it in the meta-state. No resource is changed.</source>
-        <translation>Liest aus den Zustands-Backends, was andere Checkouts und CI-Jobs angewendet haben, und zeichnet es im Meta-Zustand auf. Keine Ressource wird geändert.</translation>
-    </message>
-    <message>
-        <source>Import by tag</source>
-        <translation>Nach Tag importieren</translation>
-    </message>
-    <message>
-        <source>Images</source>
-        <translation>Images</translation>
-    </message>
-    <message>
-        <source>Overview</source>
-        <translation>Überblick</translation>
-    </message>
-    <message>
-        <source>Start the sandbox</source>
-        <translation>Sandbox starten</translation>
-    </message>
-    <message>
-        <source>Starts the AWS emulator with the resources that it had.</source>
-        <translation>Startet den AWS-Emulator mit seinen bisherigen Ressourcen.</translation>
     </message>
 </context>
 <context>
@@ -22359,6 +22948,17 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>from your environment: %1</source>
         <translation>aus Ihrer Umgebung: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::UsageChart</name>
+    <message>
+        <source>Running hours and CPU</source>
+        <translation>Laufzeit und CPU</translation>
+    </message>
+    <message>
+        <source>Pale: the time that it ran. Strong: its CPU, up to 100%.</source>
+        <translation>Blass: die Laufzeit. Kräftig: die CPU, bis 100 %.</translation>
     </message>
 </context>
 <context>
@@ -24153,18 +24753,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
 <context>
     <name>csis::studio::CommandLauncher</name>
     <message>
-        <source>reading…</source>
-        <translation>liest…</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
         <source>%1 exists only in the sandbox. Take it out of the YAML before you share the project or apply it to AWS.</source>
         <translation>%1 gibt es nur in der Sandbox. Entfernen Sie den Snapshot aus dem YAML, bevor Sie das Projekt teilen oder in AWS anwenden.</translation>
     </message>
@@ -24268,6 +24856,29 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Prices come from AWS. Select the Cloud target to update them.</source>
         <translation>Die Preise kommen von AWS. Wählen Sie das Ziel „Cloud“, um sie zu aktualisieren.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::RowCommandController</name>
+    <message>
+        <source>reading…</source>
+        <translation>liest…</translation>
+    </message>
+    <message>
+        <source>It passed the verification.</source>
+        <translation>Sie hat die Überprüfung bestanden.</translation>
+    </message>
+    <message>
+        <source>The verification was only simulated.</source>
+        <translation>Die Überprüfung war nur simuliert.</translation>
+    </message>
+    <message>
+        <source>Not verified, because it is stopped.</source>
+        <translation>Nicht überprüft, weil sie gestoppt ist.</translation>
+    </message>
+    <message>
+        <source>The verification has no result.</source>
+        <translation>Die Überprüfung hat kein Ergebnis.</translation>
     </message>
 </context>
 <context>

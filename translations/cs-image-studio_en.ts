@@ -202,7 +202,17 @@
     </message>
 </context>
 <context>
-    <name>csis::shell::BilledView</name>
+    <name>csis::shell::AttentionSource</name>
+    <message numerus="yes">
+        <source>The Overview has %n more problem(s).</source>
+        <translation>
+            <numerusform>The Overview has %n more problem.</numerusform>
+            <numerusform>The Overview has %n more problems.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::BilledCommands</name>
     <message numerus="yes">
         <source>… and %n more</source>
         <translation>
@@ -222,26 +232,6 @@
         <translation>
             <numerusform>Delete %n AMI</numerusform>
             <numerusform>Delete %n AMIs</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>csis::shell::DeployedModel</name>
-    <message numerus="yes">
-        <source>on %n instance(s)</source>
-        <translation>
-            <numerusform>on %n instance</numerusform>
-            <numerusform>on %n instances</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>csis::shell::DeployedView</name>
-    <message numerus="yes">
-        <source>… and %n more</source>
-        <translation>
-            <numerusform>… and %n more</numerusform>
-            <numerusform>… and %n more</numerusform>
         </translation>
     </message>
 </context>
@@ -389,6 +379,16 @@
     </message>
 </context>
 <context>
+    <name>csis::shell::MessageArea</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::PlaceList</name>
     <message numerus="yes">
         <source>%1 · %n place(s)</source>
@@ -405,6 +405,43 @@
         <translation>
             <numerusform>%n place refers to %1</numerusform>
             <numerusform>%n places refer to %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ResourceDetails</name>
+    <message numerus="yes">
+        <source>%n row(s) selected</source>
+        <translation>
+            <numerusform>%n row selected</numerusform>
+            <numerusform>%n rows selected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ResourceModel</name>
+    <message numerus="yes">
+        <source>Also billed: %n resource(s), up to %1</source>
+        <translation>
+            <numerusform>Also billed: %n resource, up to %1</numerusform>
+            <numerusform>Also billed: %n resources, up to %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also billed: %n resource(s), %1</source>
+        <translation>
+            <numerusform>Also billed: %n resource, %1</numerusform>
+            <numerusform>Also billed: %n resources, %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::RowCells</name>
+    <message numerus="yes">
+        <source>%n account(s)</source>
+        <translation>
+            <numerusform>%n account</numerusform>
+            <numerusform>%n accounts</numerusform>
         </translation>
     </message>
 </context>
