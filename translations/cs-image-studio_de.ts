@@ -10249,10 +10249,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Läufe anzeigen</translation>
     </message>
     <message>
-        <source>An apply did not finish its work on %1.</source>
-        <translation>Ein Apply hat seine Arbeit an %1 nicht beendet.</translation>
-    </message>
-    <message>
         <source>The last apply failed, and some changes are not applied.</source>
         <translation>Das letzte Apply ist fehlgeschlagen, und einige Änderungen sind nicht angewendet.</translation>
     </message>
@@ -10399,6 +10395,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>There is no SSH key for %1, who cannot log in without one.</source>
         <translation>Für %1 gibt es keinen SSH-Schlüssel und damit keine Anmeldung.</translation>
+    </message>
+    <message>
+        <source>An apply has not finished its work on %1.</source>
+        <translation>Ein Apply hat seine Arbeit an %1 nicht beendet.</translation>
+    </message>
+    <message>
+        <source>There is no new report from %1, so logins, disks and updates were not checked.</source>
+        <translation>Von %1 gibt es keinen neuen Bericht, daher wurden Anmeldungen, Datenträger und Updates nicht geprüft.</translation>
     </message>
 </context>
 <context>
@@ -21099,10 +21103,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Was er anlegt, erscheint hier, sobald er beendet ist.</translation>
     </message>
     <message>
-        <source>This project is deployed in AWS</source>
-        <translation>Dieses Projekt ist in AWS bereitgestellt</translation>
-    </message>
-    <message>
         <source>The selected target is the sandbox, which has nothing.</source>
         <translation>Das gewählte Ziel ist die Sandbox, und sie ist leer.</translation>
     </message>
@@ -21117,6 +21117,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The check %1 found no drift.</source>
         <translation>Die Prüfung %1 hat keine Abweichung gefunden.</translation>
+    </message>
+    <message>
+        <source>This project has been applied to AWS</source>
+        <translation>Dieses Projekt wurde in AWS angewendet</translation>
     </message>
 </context>
 <context>

@@ -45,6 +45,7 @@ public:
             m_found.append({u"resource.unrecorded"_s, Level::Warning, {{}, one.id}, one.text, {review()}});
         addDrift();
         addPeople();
+        addSilentInstances();
         addLimits();
         return m_found;
     }
@@ -131,7 +132,7 @@ private:
             m_found.append({u"apply.unfinished"_s,
                             Level::Error,
                             {},
-                            tr("An apply did not finish its work on %1.").arg(OverviewText::some(unfinished)),
+                            tr("An apply has not finished its work on %1.").arg(OverviewText::some(unfinished)),
                             buttons});
         else if (!m_facts.pending.isEmpty() && hasLastApplyFailed())
             m_found.append({u"apply.failed"_s,
@@ -346,6 +347,19 @@ private:
                             {},
                             tr("The access of %1 is not revoked yet.").arg(OverviewText::some(revoked)),
                             {review()}});
+    }
+
+    void addSilentInstances()
+    {
+        QStringList causes;
+        for (const DeployedRow &row : m_rows) {
+            if (!row.loginsProblem.isEmpty())
+                causes.append(row.item.name + u": "_s + row.loginsProblem);
+        }
+        const QStringList names = namesOf([](const DeployedRow &row) { return !row.loginsProblem.isEmpty(); });
+        if (!names.isEmpty())
+            m_found.append({u"report.unread"_s, Level::Unchecked, {}, tr("There is no new report from %1, so logins, disks and updates were not checked.").arg(OverviewText::some(names)),
+                            {tryAgain()}, {}, causes.join(u'\n')});
     }
 
     void addLimits()

@@ -61,7 +61,7 @@ class TestOverview : public QObject
         window().resize(size);
         activate(window());
         if (window().workspace()->target() == run::Target::Sandbox) { // as in a new clone
-            CSIS_SHOWS(window(), u"This project is deployed in AWS"_s);
+            CSIS_SHOWS(window(), u"This project has been applied to AWS"_s);
             click(*window().overview(), u"Target: cloud"_s);
         }
     }
@@ -302,6 +302,7 @@ private Q_SLOTS:
         CSIS_SHOWS(window(), u"The backup of data, gpu-home, web-home is overdue. Take a snapshot…"_s);
         CSIS_SHOWS(window(), u"The security updates of web fail: the mirror does not answer Connect…"_s);
         QCOMPARE(cell("gpu", RowFact::Type), u"g5.12xlarge"_s);
+        CSIS_SHOWS(window(), u"There is no new report from gpu"_s);
         picture(u"all-faults"_s);
 
         const QString printed = m_project->command("status --all --json").out;

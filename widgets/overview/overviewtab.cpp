@@ -154,7 +154,7 @@ void OverviewTab::refreshBody()
         else if (!m_workspace->live()->summary()->facts.hasProject || m_schedule->isReading())
             m_empty->setContent(u"state"_s, tr("Reading the status…"), {});
         else if (offersCloud)
-            m_empty->setContent(u"cloud"_s, tr("This project is deployed in AWS"),
+            m_empty->setContent(u"cloud"_s, tr("This project has been applied to AWS"),
                                 tr("The selected target is the sandbox, which has nothing."),
                                 {m_workspace->action(u"run.cloud"_s)});
         else
