@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/reviewjson.h"
 
-#include "core/desk/changesummary.h"
+#include "core/desk/reviewtext.h"
 #include "core/events/codec.h"
 
 #include <QJsonArray>
@@ -29,14 +29,16 @@ QJsonObject reviewJson(const desk::Review &review)
     constexpr std::array actions{"destroy"_L1, "replace"_L1, "forget"_L1, "update"_L1,
                                  "create"_L1,  "import"_L1,  "move"_L1};
     QJsonArray changes;
-    for (const desk::SummaryLine &line : review.summary)
-        changes.append(QJsonObject{{u"kind"_s, line.item.kind},
-                                   {u"name"_s, line.item.name},
-                                   {u"action"_s, actions.at(std::size_t(line.action))},
-                                   {u"text"_s, desk::ChangeSummary::text(line)},
-                                   {u"planned"_s, line.isPlanned},
-                                   {u"applied"_s, line.applied},
-                                   {u"cost"_s, costJson(line.cost)}});
+    for (const desk::ChangeRow &row : review.rows + review.incidentalRows) {
+        if (row.isInRun)
+            changes.append(QJsonObject{{u"kind"_s, row.item.kind},
+                                       {u"name"_s, row.item.name},
+                                       {u"action"_s, actions.at(std::size_t(row.action))},
+                                       {u"text"_s, desk::ReviewText::line(row)},
+                                       {u"planned"_s, row.isPlanned},
+                                       {u"applied"_s, row.isApplied},
+                                       {u"cost"_s, costJson(row.cost)}});
+    }
     QJsonObject roots;
     for (const events::Gate &gate : review.gates)
         roots.insert(gate.root, events::toJson(gate));

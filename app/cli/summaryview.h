@@ -12,7 +12,7 @@ namespace csis::cli {
 class SummaryView
 {
 public:
-    /// A person gets the rows that Studio shows, and a pipe one line for each item.
+    /// Both get the rows that Studio shows, but a pipe gets each in one line.
     SummaryView(TerminalView &view, bool isForPerson) : m_view(view), m_isForPerson(isForPerson) {}
 
     void show(const desk::Review &review);
@@ -22,14 +22,13 @@ public:
     void omitDeletions() { m_omitsDeletions = true; }
 
 private:
-    QStringList itemLines(const desk::Review &review);
-    QStringList rowLines(const desk::Review &review);
+    QStringList linesOf(desk::ChangeRow row, const desk::Review &review);
 
     TerminalView &m_view;
     bool m_isForPerson;
     QSet<QString> m_shownLines; ///< each after the title of its row
     bool m_omitsDeletions = false;
-    QSet<std::pair<model::ItemRef, bool>> m_shown; ///< with whether its plan held more than was pending
+    QSet<model::ItemRef> m_shown;
 };
 
 } // namespace csis::cli

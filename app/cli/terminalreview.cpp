@@ -21,13 +21,10 @@ using Color = TerminalView::Color;
 QStringList unappliedIn(const desk::Review &review)
 {
     QStringList titles;
-    for (const desk::SummaryLine &line : review.summary) {
-        if (!line.applied && line.isApplicable)
-            titles.append(desk::ReviewText::item(line.item, review.isSingleFile));
+    for (const desk::ChangeRow &row : review.rows + review.incidentalRows) {
+        if (!row.isApplied && row.isApplicable && row.isInRun)
+            titles.append(row.title);
     }
-    for (const ItemRow &row : itemRowsOf(review))
-        titles.append(row.title);
-    titles.removeDuplicates();
     return titles;
 }
 
@@ -86,9 +83,11 @@ void TerminalReview::take(const events::StepStarted &started)
     if (!m_builder.started().options.asks() && m_builder.started().options.applies() &&
         m_passed.remove(step.root))
         m_summary.showNews(review());
-    for (const ItemRow &row :
-         m_isLive &&step.kind == events::StepKind::Apply ? itemRowsOf(review()) : QList<ItemRow>()) {
-        if (row.root == step.root)
+    if (!m_isLive || step.kind != events::StepKind::Apply)
+        return;
+    const desk::Review now = review();
+    for (const desk::ChangeRow &row : now.rows) {
+        if (row.root == step.root && !row.outstanding.isEmpty())
             m_view.follow(row);
     }
 }
@@ -144,7 +143,7 @@ void TerminalReview::askToApply(const events::Ask &question)
     }
     m_approval.emplace(now);
     m_approval->cover(question, now);
-    m_view.prompt(std::ranges::all_of(now.summary, &desk::SummaryLine::isPlanned)
+    m_view.prompt(std::ranges::all_of(now.rows, &desk::ChangeRow::isPlanned)
                       ? tr("Apply these changes? Type yes to continue:")
                       : tr("Apply these changes? A later plan asks again if it goes beyond them. Type yes to "
                            "continue:"));
@@ -220,8 +219,8 @@ void TerminalReview::showNextStep(const QStringList &apply)
         return;
     const desk::Review now = review();
     const events::RunSettings &options = m_builder.started().options;
-    const auto created = std::ranges::find_if(now.summary, [](const desk::SummaryLine &line) {
-        return line.applied && line.item.kind == "instances"_L1 && line.action == desk::ReviewAction::Create;
+    const auto created = std::ranges::find_if(now.rows, [](const desk::ChangeRow &row) {
+        return row.isApplied && row.item.kind == "instances"_L1 && row.action == desk::ReviewAction::Create;
     });
     const bool isUndone = events::meaningOf(now.notices) == events::Note::Meaning::NotDone;
     if (!options.plans())
@@ -232,12 +231,11 @@ void TerminalReview::showNextStep(const QStringList &apply)
         m_view.message(
             tr("The gate allows what is planned. To apply it: %1").arg(process::hints().command(apply)),
             Color::Bold);
-    else if (options.stopsAtGate() && !now.summary.isEmpty())
+    else if (options.stopsAtGate() && !now.rows.isEmpty())
         m_view.message(tr("There is nothing to apply, but not everything is in effect. See the summary."),
                        Color::Yellow);
-    else if (std::ranges::any_of(itemRowsOf(now), [&now](const ItemRow &row) { // an account has said why
-                 return !std::ranges::contains(now.items, model::ItemRef{aws::accountsKind, row.root},
-                                               &desk::ItemChanges::item);
+    else if (std::ranges::any_of(now.rows, [](const desk::ChangeRow &row) { // an account has said why
+                 return !row.outstanding.isEmpty() && row.item.kind != aws::accountsKind;
              }))
         m_view.message(tr("Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.")
                            .arg(unappliedIn(now).join(u", "_s)),
@@ -245,13 +243,13 @@ void TerminalReview::showNextStep(const QStringList &apply)
     else if (options.stopsAtGate() && isUndone)
         m_view.message(tr("There is nothing to apply, but not everything is in effect. See the warnings."),
                        Color::Yellow);
-    else if (now.items.isEmpty() && now.summary.isEmpty() && !isUndone &&
+    else if (now.items.isEmpty() && now.rows.isEmpty() && !isUndone &&
              (!now.remaining || now.remaining->isEmpty()))
         m_view.message(tr("No changes."), Color::Green);
     else if (now.sandbox)
         m_view.message(tr("The sandbox keeps running. To stop it: %1")
                            .arg(process::hints().command({u"sandbox"_s, u"stop"_s})));
-    else if (created != now.summary.end())
+    else if (created != now.rows.end())
         m_view.message(tr("To log in: %1").arg(process::hints().command({u"connect"_s, created->item.name})),
                        Color::Bold);
 }

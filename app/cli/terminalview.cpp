@@ -77,10 +77,10 @@ void TerminalView::prompt(const QString &question) const
     complainRaw((m_redraws ? QString(clearLine) : QString()) + printable(question) + u' ');
 }
 
-void TerminalView::follow(const ItemRow &item)
+void TerminalView::follow(const desk::ChangeRow &item)
 {
     Followed &followed = m_followed.emplace_back(item);
-    for (const desk::ResourceChange &resource : item.resources)
+    for (const desk::ResourceChange &resource : item.outstanding)
         followed.operations +=
             QStringList(resource.action == desk::ReviewAction::Replace ? 2 : 1, resource.address);
 }
@@ -177,14 +177,18 @@ void TerminalView::take(const events::ResourceProgress &progress)
 
 void TerminalView::showResult(const Followed &followed, bool isDone)
 {
-    const std::array results{tr("destroyed"), tr("replaced"), tr("no longer managed"),
-                             tr("updated"),   tr("created"),  tr("imported"),
-                             tr("moved")};
+    const std::array results{tr("deleted"),  tr("replaced"),          tr("rolled back"), tr("moved"),
+                             tr("archived"), tr("no longer managed"), tr("renamed"),     tr("grown"),
+                             tr("updated"),  tr("restored"),          tr("created"),     tr("imported"),
+                             tr("prepared")};
+    // An earlier pass only gets an item ready for its deletion or replacement.
+    const bool isEarlierPass =
+        followed.item.action == desk::ReviewAction::Update && followed.item.verb <= review::Verb::Archive;
+    const review::Verb verb = isEarlierPass ? review::Verb::Update : followed.item.verb;
     const QString time =
         followed.timer.isValid() ? u" (%1 s)"_s.arg(followed.timer.elapsed() / 1000) : QString();
     message(u"  %1: %2%3"_s.arg(followed.item.title,
-                                isDone ? results.at(std::size_t(followed.item.action)) : tr("not finished"),
-                                time),
+                                isDone ? results.at(std::size_t(verb)) : tr("not finished"), time),
             isDone ? Color::Green : Color::Red);
 }
 

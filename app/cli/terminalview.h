@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/itemrows.h"
+#include "core/desk/review.h"
 #include "core/events/events.h"
 
 #include <QElapsedTimer>
@@ -11,8 +11,6 @@
 #include <QMutex>
 
 namespace csis::cli {
-
-using desk::ItemRow;
 
 /// Shows the progress of a run to a person: one status line while it works, and one line for each finished
 /// item.
@@ -29,7 +27,7 @@ public:
     /// Leaves the cursor after the question.
     void prompt(const QString &question) const;
     /// Call it before the apply that changes this item.
-    void follow(const ItemRow &item);
+    void follow(const desk::ChangeRow &item);
     /// Names the step that failed, its cause and its log.
     void showFailure(const events::RunFinished &finished);
 
@@ -47,7 +45,7 @@ private:
     /// An item of an apply that is running.
     struct Followed
     {
-        ItemRow item;
+        desk::ChangeRow item;
         QStringList operations; ///< the address of each one that is left; a replacement has two
         QElapsedTimer timer;    ///< from the first one
     };

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/sharingcontroller.h"
 
-#include "core/desk/changesummary.h"
+#include "core/desk/reviewtext.h"
 #include "widgets/editpage/mergedialog.h"
 #include "widgets/shell/sharedialog.h"
 
@@ -108,10 +108,10 @@ QString SharingController::proposedMessage() const
     const desk::Review review = m_window->runsPage()->current()->review().build();
     QStringList names;
     QStringList lines;
-    for (const desk::SummaryLine &line : review.summary) {
-        if (line.applied && !line.item.kind.isEmpty()) {
-            names.append(line.item.name);
-            lines.append(desk::ChangeSummary::text(line));
+    for (const desk::ChangeRow &row : review.rows) {
+        if (row.isApplied && !row.item.kind.isEmpty() && review.kind == events::RunKind::Project) {
+            names.append(row.item.name);
+            lines.append(desk::ReviewText::line(row));
         }
     }
     constexpr qsizetype mostNames = 4;

@@ -5,9 +5,9 @@
 #include "core/aws/accountsettings.h"
 #include "core/base/remedies.h"
 #include "core/desk/gatetext.h"
-#include "core/desk/itemrows.h"
 #include "core/desk/reviewtext.h"
 #include "core/desk/unlistedchanges.h"
+#include "core/review/accesstext.h"
 #include "core/review/changetext.h"
 
 #include <algorithm>
@@ -22,6 +22,13 @@ namespace {
 using review::ChangeLine;
 using review::ChangeText;
 using review::RowText;
+
+// Whether it is a policy or a setting of a role or a bucket that `bootstrap` manages.
+bool isAccountPart(const ResourceChange &resource)
+{
+    return (resource.type.startsWith("aws_iam_"_L1) && resource.type != "aws_iam_role"_L1) ||
+           resource.type.startsWith("aws_s3_bucket_"_L1);
+}
 
 void mergePass(ItemChanges &whole, const ItemChanges &pass)
 {
@@ -92,15 +99,17 @@ QList<ChangeLine> effectLines(const Review &review, const model::ItemRef &item)
 // What the plan of an account does beyond its keys, such as the repair of a role.
 QList<ChangeLine> accountLines(const ItemChanges &planned, const events::PendingItem &listed)
 {
-    Review unlisted{.kind = events::RunKind::Bootstrap};
+    QMap<QString, ReviewAction> actions;
     for (const ResourceChange &resource : planned.resources) {
-        if (!unlistedChanges({.resources = {resource}}, listed).isEmpty())
-            unlisted.items.append(
-                {{resourceKind, resource.address}, planned.root, resource.action, {resource}});
+        if (unlistedChanges({.resources = {resource}}, listed).isEmpty())
+            continue;
+        const QString title = ReviewText::accountPart(resource);
+        actions[title] =
+            isAccountPart(resource) ? actions.value(title, ReviewAction::Update) : resource.action;
     }
     QList<ChangeLine> lines;
-    for (const ItemRow &part : itemRowsOf(unlisted))
-        lines.append({u"%1: %2"_s.arg(part.title, RowText::word(verbOfAction(part.action)))});
+    for (const auto &[title, action] : actions.asKeyValueRange())
+        lines.append({u"%1: %2"_s.arg(title, RowText::word(verbOfAction(action)))});
     return lines;
 }
 
@@ -111,8 +120,28 @@ void ChangeRows::addTo(Review &review, const events::Forecast &forecast)
     ChangeRows rows(review);
     rows.collect(forecast);
     rows.nameCommonTags();
+    review.access = review::AccessText::sentences(forecast.items);
     for (const model::ItemRef &item : std::as_const(rows.m_order))
         review.rows.append(rows.rowOf(item, rows.m_subjects[item]));
+    for (const ItemChanges &one : std::as_const(review.items)) {
+        if (rows.isIncidental(one) && !rows.m_subjects.contains(one.item))
+            review.incidentalRows.append(rows.rowOf(one.item, {.planned = one}));
+    }
+}
+
+// True for shared resources that are only created or destroyed along with the items of their root module.
+bool ChangeRows::isIncidental(const ItemChanges &shared) const
+{
+    using enum ReviewAction;
+    const auto follows = [&](const ResourceChange &resource) {
+        return (resource.action == Create || resource.action == Destroy) &&
+               std::ranges::any_of(m_review.items, [&](const ItemChanges &one) {
+                   return one.root == shared.root && !one.item.kind.isEmpty() &&
+                          one.action == resource.action;
+               });
+    };
+    return shared.item.kind.isEmpty() && !shared.blocked && !shared.isExposed && shared.effects.isEmpty() &&
+           std::ranges::all_of(shared.resources, follows);
 }
 
 ChangeRows::Subject &ChangeRows::subjectOf(const model::ItemRef &item)
@@ -142,13 +171,15 @@ void ChangeRows::collect(const events::Forecast &forecast)
     const bool isAccount = m_review.kind == events::RunKind::Bootstrap;
     for (ItemChanges one : std::as_const(m_review.items)) {
         const bool isPlanned = std::ranges::contains(m_review.gates, one.root, &events::Gate::root);
-        if ((!isPlanned && !one.applied) || isIncidental(one, m_review))
+        if ((!isPlanned && !one.applied) || isIncidental(one))
             continue;
         if (isAccount && isAccountPart(one.resources.value(0)))
             one.action = ReviewAction::Update;
-        std::optional<ItemChanges> &planned =
-            subjectOf(isAccount ? model::ItemRef{resourceKind, ReviewText::title(one, m_review)} : one.item)
-                .planned;
+        Subject &subject =
+            subjectOf(isAccount ? model::ItemRef{resourceKind, ReviewText::title(one, m_review)} : one.item);
+        if (!one.applied)
+            subject.outstanding += one.resources;
+        std::optional<ItemChanges> &planned = subject.planned;
         if (planned && isAccount)
             planned->cost += one.cost;
         if (planned)
@@ -160,7 +191,7 @@ void ChangeRows::collect(const events::Forecast &forecast)
     for (const events::PendingItem &one : remaining.items) {
         m_left.insert(one.ref(), one);
         if (!m_subjects.contains(one.ref()))
-            subjectOf(one.ref()).pending = one;
+            subjectOf(one.ref()) = {.pending = one, .isInRun = false};
     }
     std::sort(m_order.begin() + listed, m_order.end());
 }
@@ -214,8 +245,29 @@ ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) 
         row.cost = planned->cost;
         addUnlisted(row, subject);
     }
+    addFacts(row, subject);
     addOutcome(row, subject);
     return row;
+}
+
+void ChangeRows::addFacts(ChangeRow &row, const Subject &subject) const
+{
+    using enum ReviewAction;
+    constexpr std::array forecastActions{Update, Create, Replace, Destroy, Forget};
+    const auto &[pending, planned, outstanding, isInRun] = subject;
+    row.root = planned ? planned->root : pending.root;
+    row.action = planned ? planned->action : forecastActions.at(std::size_t(pending.action));
+    row.outstanding = outstanding;
+    row.isInRun = isInRun;
+    // No plan shows a policy such as `protect`, or a change that no apply makes.
+    row.isPlanned =
+        planned || row.root.isEmpty() || std::ranges::contains(m_review.gates, row.root, &events::Gate::root);
+    row.isApplied = planned ? planned->applied : m_review.remaining && !m_left.contains(row.item);
+    if (!planned || row.item.kind.isEmpty())
+        return;
+    row.exceedsList = (planned->action != Update && pending.name.isEmpty()) ||
+                      ((planned->action == Update || row.item.kind == aws::accountsKind) &&
+                       !unlistedChanges(*planned, pending).isEmpty());
 }
 
 void ChangeRows::addChangeFromAws(ChangeRow &row, const SettingChange &change)

@@ -24,13 +24,17 @@ private:
     {
         events::PendingItem pending = {};        ///< without a name if only a plan has the item
         std::optional<ItemChanges> planned = {}; ///< in all passes together
+        QList<ResourceChange> outstanding = {};  ///< of the pass that is not applied yet
+        bool isInRun = true;
     };
 
     explicit ChangeRows(Review &review) : m_review(review) {}
 
     void collect(const events::Forecast &forecast);
     Subject &subjectOf(const model::ItemRef &item);
+    bool isIncidental(const ItemChanges &shared) const;
     void nameCommonTags();
+    void addFacts(ChangeRow &row, const Subject &subject) const;
     ChangeRow rowOf(const model::ItemRef &item, const Subject &subject) const;
     void addUnlisted(ChangeRow &row, const Subject &subject) const;
     bool addUnlistedSetting(ChangeRow &row, const ResourceChange &resource, SettingChange change) const;

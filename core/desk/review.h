@@ -29,6 +29,8 @@ struct ResourceChange
     std::optional<events::ResourceProgress> progress = {}; ///< once the apply has reached it
     QString type = {};
     bool isTainted = false; ///< an earlier apply did not finish creating it
+
+    bool operator==(const ResourceChange &) const = default;
 };
 
 /// The planned changes of one storage or instance. `item.kind` is empty for a root module's shared resources.
@@ -101,29 +103,21 @@ struct ChangeRow
     QString advice = {}; ///< why it is not done
     QList<Remedy> remedies = {};
 
+    QString root = {};
+    ReviewAction action =
+        ReviewAction::Update;               ///< on its main resource; JSON has this, and people read `verb`
+    QList<ResourceChange> outstanding = {}; ///< what is planned and not applied yet
+    bool isPlanned = false;                 ///< otherwise it is only forecast
+    bool isApplied = false;
+    bool isInRun = true;      ///< otherwise only the comparison after the apply found it
+    bool exceedsList = false; ///< its plan holds more than the pending changes
+
     bool operator==(const ChangeRow &) const = default;
     review::ChangeLine::Weight weight() const
     {
         return lines.isEmpty() ? review::ChangeLine::Weight::Routine
                                : std::ranges::max_element(lines, {}, &review::ChangeLine::weight)->weight;
     }
-};
-
-/// What a run does to one item, as pipes and JSON have it.
-struct SummaryLine
-{
-    model::ItemRef item;
-    QString root;
-    ReviewAction action = ReviewAction::Update;
-    QString text = {};
-    QString irreversible = {}; ///< a sentence on what cannot be undone
-    cost::Difference cost = {};
-    bool isPlanned = true; ///< otherwise it is only forecast
-    bool applied = false;
-    QString advice = {};      ///< why the run does not do all of it, and the next step
-    bool isApplicable = true; ///< the run does at least a part of it
-    bool exceedsList = false; ///< its plan holds more than the pending changes
-    bool isFinal = false;     ///< data is lost, and no copy is kept
 };
 
 struct ResourceDrift
@@ -182,8 +176,8 @@ struct Review
     QStringList priceSources = {};
     QHash<model::ItemRef, QString> activity; ///< the progress of a side effect, such as a snapshot
     bool hasUnplannedRoots = false;          ///< whose changes `cost` lacks
-    QList<SummaryLine> summary = {};         ///< only for a project
-    QStringList access = {};                 ///< who gains or loses access, in sentences
+
+    QStringList access = {}; ///< who gains or loses access, in sentences
     /// The forecast for the root modules that are not planned yet. Nothing if the run sent no forecast.
     std::optional<QList<events::PendingItem>> expected = {};
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
@@ -193,6 +187,8 @@ struct Review
     CommandHints hints = {};
     bool isSingleFile = false;  ///< its user has never seen the names of its root modules
     QList<ChangeRow> rows = {}; ///< of a project or of `bootstrap`; their order never changes during a run
+    /// Shared resources that only follow from `rows`. Only JSON lists them.
+    QList<ChangeRow> incidentalRows = {};
     QStringList commonChanges = {}; ///< those of many rows, which are named only once
     QStringList news = {};          ///< what a second question has that was not approved
 
@@ -223,7 +219,7 @@ struct Review
             return false;
         if (events::meaningOf(notices) != events::Note::Meaning::Nothing)
             return true;
-        return remaining ? !remaining->isEmpty() : !std::ranges::all_of(summary, &SummaryLine::isApplicable);
+        return remaining ? !remaining->isEmpty() : !std::ranges::all_of(rows, &ChangeRow::isApplicable);
     }
 
     /// The names that the user must type to approve the `approvable` plans.

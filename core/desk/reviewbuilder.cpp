@@ -6,7 +6,6 @@
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
 #include "core/desk/changerows.h"
-#include "core/desk/changesummary.h"
 #include "core/desk/failurecause.h"
 #include "core/review/changetext.h"
 #include "core/rules/rules.h"
@@ -84,7 +83,7 @@ void ReviewBuilder::take(const Diagnostic &diagnostic)
     if (diagnostic.severity == Severity::Error)
         m_validationErrors.append(diagnostic);
     else if (diagnostic.severity == Severity::Warning && m_started.kind == events::RunKind::Project &&
-             !rules::isPendingChange(diagnostic)) // the summary has those
+             !rules::isPendingChange(diagnostic)) // the rows have those
         take(events::makeNote(events::Notice::Validation, diagnostic.message,
                               {.arguments = {{u"rule"_s, diagnostic.id}},
                                .advice = {diagnostic.advice.sentenceOr(withPlainMessage(diagnostic).message),
@@ -537,8 +536,7 @@ Review ReviewBuilder::build() const
     std::ranges::stable_sort(review.resources, {}, &DeployedResource::item);
     review.status = statusOf(review);
     addCosts(review);
-    if (m_forecast)
-        ChangeSummary::addTo(review, *m_forecast);
+
     for (const ItemChanges &item : std::as_const(review.items)) {
         // While the run waits for an answer, the totals describe what Apply would do.
         if (review.status == Review::Status::AwaitingApproval && !review.approvable.contains(item.root))

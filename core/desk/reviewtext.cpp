@@ -82,26 +82,11 @@ QStringList markdownItem(const ItemChanges &item)
     return parts << u"</details>"_s;
 }
 
-// The keys of the bootstrap module begin with the name in AWS.
-QString bootstrapTitle(const ResourceChange &resource)
-{
-    const QString name = resource.address.section(u'"', 1, 1).section(u' ', 0, 0);
-    if (resource.type.startsWith("aws_iam_"_L1))
-        return ReviewText::tr("Role %1").arg(name);
-    if (resource.type.startsWith("aws_s3_"_L1))
-        return ReviewText::tr("State bucket %1").arg(name);
-    if (resource.type == "aws_vpc_endpoint"_L1)
-        return ReviewText::tr("VPC endpoint for %1").arg(name.isEmpty() ? u"s3"_s : name);
-    if (resource.type == "aws_security_group"_L1)
-        return ReviewText::tr("Security groups");
-    return resource.type == "aws_budgets_budget"_L1 ? ReviewText::tr("Monthly budget") : resource.address;
-}
-
 bool isOnlyUnchecked(const Review &review)
 {
     return events::meaningOf(review.notices) != events::Note::Meaning::NotDone &&
            (review.remaining ? review.remaining->items.isEmpty()
-                             : std::ranges::all_of(review.summary, &SummaryLine::isApplicable));
+                             : std::ranges::all_of(review.rows, &ChangeRow::isApplicable));
 }
 
 // A review is shared, so its commands name the run's target and no directory.
@@ -306,10 +291,25 @@ QString ReviewText::item(const model::ItemRef &item, bool hidesRoot)
     return review::ChangeText::name(item);
 }
 
+// The keys of the bootstrap module begin with the name in AWS.
+QString ReviewText::accountPart(const ResourceChange &resource)
+{
+    const QString name = resource.address.section(u'"', 1, 1).section(u' ', 0, 0);
+    if (resource.type.startsWith("aws_iam_"_L1))
+        return tr("Role %1").arg(name);
+    if (resource.type.startsWith("aws_s3_"_L1))
+        return tr("State bucket %1").arg(name);
+    if (resource.type == "aws_vpc_endpoint"_L1)
+        return tr("VPC endpoint for %1").arg(name.isEmpty() ? u"s3"_s : name);
+    if (resource.type == "aws_security_group"_L1)
+        return tr("Security groups");
+    return resource.type == "aws_budgets_budget"_L1 ? tr("Monthly budget") : resource.address;
+}
+
 QString ReviewText::title(const ItemChanges &changes, const Review &review)
 {
     return review.kind == events::RunKind::Bootstrap && !changes.resources.isEmpty()
-               ? bootstrapTitle(changes.resources.first())
+               ? accountPart(changes.resources.first())
                : item(changes.item, review.isSingleFile);
 }
 
@@ -324,6 +324,17 @@ QString ReviewText::heading(const ChangeRow &row)
     if (!row.description.isEmpty())
         text += u" – "_s + row.description;
     return row.cost.isEmpty() ? text : u"%1 (%2)"_s.arg(text, cost::CostText::difference(row.cost));
+}
+
+QString ReviewText::line(ChangeRow row)
+{
+    QStringList phrases{row.description};
+    QStringList sentences;
+    for (const review::ChangeLine &one : std::as_const(row.lines))
+        (one.text.endsWith(u'.') ? sentences : phrases).append(one.text);
+    phrases.removeAll(QString());
+    row.description = phrases.join(u"; "_s);
+    return (QStringList{heading(row) + u'.'} << sentences << row.advice).join(u' ').trimmed();
 }
 
 QString ReviewText::progress(const events::ResourceProgress &progress)

@@ -29,11 +29,15 @@ public:
     static QString total(ReviewAction action, int count);
     /// For example "Storage results".
     static QString item(const model::ItemRef &item, bool hidesRoot = false);
-    /// The same, or the role or bucket of `bootstrap` that it belongs to.
+    /// The role or bucket of the account that a resource belongs to.
+    static QString accountPart(const ResourceChange &resource);
+    /// The name of an item, or the role or bucket of `bootstrap` that it belongs to.
     static QString title(const ItemChanges &changes, const Review &review);
     static QString verb(const ChangeRow &row);
     /// For example "Storage data: Create – 500 GiB volume (+$40.00/month)".
     static QString heading(const ChangeRow &row);
+    /// The heading, the lines and the advice in one line, for pipes, JSON and commit messages.
+    static QString line(ChangeRow row);
     /// For example "Creating… 10s".
     static QString progress(const events::ResourceProgress &progress);
     /// What the gate evaluated, as labels and values.

@@ -131,6 +131,8 @@ struct ResourceProgress
     Action action = Action::Create;
     State state = State::Running;
     QString elapsed = {}; ///< as OpenTofu prints it, such as "1m10s"
+
+    friend bool operator==(const ResourceProgress &, const ResourceProgress &) = default;
 };
 
 struct Quiet

@@ -129,11 +129,12 @@ private:
         const QStringList unfinished = namesOf(&DeployedRow::isUnfinished);
         const QList<Button> buttons{review(), {Fix::ShowRuns, tr("Show the runs")}};
         if (!unfinished.isEmpty())
-            m_found.append({u"apply.unfinished"_s,
-                            Level::Error,
-                            {},
-                            tr("An apply has not finished its work on %1.").arg(OverviewText::some(unfinished)),
-                            buttons});
+            m_found.append(
+                {u"apply.unfinished"_s,
+                 Level::Error,
+                 {},
+                 tr("An apply has not finished its work on %1.").arg(OverviewText::some(unfinished)),
+                 buttons});
         else if (!m_facts.pending.isEmpty() && hasLastApplyFailed())
             m_found.append({u"apply.failed"_s,
                             Level::Error,
@@ -356,10 +357,18 @@ private:
             if (!row.loginsProblem.isEmpty())
                 causes.append(row.item.name + u": "_s + row.loginsProblem);
         }
-        const QStringList names = namesOf([](const DeployedRow &row) { return !row.loginsProblem.isEmpty(); });
+        const QStringList names =
+            namesOf([](const DeployedRow &row) { return !row.loginsProblem.isEmpty(); });
         if (!names.isEmpty())
-            m_found.append({u"report.unread"_s, Level::Unchecked, {}, tr("There is no new report from %1, so logins, disks and updates were not checked.").arg(OverviewText::some(names)),
-                            {tryAgain()}, {}, causes.join(u'\n')});
+            m_found.append(
+                {u"report.unread"_s,
+                 Level::Unchecked,
+                 {},
+                 tr("There is no new report from %1, so logins, disks and updates were not checked.")
+                     .arg(OverviewText::some(names)),
+                 {tryAgain()},
+                 {},
+                 causes.join(u'\n')});
     }
 
     void addLimits()

@@ -16,6 +16,8 @@ namespace {
 
 using events::PendingItem;
 
+constexpr qsizetype mostNames = 8;
+
 QString joinedSentences(QStringList sentences)
 {
     sentences.removeAll(QString());
@@ -71,10 +73,17 @@ QString ChangeText::name(const model::ItemRef &item)
 
 QString ChangeText::names(const QStringList &all)
 {
-    constexpr qsizetype most = 8;
-    return all.size() <= most
+    return all.size() <= mostNames
                ? all.join(u", "_s)
-               : tr("%1 and %2 more").arg(all.first(most).join(u", "_s), QString::number(all.size() - most));
+               : tr("%1 and %2 more")
+                     .arg(all.first(mostNames).join(u", "_s), QString::number(all.size() - mostNames));
+}
+
+QString ChangeText::list(const QStringList &all)
+{
+    return all.size() < 2 || all.size() > mostNames
+               ? names(all)
+               : tr("%1 and %2").arg(names(all.first(all.size() - 1)), all.last());
 }
 
 QString ChangeText::key(const SettingChange &change)

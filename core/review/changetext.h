@@ -42,6 +42,8 @@ public:
                                   const CommandHints &hints);
     /// The first few of many.
     static QString names(const QStringList &all);
+    /// The same within a sentence, as in "a, b and c".
+    static QString list(const QStringList &all);
 };
 
 /// The most serious consequence of an item's changes.

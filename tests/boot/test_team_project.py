@@ -229,7 +229,7 @@ class Account(StrictAccount):
 
         policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
         screen = on_terminal(self, "destroy", "--delete-state", answers=["lab"])
-        self.assertRegex(screen, r"estimated cost of \$\d{3}.*\nType the project's name(?s:.*)Instance web: destroyed")
+        self.assertRegex(screen, r"estimated cost of \$\d{3}.*\nType the project's name(?s:.*)Instance web: deleted")
         self.assertEqual(screen.lower().count("estimated cost"), 1)
         for snapshot in ec2.describe_snapshots(Filters=[{"Name": "tag:csis_config", "Values": ["lab"]}])["Snapshots"]:
             ec2.delete_snapshot(SnapshotId=snapshot["SnapshotId"])

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/approval.h"
 #include "core/desk/changerows.h"
-#include "core/desk/changesummary.h"
 #include "core/desk/failurecause.h"
 #include "core/desk/gatereview.h"
 #include "core/desk/reviewbuilder.h"
+#include "core/desk/reviewtext.h"
 #include "core/desk/unlistedchanges.h"
 #include "tests/support/testmain.h"
 
@@ -121,16 +121,17 @@ private Q_SLOTS:
         QVERIFY(!desk::Approval(shown).cover(questionAbout(u"machines"_s), secondReview()));
     }
 
-    void theSummaryLeadsWithWhatCannotBeUndone()
+    void aRowHasOneLineForPipes()
     {
         Review review = firstReview();
-        desk::ChangeSummary::addTo(review, {review.expected.value_or(QList<events::PendingItem>())});
-        QCOMPARE(review.summary.size(), 2);
-        QCOMPARE(
-            desk::ChangeSummary::text(review.summary[0]),
-            u"Storage data: Update – the plan also changes size: 20 → 100. The volume cannot shrink again."_s);
-        QCOMPARE(desk::ChangeSummary::text(review.summary[1]),
-                 u"Instance web: Create – t3.large (+$60.00/month). Not planned yet."_s);
+        desk::ChangeRows::addTo(review, {review.expected.value_or(QList<events::PendingItem>())});
+        QCOMPARE(review.rows.size(), 2);
+        QCOMPARE(desk::ReviewText::line(review.rows[0]),
+                 u"Instance web: Create – t3.large (+$60.00/month)."_s);
+        QVERIFY(!review.rows[0].isPlanned);
+        QCOMPARE(desk::ReviewText::line(review.rows[1]),
+                 u"Storage data: Update. size: 20 → 100. The volume cannot shrink again."_s);
+        QVERIFY(review.rows[1].isPlanned && review.rows[1].exceedsList);
         QCOMPARE(review.access, QStringList{u"owner gains sudo on web."_s});
     }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/changesummary.h"
+#include "core/desk/reviewtext.h"
 #include "core/review/changetext.h"
 #include "tests/simulation/project.h"
 
@@ -17,9 +17,9 @@ namespace csis::test {
 inline QString summaryOf(const desk::Review &review)
 {
     QStringList lines;
-    for (const desk::SummaryLine &line : review.summary)
-        lines.append(desk::ChangeSummary::text(line));
-    return (lines + review.access).join(u'\n');
+    for (const desk::ChangeRow &row : review.rows)
+        lines.append(desk::ReviewText::line(row));
+    return (lines + review.commonChanges + review.access).join(u'\n');
 }
 
 /// How an apply ended, or else all that it printed.

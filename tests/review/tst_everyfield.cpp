@@ -218,7 +218,7 @@ private:
             if (run.sent<events::Forecast>().isEmpty()) // it is refused before any plan
                 return;
             views["review"] = summaryOf(run.review);
-            if (run.exit == 0 && std::ranges::any_of(run.review.summary, &desk::SummaryLine::exceedsList))
+            if (run.exit == 0 && std::ranges::any_of(run.review.rows, &desk::ChangeRow::exceedsList))
                 m_found.faults.append(m_edit + u"the approval would ask again: "_s + views["review"]);
         });
         const QString text =

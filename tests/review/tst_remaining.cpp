@@ -41,6 +41,19 @@ private Q_SLOTS:
 
     void cleanup() { m_lab.reset(); }
 
+    void aPipeAndJsonUseTheWordsOfTheRows()
+    {
+        m_lab->edit("instances:", "  - {name: old, size: 5}\ninstances:");
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+        m_lab->edit("name: old", "name: old, state: archived");
+        const Printed plan = m_lab->command("plan --json --no-readiness-check --detailed-exitcode");
+        QCOMPARE(plan.exit, 2);
+        VERIFY_HAS(plan.err, "Storage old: Archive");
+        const QJsonValue change = QJsonDocument::fromJson(plan.out.toUtf8())[u"changes"][0];
+        VERIFY_HAS(change[u"text"].toString(), "Storage old: Archive");
+        QCOMPARE(change[u"action"].toString(), u"destroy"_s);
+    }
+
     void oneApprovalNamesEveryEditAndCoversIt()
     {
         m_lab->edit("backup: true", "backup: {keep_days: 30}, volume_type: io2, iops: 5000");
@@ -51,7 +64,7 @@ private Q_SLOTS:
         QVERIFY2(run.questions.size() == 1, qPrintable(summaryOf(run.review)));
         for (const char *edit : {"volume_type: gp3 → io2", "iops: 3000 → 5000", "backup.keep_days: 14 → 30",
                                  "internet: true → false", "packages: [git] → [vim]", "tags.team: none → a",
-                                 "schedule.start: none → 08:00", "schedule.days: none → [mon, fri]"})
+                                 "schedule: none → Mon, Fri, 08:00–02:00 (UTC)"})
             VERIFY_HAS(summaryOf(run.questions.first()), edit);
         const QList<events::PendingItem> forecast = run.sent<events::Forecast>().first().items;
         QCOMPARE_GT(forecast.first().monthly, 300);
@@ -71,8 +84,7 @@ private Q_SLOTS:
         m_lab->onEvent = nullptr;
         QCOMPARE(run.questions.size(), 2);
         VERIFY_HAS(run.err, "New since your approval:\n  Instance web");
-        VERIFY_HAS(summaryOf(run.questions.last()),
-                   "tags.team: none → a; the plan also changes machine_type: t3.large → t3.micro");
+        VERIFY_HAS(summaryOf(run.questions.last()), "tags.team: none → a; machine_type: t3.large → t3.micro");
     }
 
     void anEditThatAwsHasAlreadyIsRecorded()
@@ -263,4 +275,5 @@ private Q_SLOTS:
 
 CSIS_TEST_MAIN(TestRemaining)
 #include "tst_remaining.moc"
+#include <QJsonDocument>
 #include <QRegularExpression>

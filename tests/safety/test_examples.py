@@ -35,7 +35,7 @@ class Class(Example):
         key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI"
         rows = "".join(f"s{number:02},{key}{'B' * 41}{number:02}\r\n" for number in range(25))
         self.cli("add", "user", "--from", "-", answer="Login,Key\r\n" + rows)
-        self.assertIn("s24 gains access to room1, room2", self.cli("apply", "--yes").stderr)
+        self.assertIn("people gain access to room1 and room2", self.cli("apply", "--yes").stderr)
         self.cli("plan", "--detailed-exitcode")
 
 

@@ -218,7 +218,7 @@ private Q_SLOTS:
         plan();
         CSIS_SHOWS(window(), u"Storage data: 500 GiB volume, with backups"_s);
         CSIS_SHOWS(window(), u"Instance gpu: g5.xlarge"_s);
-        CSIS_SHOWS(window(), u"member gains access to gpu, web."_s);
+        CSIS_SHOWS(window(), u"member gains access to gpu and web."_s);
         CSIS_SHOWS(*window().runsPage(), cost::CostText::difference(estimate));
         keepPictures(&window(), u"lab-review"_s);
         approveOnce();
@@ -288,7 +288,7 @@ private Q_SLOTS:
         QVERIFY(m_studio->settle());
         awaitCell(u"analyst"_s, Column::Note, u"Apply to revoke the access"_s);
         plan();
-        CSIS_SHOWS(window(), u"analyst loses access to gpu, web, and their sessions end."_s);
+        CSIS_SHOWS(window(), u"analyst loses access to gpu and web, and their sessions end."_s);
         approveOnce();
         press(window(), Qt::Key_4, Qt::ControlModifier);
         awaitCell(u"analyst"_s, Column::Status, {});

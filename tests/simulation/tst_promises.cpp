@@ -19,7 +19,7 @@ private Q_SLOTS:
         const SimulatedRun launch = project.apply();
         CSIS_ENDS_WITH(launch, 0);
         VERIFY_HAS(summaryOf(launch.review), "first has no SSH key and cannot log in to web.");
-        VERIFY_HAS(summaryOf(launch.review), "member gains access to gpu, web.");
+        VERIFY_HAS(summaryOf(launch.review), "member gains access to gpu and web.");
 
         project.edit("users:\n", "users:\n  - {name: later, public_keys: []}\n");
         const QString summary = summaryOf(project.plan().review);

@@ -397,7 +397,7 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
                                     ? u"builder"_s
                                     : look::kindIcon(item.item.kind),
                                 title, item.applied ? look::Role::Muted : actionRole(item.action));
-    if (!item.cost.isEmpty() && m_review.summary.isEmpty())
+    if (!item.cost.isEmpty() && !m_review.expected)
         card->header()->addWidget(look::makeBadge(costInWords(item.cost), look::Role::Muted));
     if (item.blocked)
         card->header()->addWidget(look::makeBadge(tr("Blocked"), look::Role::Error));
@@ -437,7 +437,7 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
         details->setHtml(html);
     };
     expand(m_expanded.value(item.item, !item.applied && item.action != ReviewAction::Create &&
-                                           (item.blocked || m_review.summary.isEmpty())));
+                                           (item.blocked || !m_review.expected)));
     connect(toggle, &QToolButton::clicked, this, [this, expand, details, ref = item.item] {
         m_expanded.insert(ref, details->isHidden());
         expand(details->isHidden());

@@ -49,9 +49,9 @@ QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
     for (const desk::ResourceDrift &drift : review.drift) {
         // A state also lags after a stopped or failed apply, and has values that AWS computes. No plan
         // reverts those.
-        const auto line = std::ranges::find(review.summary, drift.item, &desk::SummaryLine::item);
+        const auto row = std::ranges::find(review.rows, drift.item, &desk::ChangeRow::item);
         if (!applied.contains(drift.item) &&
-            (drift.deleted || (line != review.summary.end() && line->exceedsList)))
+            (drift.deleted || (row != review.rows.end() && row->exceedsList)))
             marks.append({drift.item, MapStatus::Drifted,
                           RunsPage::tr("%1 changed outside this project.")
                               .arg(desk::ReviewText::item(drift.item, review.isSingleFile))});
