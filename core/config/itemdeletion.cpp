@@ -4,8 +4,10 @@
 
 #include "core/base/names.h"
 #include "core/config/say.h"
+#include "core/config/sharededit.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
+#include "core/yaml/writtentree.h"
 
 #include <map>
 
@@ -53,6 +55,53 @@ void removeMention(ProjectEdit &edit, const Place &place)
         edit.removeEntry(place / qsizetype(0));
     else
         edit.remove(place);
+}
+
+// Through an anchor, several entries have the same text. Each mention is that of one of them.
+Place placeOfMention(ProjectEdit &edit, const Mention &mention)
+{
+    const yaml::Node root = edit.at({mention.where.file});
+    const Position at = mention.where.range.begin;
+    if (yaml::mayHaveAliases(edit.contents(mention.where.file).value_or(QByteArray()))) {
+        const yaml::Path entry = entryPath(root, mention.from);
+        if (const QList<yaml::Path> paths = pathsTo(yaml::at(root, entry), at); !paths.isEmpty())
+            return {mention.where.file, entry + paths.first()};
+    }
+    return {mention.where.file, yaml::pathAt(root, at.line, at.column)};
+}
+
+// Backward, so that an edit does not shift the places that are still needed.
+void removeMentions(ProjectEdit &edit, const QList<Place> &places)
+{
+    for (auto place = places.crbegin(); place != places.crend(); ++place)
+        removeMention(edit, *place);
+}
+
+// Removing a shared mention where it is written keeps the anchor in use. But an entry that loses a key of its
+// own would inherit another value, so this counts only if it has the same result as `separate`.
+std::optional<QList<FileEdit>> sharedRemoval(ProjectEdit &separate, const TextOf &text,
+                                             const QList<Mention> &mentions)
+{
+    if (std::ranges::none_of(mentions,
+                             [&](const Mention &one) { return yaml::mayHaveAliases(text(one.where.file)); }))
+        return std::nullopt;
+    const Result<QList<FileEdit>> edits = editAsWritten(separate.loaded(), text, [&](ProjectEdit &edit) {
+        QList<Location> seen;
+        QList<Place> places;
+        for (const Mention &mention : mentions) {
+            const Location &at = mention.where;
+            if (!seen.contains(at))
+                places.append(
+                    {at.file, yaml::pathAt(edit.at({at.file}), at.range.begin.line, at.range.begin.column)});
+            seen.append(at);
+        }
+        removeMentions(edit, places);
+    });
+    const auto hasSameResult = [&](const FileEdit &one) {
+        return yaml::read({one.file, yaml::apply({one.file, text(one.file)}, one.edits)})
+            .root.sameValue(separate.at({one.file}));
+    };
+    return edits && std::ranges::all_of(*edits, hasSameResult) ? std::optional(*edits) : std::nullopt;
 }
 
 // The field that describes the key at a path; null for an entry of a list.
@@ -129,20 +178,23 @@ Result<QList<FileEdit>> deleteItem(const Loaded &loaded, const model::ItemRef &r
         !unused)
         return std::unexpected(unused.error());
     ProjectEdit edit(loaded, text);
-    // Backward, so that an edit does not shift the positions that are still needed.
-    const QList<Mention> found = referrers == Referrers::Keep ? QList<Mention>() : mentions;
+    QList<Mention> found = referrers == Referrers::Keep ? QList<Mention>() : mentions;
     QSet<std::pair<QString, qsizetype>> kept;
     if (referrers == Referrers::Remove) {
         for (const Fallback &fallback : fallbacksOf(loaded, ref, found))
             kept.insert({fallback.mention.where.file, fallback.mention.where.range.begin.offset});
     }
-    for (auto it = found.crbegin(); it != found.crend(); ++it) {
-        if (it->from == ref && it->key != "name"_L1)
-            continue; // it goes with the item
-        if (kept.contains({it->where.file, it->where.range.begin.offset}))
-            continue;
-        const Position at = it->where.range.begin;
-        removeMention(edit, {it->where.file, yaml::pathAt(edit.at({it->where.file}), at.line, at.column)});
+    found.removeIf([&](const Mention &one) {
+        const bool goesWithItem = one.from == ref && one.key != "name"_L1;
+        return goesWithItem || kept.contains({one.where.file, one.where.range.begin.offset});
+    });
+    QList<Place> places;
+    for (const Mention &mention : std::as_const(found))
+        places.append(placeOfMention(edit, mention));
+    removeMentions(edit, places);
+    if (const std::optional<QList<FileEdit>> shared = sharedRemoval(edit, text, found)) {
+        edit = ProjectEdit(loaded, text);
+        edit.take(*shared);
     }
     if (item || requests.isEmpty())
         edit.remove(edit.entry(ref));

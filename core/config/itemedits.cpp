@@ -51,6 +51,7 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
     QList<FileEdit> files;
     for (auto it = edits.begin(); it != edits.end(); ++it) {
         std::ranges::sort(*it, {}, [](const TextEdit &edit) { return edit.range.begin.offset; });
+        it->erase(std::unique(it->begin(), it->end()), it->end()); // entries may share a mention through an anchor
         files.append({it.key(), *it});
     }
     return files;

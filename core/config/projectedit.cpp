@@ -10,7 +10,9 @@
 #include "core/model/singlefile.h"
 #include "core/schema/shorthand.h"
 #include "core/yaml/derived.h"
+#include "core/yaml/keylines.h"
 #include "core/yaml/textmap.h"
+#include "core/yaml/unsharing.h"
 
 using namespace Qt::StringLiterals;
 
@@ -57,6 +59,20 @@ bool mustStayWhenEmpty(const yaml::Path &list)
 yaml::Node parsedValue(const QString &text)
 {
     return yaml::read({{}, text.toUtf8()}).root;
+}
+
+// An edit is for one place, so whatever shares that place through an anchor keeps its value.
+void unshare(ProjectEdit &edit, const Place &place, yaml::PlannedEdit planned)
+{
+    const Result<QByteArray> before = edit.contents(place.file);
+    if (!before)
+        return;
+    const Result<QByteArray> after =
+        yaml::unshared({place.file, *before}, edit.at({place.file}), place.path, planned);
+    if (!after)
+        edit.fail(std::unexpected(after.error()));
+    else if (*after != *before)
+        edit.take(QList<FileEdit>{{place.file, yaml::editBetween(*before, *after)}});
 }
 
 } // namespace
@@ -186,8 +202,10 @@ Place ProjectEdit::setting(const QString &key) const
 
 QString ProjectEdit::lines(const Place &entry)
 {
-    const Result<QString> text = m_status.and_then(
-        [&] { return yaml::itemLines(open(entry.file).source, at({entry.file}), entry.path); });
+    ProjectEdit copy = *this;
+    unshare(copy, entry, yaml::PlannedEdit::Copy);
+    const Result<QString> text = copy.m_status.and_then(
+        [&] { return yaml::itemLines(copy.open(entry.file).source, copy.at({entry.file}), entry.path); });
     if (!text)
         fail(std::unexpected(text.error()));
     return text.value_or(QString());
@@ -202,6 +220,7 @@ void ProjectEdit::set(const Place &place, const QString &text, yaml::Writing wri
         set(holder, text, writing);
         return;
     }
+    unshare(*this, place, yaml::PlannedEdit::Replace);
     change(holder, [&](const yaml::Source &source, const yaml::Node &root) {
         const yaml::Node collection = yaml::at(root, holder.path);
         if (isEntry && collection.isScalar())
@@ -223,6 +242,7 @@ void ProjectEdit::setYaml(const Place &place, const QString &value)
         return (old.isScalar() && !old.isNull()) ||
                (old.style() == yaml::Style::Flow && old.alias().isEmpty());
     };
+    unshare(*this, place, yaml::PlannedEdit::Replace);
     if (const yaml::Node old = at(place); !old.isMissing() && !isReplaceable(old))
         remove(place);
     change(place.parent(), [&](const yaml::Source &source, const yaml::Node &root) -> Edits {
@@ -242,14 +262,22 @@ void ProjectEdit::setYaml(const Place &place, const QString &value)
 
 void ProjectEdit::addAfter(const Place &place, const QString &previous, const QString &text)
 {
-    set(place, text, yaml::Writing::Text);
-    const QList<yaml::Entry> siblings = at(place.parent()).entries();
-    move(place, std::ranges::find(siblings, previous, [](const yaml::Entry &one) { return one.key.text(); }) -
-                    siblings.begin() + 1);
+    const Place holder = place.parent();
+    const QString &key = place.path.last().key;
+    if (at(holder).entry(key) || at(holder).style() != yaml::Style::Block) {
+        set(place, text, yaml::Writing::Text);
+        return;
+    }
+    unshare(*this, place, yaml::PlannedEdit::Replace);
+    change(holder, [&](const yaml::Source &source, const yaml::Node &root) {
+        return yaml::insertKeyLines(source, root, holder.path,
+                                    yaml::writeScalar(key) + u": "_s + yaml::writeScalar(text), previous);
+    });
 }
 
 Place ProjectEdit::append(const Place &list, const QString &lines, qsizetype index)
 {
+    unshare(*this, list, yaml::PlannedEdit::Extend);
     change(list.parent(), [&](const yaml::Source &source, const yaml::Node &root) {
         const yaml::Node entries = yaml::at(root, list.path);
         if (entries.isMissing() && list.path.size() > 1)
@@ -274,6 +302,7 @@ void ProjectEdit::setList(const Place &list, const QStringList &entries)
 
 void ProjectEdit::remove(const Place &place)
 {
+    unshare(*this, place, yaml::PlannedEdit::Remove);
     const Place holder = place.parent();
     change(holder, [&](const yaml::Source &source, const yaml::Node &root) {
         return place.path.last().index >= 0
@@ -291,6 +320,8 @@ void ProjectEdit::removeEntry(const Place &place)
 
 void ProjectEdit::renameKey(const Place &place, const QString &key)
 {
+    unshare(*this, place, yaml::PlannedEdit::Remove);
+    unshare(*this, place.parent() / key, yaml::PlannedEdit::Replace);
     change(place.parent(), [&](const yaml::Source &source, const yaml::Node &root) {
         return yaml::renameKey(source, root, place.parent().path, place.path.last().key, key);
     });
@@ -298,6 +329,7 @@ void ProjectEdit::renameKey(const Place &place, const QString &key)
 
 void ProjectEdit::move(const Place &entry, qsizetype to)
 {
+    unshare(*this, entry.parent(), yaml::PlannedEdit::Extend);
     change(entry.parent(), [&](const yaml::Source &source, const yaml::Node &root) {
         return yaml::move(source, root, entry.path, to);
     });

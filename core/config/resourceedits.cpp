@@ -50,7 +50,16 @@ Result<QList<FileEdit>> renameKeepingResource(const Loaded &loaded, const QMap<Q
     if (loaded.configuration->item(item)->file == model::impliedFile)
         return failure(u"edit.implied"_s,
                        Say::tr("%1 is named after its instance. Rename that instead.").arg(item.name));
+    const Place list = earlier.parent().parent();
+    const QList<yaml::Node> before = edit.at(list).items();
     edit.take(edits);
+    // What the rename writes out, such as the uid, must not reach the entries that merge this one.
+    for (qsizetype i = earlier.parent().path.last().index + 1; i < before.size(); ++i) {
+        for (const yaml::Node now = edit.at(list / i); const yaml::Entry &key : now.entries()) {
+            if (!before[i].entry(key.key.text()))
+                edit.remove(list / i / key.key.text());
+        }
+    }
     if (std::ranges::none_of(yaml::asList(edit.at(earlier)),
                              [&](const yaml::Node &node) { return safeName(node.text()) == item.name; }))
         edit.append(earlier, yaml::writeScalar(item.name));

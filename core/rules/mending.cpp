@@ -5,11 +5,13 @@
 #include "core/base/names.h"
 #include "core/config/projectedit.h"
 #include "core/config/itemedits.h"
+#include "core/config/sharededit.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/recordnames.h"
 #include "core/schema/shorthand.h"
 #include "core/secrets/markers.h"
+#include "core/yaml/writtentree.h"
 
 #include <algorithm>
 
@@ -60,9 +62,15 @@ yaml::Path Mending::pathOf(const model::Item &item) const
 
 void Mending::offer(const QString &title, const std::function<void(config::ProjectEdit &)> &make)
 {
-    config::ProjectEdit edit(m_loaded, m_texts);
-    make(edit);
-    const QList<FileEdit> edits = edit.edits().value_or(QList<FileEdit>());
+    // A problem in a text that several entries share is fixed for all of them.
+    QList<FileEdit> edits;
+    if (yaml::mayHaveAliases(m_texts.value(file())) && config::pathsTo(m_loaded.documents.value(file()).root, finding.where.range.begin).size() > 1)
+        edits = config::editAsWritten(m_loaded, [this](const QString &name) { return m_texts.value(name); }, make).value_or(edits);
+    if (edits.isEmpty()) {
+        config::ProjectEdit edit(m_loaded, m_texts);
+        make(edit);
+        edits = edit.edits().value_or(edits);
+    }
     if (!edits.isEmpty() && std::ranges::none_of(edits, [this](const FileEdit &one) { return touchesSecret(one.file, one.edits); }))
         fixes.append({title, edits});
 }
@@ -129,7 +137,8 @@ void Mending::appendItem(const QString &title, const yaml::Path &list, const QSt
 
 void Mending::replace(const QString &title, const yaml::Node &node, const QString &text)
 {
-    offer(title, [&](config::ProjectEdit &edit) { edit.take(QList<FileEdit>{{file(), {{node.range(), text}}}}); });
+    if (const QList<TextEdit> edits{{node.range(), text}}; !touchesSecret(file(), edits))
+        fixes.append({title, {{file(), edits}}});
 }
 
 void Mending::rename(const model::Item &item, const QString &wish)

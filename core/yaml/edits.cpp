@@ -234,6 +234,8 @@ Result<QString> itemLines(const Source &source, const Node &root, const Path &it
         lines = parts.join(u'\n').trimmed();
     }
     if (!read({{}, lines.toUtf8()}).root.sameValue(node))
+        lines += u'\n'; // it may end in a block of text
+    if (!read({{}, lines.toUtf8()}).root.sameValue(node))
         return std::unexpected(unsupportedPlace(item));
     return lines;
 }
