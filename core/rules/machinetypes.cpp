@@ -9,6 +9,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/secrets/markers.h"
 
 #include <map>
 #include <tuple>
@@ -30,25 +31,65 @@ const QStringList &instanceTypeNames()
     return names;
 }
 
+// For a name that is no mere typo, such as "g5.x" or "g5": the sizes of its family that fit best, or the same
+// size in similar families.
+QStringList typesNear(const QString &written)
+{
+    constexpr qsizetype most = 3;
+    static const auto sizesByFamily = [] {
+        QMap<QString, QStringList> families;
+        for (const cost::InstanceType &type : cost::instanceTypes())
+            families[type.name.section(u'.', 0, 0)].append(type.name.section(u'.', 1));
+        return families;
+    }();
+    static const QStringList allFamilies = sizesByFamily.keys();
+    const QString family = written.toLower().section(u'.', 0, 0).trimmed();
+    const QString size = written.toLower().section(u'.', 1).trimmed();
+    const bool isFamily = sizesByFamily.contains(family);
+    QStringList near;
+    for (const QString &one :
+         isFamily ? QStringList{family} : didYouMean(family, allFamilies, allFamilies.size())) {
+        const QStringList sizes = sizesByFamily.value(one);
+        QStringList fitting = sizes;
+        fitting.removeIf([&](const QString &other) { return !other.startsWith(size); });
+        fitting += didYouMean(size, sizes);
+        if (isFamily)
+            fitting += sizes.filter(size) + sizes;
+        for (const QString &other : std::as_const(fitting))
+            near.append(one + u'.' + other);
+    }
+    near.removeDuplicates();
+    return near.mid(0, most);
+}
+
 void checkMachineTypes(const Subject &subject, Findings &findings)
 {
-    QHash<QString, QString> suggestions; // empty for a type that exists or resembles none
+    const auto &opened = subject.configuration.opened;
+    QHash<QString, std::pair<QString, QStringList>> known; // the corrected typo, or else the nearest types
     const auto check = [&](const model::Item &item, const QString &key, const QString &type) {
-        if (type.isEmpty())
+        if (type.isEmpty() || cost::instanceType(type) || secrets::isMarker(type))
             return;
-        if (!suggestions.contains(type))
-            suggestions.insert(
-                type, cost::instanceType(type) ? QString() : didYouMean(type, instanceTypeNames()).value(0));
-        if (const QString suggestion = suggestions.value(type); !suggestion.isEmpty())
-            findings
-                .add(item.ref(), key,
-                     RuleText::tr("'%1': '%2' is not a known instance type; did you mean '%3'?")
-                         .arg(item.name, type, suggestion))
-                .arguments = {{u"key"_s, key}, {u"type"_s, type}, {u"suggestion"_s, suggestion}};
-        else if (!type.contains(u'.') || type.contains(u' ') || type.startsWith(u'.') || type.endsWith(u'.'))
-            findings.add(item.ref(), key,
-                         RuleText::tr("'%1': '%2' is not an instance type; use a name such as 't3.large'")
-                             .arg(item.name, type));
+        // A suggestion would reveal an encrypted value.
+        if (!known.contains(type) && !(opened && opened->hidden.contains(type))) {
+            const QString typo = didYouMean(type, instanceTypeNames()).value(0);
+            known.insert(type, {typo, typo.isEmpty() ? typesNear(type) : QStringList{typo}});
+        }
+        const auto [typo, near] = known.value(type);
+        QString message;
+        if (!typo.isEmpty())
+            message = RuleText::tr("'%1': '%2' is not a known instance type; did you mean '%3'?")
+                          .arg(item.name, type, typo);
+        else if (!near.isEmpty())
+            message = RuleText::tr("'%1': '%2' is not a known instance type; similar types: %3")
+                          .arg(item.name, type, near.join(u", "_s));
+        else
+            message = RuleText::tr("'%1': '%2' is not an instance type; use a name such as 't3.large'")
+                          .arg(item.name, type);
+        Diagnostic &problem = findings.add(item.ref(), key, message);
+        if (!near.isEmpty())
+            problem.arguments = {{u"key"_s, key}, {u"type"_s, type}, {u"suggestion"_s, near.first()}};
+        if (near.size() > 1)
+            problem.arguments.insert(u"alternatives"_s, near.sliced(1).join(u' '));
     };
     for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration))
         check(*runtime, u"default_machine_type"_s, runtime->defaultMachineType);

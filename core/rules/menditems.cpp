@@ -378,9 +378,9 @@ void mendZone(Mending &m)
 
 void fixMachineType(Mending &m)
 {
-    if (m.argument(u"suggestion"_s).isEmpty())
-        return;
-    m.setKey(FixWords::tr("Change to '%1'").arg(m.argument(u"suggestion"_s)), m.itemPath(), m.argument(u"key"_s), m.argument(u"suggestion"_s));
+    const QString types = m.argument(u"suggestion"_s) + u' ' + m.argument(u"alternatives"_s);
+    for (const QString &type : types.split(u' ', Qt::SkipEmptyParts))
+        m.setKey(FixWords::tr("Change to '%1'").arg(type), m.itemPath(), m.argument(u"key"_s), type);
 }
 
 } // namespace

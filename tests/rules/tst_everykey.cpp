@@ -189,7 +189,7 @@ private Q_SLOTS:
              "subnet_id: subnet-0a1b2c3d\navailability_zone: us-east-1a"},
             {"instances.name", "gpu_box", "error.*Write gpu-box"},
             {"instances.idle_stop", "true", "error.*such as 45m"},
-            {"instances.machine_type", "t3.", "warning.*not an instance type"},
+            {"instances.machine_type", "t3.", "warning.*similar types: t3.nano"},
             {"instances.root_volume_size", "1", "warning.*does not fit"},
             {"instances.home", "''", "warning.*loses the home"},
             {"instances.protect", "true", "warning.*ephemeral", "ephemeral: true"},
