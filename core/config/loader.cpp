@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
+#include "core/config/emptyproject.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/loadstate.h"
 #include "core/config/singlefileloader.h"
@@ -240,6 +241,8 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
         state.diagnostics.removeIf([](const Diagnostic &one) { return one.id.startsWith("reference."_L1); });
     if (opened)
         opened->tidy(state.diagnostics);
+    if (single)
+        offerStart(state.diagnostics, tree.files.value(model::singleFile), state.file(model::singleFile).document, tree.root);
     dropConsequences(state.diagnostics);
 
     std::ranges::stable_sort(state.diagnostics, [](const Diagnostic &a, const Diagnostic &b) {
