@@ -4,6 +4,7 @@
 
 #include "core/model/singlefile.h"
 #include "core/rules/mending.h"
+#include "core/rules/misplacedlines.h"
 
 #include <algorithm>
 
@@ -38,7 +39,8 @@ bool areAlike(const Fix &one, const Fix &other)
 
 QList<Fix> fixesIn(const Ground &ground, const Diagnostic &finding, Batch &batch)
 {
-    QList<Fix> fixes = finding.fixes;
+    const MoveFixes moves = moveFixesOf(ground, finding);
+    QList<Fix> fixes = moves.likely + finding.fixes + moves.possible;
     const Mend mend = mendOf(finding.id);
     if (!mend || !ground.loaded.configuration)
         return fixes;
