@@ -60,6 +60,11 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
                             + Say::tr("every entry of `%1` needs one").arg(key),
                         {entry.file, namePlace(entry.node)}, {}, {}});
             setPlainMessage(out.last(), Say::tr("Each entry needs a name. Begin it with `- name:`."));
+            const schema::Kind &kind = *model::itemKind(key);
+            for (const yaml::Entry &one : name.isMissing() ? entry.node.entries() : QList<yaml::Entry>()) {
+                if (!kind.field(one.key.text()) && kind.keysLike(one.key.text()).value(0) == "name"_L1)
+                    out.last().fixes.append(schema::replaceFix(Say::tr("Rename to '%1'").arg(u"name"_s), entry.file, one.key.range(), u"name"_s));
+            }
         }
         return;
     }

@@ -7,6 +7,7 @@
 
 #include "core/config/syntaxerrors.h"
 #include "core/model/singlefile.h"
+#include "core/rules/misspelledkeys.h"
 #include "core/rules/repeatedproblems.h"
 #include "core/rules/singlefilerules.h"
 #include "core/rules/unusablevalues.h"
@@ -33,6 +34,8 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
     // A script may look for any rule, so only Studio gets fewer.
     if (isSingleFile && (subject.isForStudio || subject.configuration.hints.isForStudio))
         dropRepeatedProblems(found, written);
+    if (subject.configuration.hints.isForStudio)
+        dropConsequencesOfUnknownKeys(found, documents);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {
         return std::tie(a.where.file, a.where.range.begin.offset) < std::tie(b.where.file, b.where.range.begin.offset);
     });

@@ -8,6 +8,7 @@
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/meta/resources.h"
+#include "core/model/singlefile.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -181,8 +182,9 @@ void checkShrinking(const Subject &subject, Findings &findings)
         const auto *builder =
             storage ? dynamic_cast<const model::EbsBuilder *>(subject.facts->of(*storage).builder) : nullptr;
         if (builder && storage->state == "active"_L1)
-            check(*storage, storage->size ? storage->ref() : builder->ref(), u"size"_s,
-                  aws::volumeSettingsOf(*builder, *storage).size, record.facts.value(u"size"_s));
+            check(*storage,
+                  storage->size || builder->file == model::impliedFile ? storage->ref() : builder->ref(),
+                  u"size"_s, aws::volumeSettingsOf(*builder, *storage).size, record.facts.value(u"size"_s));
     }
     const meta::Resources resources(subject.meta);
     for (const model::Instance &instance : configuration.instances) {

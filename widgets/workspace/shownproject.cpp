@@ -29,6 +29,32 @@ bool losesUntouchedItem(const config::Configuration &before, const config::Confi
            losesOneOf(before.instances, before.storages, before.users, before.images, before.groups);
 }
 
+bool isAboutAKeyName(const Diagnostic &problem)
+{
+    return problem.severity == Severity::Error &&
+           (problem.id == "schema.unknown-key"_L1 || problem.id == "items.no-name"_L1);
+}
+
+// Whether a line that could be read now has an unknown key, so that its value is lost. A new line with such a
+// key takes nothing away.
+bool misspellsKey(const rules::Verdict &earlier, const rules::Verdict &latest, const LineMap &edits)
+{
+    const LineMap back = edits.reversed();
+    return std::ranges::any_of(latest.loaded.diagnostics, [&](const Diagnostic &problem) {
+        const QString &file = problem.where.file;
+        const int line = problem.where.range.begin.line;
+        if (!isAboutAKeyName(problem) || !back.isEdited(file, line, line))
+            return false;
+        const int was = back.line(file, line);
+        const auto wasThere = [&](const Diagnostic &old) {
+            return isAboutAKeyName(old) && old.where.file == file && old.where.range.begin.line == was;
+        };
+        return edits.isEdited(file, was, was) &&
+               earlier.tree.files.value(file).split('\n').value(was).contains(':') &&
+               std::ranges::none_of(earlier.loaded.diagnostics, wasThere);
+    });
+}
+
 bool hasSameRecords(const rules::Verdict &one, const rules::Verdict &other)
 {
     return one.onDisk == other.onDisk || (one.onDisk && other.onDisk && *one.onDisk == *other.onDisk);
@@ -108,6 +134,7 @@ ShownProject shownProject(const rules::Verdict &latest, const ShownProject &befo
     const rules::Verdict &earlier = *before.verdict;
     const LineMap edits(earlier, latest);
     verdict->pending = earlierChanges(earlier, latest);
+    shown.parses = shown.parses && !misspellsKey(earlier, latest, edits);
     shown.isRetained = !shown.parses ||
                        losesUntouchedItem(*earlier.loaded.configuration, *latest.loaded.configuration, edits);
     if (shown.isRetained) {
