@@ -158,14 +158,15 @@ private:
     Badges m_worst;
 };
 
-// Each home belongs to the first instance that names it.
+// A home that only one instance names belongs to it. A shared one is listed with the storages.
 QHash<QString, QString> homeOwners(const config::Configuration &tree)
 {
     QHash<QString, QString> owners;
-    for (const model::Instance &instance : tree.instances | std::views::reverse) {
+    for (const model::Instance &instance : tree.instances) {
         if (tree.storage(instance.home))
-            owners.insert(instance.home, instance.name);
+            owners.insert(instance.home, owners.contains(instance.home) ? QString() : instance.name);
     }
+    owners.removeIf([](const auto &owner) { return owner.value().isEmpty(); });
     return owners;
 }
 
