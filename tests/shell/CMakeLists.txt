@@ -33,6 +33,8 @@ csis_test(shell_screens STANDALONE WIDGETS SIMULATED SOURCES tst_screens.cpp scr
   TIMEOUT 900 COST 200)
 csis_test(shell_typing STANDALONE WIDGETS SIMULATED SOURCES tst_typing.cpp yamltypist.h userinput.h sheets.h USES csis_tests_studio LABELS slow
   TIMEOUT 600)
+csis_test(shell_dead_ends WIDGETS SIMULATED SOURCES tst_deadends.cpp yamltypist.h userinput.h sheets.h USES csis_tests_studio LABELS slow
+  TIMEOUT 240)
 csis_test(shell_kept_work WIDGETS SOURCES tst_keptwork.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_random_input STANDALONE WIDGETS SOURCES tst_randominput.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_sharing WIDGETS SOURCES tst_sharing.cpp userinput.h USES csis_tests_studio)

@@ -15,6 +15,7 @@
 #include "widgets/editor/editorview.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/look/messagebar.h"
+#include "widgets/workspace/scopequestion.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -118,10 +119,12 @@ void FormBinding::applyIntent(const forms::Intent &intent)
     const QList<Diagnostic> problems =
         yaml::read(source).diagnostics + m_workspace->latest()->loaded.diagnostics;
     if (const auto error = std::ranges::find_if(problems, config::losesText); error != problems.end()) {
-        m_form->setContent(forms::FormContent(m_form->content()));
-        m_workspace->showMessage(
-            look::MessageBar::Kind::Warning,
-            tr("Nothing was edited. Fix the syntax error in %1 first.").arg(error->where.file));
+        reject(tr("Nothing was edited. Fix the syntax error in %1 first.").arg(error->where.file));
+        return;
+    }
+    if (m_workspace->isCurrent() && m_workspace->shown().isRetained &&
+        (!m_item.name.isEmpty() || !m_workspace->shown().parses)) {
+        reject(Workspace::tr("Fix the errors in the project first."));
         return;
     }
     config::ProjectEdit edit(m_workspace->verdict()->loaded, [&](const QString &) { return source.bytes; });
@@ -130,32 +133,63 @@ void FormBinding::applyIntent(const forms::Intent &intent)
         isImplied ? edit.entry(m_item).path : formItemIn(source, edit.at({file}));
     if (!item) {
         m_workspace->refresher()->mark(u"form"_s);
-        m_workspace->showMessage(
-            look::MessageBar::Kind::Warning,
-            tr("Nothing was edited: %1 has changed in the editor.").arg(m_form->content().title));
+        reject(tr("Nothing was edited: %1 has changed in the editor.").arg(m_form->content().title));
         return;
     }
-    forms::carryOut(intent, {file, *item + intent.path.sliced(m_form->content().path.size())}, edit);
-    const Result<QList<FileEdit>> edits = edit.edits();
-    if (!edits) {
-        m_workspace->showMessage(look::MessageBar::Kind::Warning, edits.error().message);
+    const config::Place key =
+        config::Place{file, *item + intent.path.sliced(m_form->content().path.size())} / intent.key;
+    const config::KeyEdit make = [intent](config::ProjectEdit &target, const config::Place &place) {
+        forms::Intent there = intent;
+        there.key = place.path.last().key;
+        forms::carryOut(there, place.parent(), target);
+    };
+    const bool removes = intent.action == forms::Intent::Action::Remove;
+    const std::optional<config::SharedEdit> forAll =
+        isImplied ? std::nullopt
+                  : config::editForAll(source, key.path,
+                                       removes || intent.action == forms::Intent::Action::RenameKey, make);
+    if (forAll && !forAll->others.isEmpty()) {
+        m_form->setContent(forms::FormContent(m_form->content()));
+        const ScopeQuestion question{m_form->content().title, source, key.path, make, *forAll};
+        question.ask(m_workspace, this,
+                     [this, source, undoText = intent.undoText](const Result<QList<FileEdit>> &edits) {
+                         applyEdits(edits, source, undoText);
+                     });
         return;
     }
-    if (edits->isEmpty())
+    if (forAll && removes) // an entry's own value gives way to the shared one
+        edit.take(forAll->edits);
+    else
+        make(edit, key);
+    if (!applyEdits(edit.edits(), source, intent.undoText))
         return;
-    bool isEdited = false;
-    m_workspace->selection()->keepDuring([&] {
-        isEdited =
-            m_workspace->applyEdits(*edits, intent.undoText, [&](const QString &) { return source.bytes; });
-    });
-    if (!isEdited)
-        m_workspace->showMessage(look::MessageBar::Kind::Warning,
-                                 tr("Nothing was edited: the file has changed or is read-only."));
-    else if (isImplied)
+    if (isImplied)
         m_workspace->selection()->keepDuring(
             [&] { m_workspace->tabs()->jump({file, edit.at({file, *item}).range()}, false); });
     else
         m_formNow = m_workspace->tabs()->document(file)->bytes();
+}
+
+bool FormBinding::applyEdits(const Result<QList<FileEdit>> &edits, const yaml::Source &source,
+                             const QString &undoText)
+{
+    if (!edits)
+        reject(edits.error().message);
+    if (!edits || edits->isEmpty())
+        return false;
+    bool isEdited = false;
+    m_workspace->selection()->keepDuring([&] {
+        isEdited = m_workspace->applyEdits(*edits, undoText, [&](const QString &) { return source.bytes; });
+    });
+    if (!isEdited)
+        reject(tr("Nothing was edited: the file has changed or is read-only."));
+    return isEdited;
+}
+
+void FormBinding::reject(const QString &reason)
+{
+    m_form->setContent(forms::FormContent(m_form->content()));
+    m_workspace->showMessage(look::MessageBar::Kind::Warning, reason);
 }
 
 // Finds the form's item, which edits elsewhere in the file may have moved.

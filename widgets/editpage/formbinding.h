@@ -29,6 +29,10 @@ protected:
 
 private:
     void applyIntent(const forms::Intent &intent);
+    bool applyEdits(const Result<QList<FileEdit>> &edits, const yaml::Source &source,
+                    const QString &undoText);
+    /// Takes what was typed out of the form's fields, and says why.
+    void reject(const QString &reason);
     std::optional<yaml::Path> formItemIn(const yaml::Source &source, const yaml::Node &root) const;
     void followReference(const QString &kind, const QString &name);
 

@@ -8,6 +8,7 @@
 #include "core/schema/textcontext.h"
 #include "core/yaml/edits.h"
 #include "core/yaml/reader.h"
+#include "widgets/forms/controls.h"
 
 #include <QCoreApplication>
 
@@ -87,6 +88,13 @@ editor::Proposals TreeAssist::complete(const QString &path, const QString &text,
         }
     }
     editor::Proposals proposals = SchemaAssist::complete(path, text, line, column);
+    // The form's lists, such as the regions. A time of day is quicker to type than to choose.
+    if (proposals.items.isEmpty() && context.where == schema::TextContext::Where::Value && context.field
+        && context.field->form.control != schema::Control::TimeOfDay) {
+        const forms::Suggestions values = forms::suggestionsOf(*context.field);
+        for (const forms::Suggestion &one : values ? *values : QList<forms::Suggestion>())
+            proposals.items.append({editor::Proposal::Kind::Value, one.value, {}, one.detail, {}});
+    }
     if (m_loaded && m_loaded->configuration && m_loaded->configuration->defaultsVersion > 0)
         hideImplied(proposals.items, context, *m_loaded->configuration);
     return proposals;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/controls.h"
 
+#include "core/live/awstables.h"
 #include "core/rules/publickeys.h"
 #include "core/schema/scalars.h"
 #include "core/schema/shorthand.h"
@@ -100,7 +101,7 @@ void FeatureSwitch::show(const yaml::Node &value, const EditorContext &context)
                                   schema::booleanWord(mapping.find(u"enabled").text()).value_or(true));
     m_box->setChecked(on);
     m_box->setText(on ? tr("On") : tr("Off"));
-    m_box->setEnabled(!context.readOnly && (value.isMapping() ? value.alias().isEmpty() : isEditable(value)));
+    m_box->setEnabled(!context.readOnly && (value.isMapping() || isEditable(value)));
 }
 
 QWidget *FeatureSwitch::focusTarget()
@@ -151,7 +152,7 @@ void WeekdaysEditor::show(const yaml::Node &value, const EditorContext &context)
     for (qsizetype i = 0; i < m_days.size(); ++i) {
         m_days[i]->setChecked(days.isEmpty() ||
                               std::ranges::contains(days, m_field.choices[i], &yaml::Node::text));
-        m_days[i]->setEnabled(!context.readOnly && value.alias().isEmpty());
+        m_days[i]->setEnabled(!context.readOnly);
     }
 }
 
@@ -244,6 +245,10 @@ Suggestions suggestionsOf(const schema::Field &field)
     if (field.form.control == schema::Control::TimeZone) {
         static const Suggestions zones = suggestionsFrom(timeZones());
         return zones;
+    }
+    if (field.name == "region"_L1) {
+        static const Suggestions regions = suggestionsFrom(live::knownRegions());
+        return regions;
     }
     if (field.form.control == schema::Control::TimeOfDay)
         return suggestionsFrom(halfHours());

@@ -218,7 +218,7 @@ void EntriesPanel::show(const FormContent &content)
     m_content = content;
     const yaml::Node value = schema::longForm(m_field, content.item.find(m_field.name));
     const bool list = value.isSequence() || value.isMissing() || value.isNull();
-    const bool editable = !content.readOnly && value.alias().isEmpty();
+    const bool editable = !content.readOnly;
     m_other->setVisible(!list);
     m_other->setText(list ? QString() : summaryOf(value));
     m_add->setVisible(list && editable && naming() && !m_new);
@@ -250,7 +250,6 @@ void EntriesPanel::show(const FormContent &content)
         inner.path.append({m_field.name, -1});
         inner.path.append({{}, i});
         entry.panel->show(inner, false);
-        entry.panel->setEnabled(node.alias().isEmpty());
     }
     if (m_openNext >= 0 && m_openNext < count)
         open(std::exchange(m_openNext, -1), true);

@@ -174,7 +174,7 @@ bool isEditable(const yaml::Node &value)
     if (value.isMissing() || value.isNull())
         return true;
     const yaml::Style style = value.style();
-    return value.isScalar() && value.alias().isEmpty() && style != yaml::Style::Literal && style != yaml::Style::Folded
+    return value.isScalar() && style != yaml::Style::Literal && style != yaml::Style::Folded
         && !secrets::isMarker(value.text());
 }
 

@@ -205,9 +205,8 @@ void FieldRow::showNested(const FormContent &content, const yaml::Node &value)
     inner.item = mapping.isMapping() ? mapping : yaml::Node();
     inner.path.append({m_field.name, -1});
     m_panel->show(inner, false);
-    m_panel->setEnabled(
-        value.isMissing() || value.isNull() ||
-        (mapping.isMapping() && value.alias().isEmpty() && (value.isMapping() || isEditable(value))));
+    m_panel->setEnabled(value.isMissing() || value.isNull() ||
+                        (mapping.isMapping() && (value.isMapping() || isEditable(value))));
 }
 
 QString FieldRow::note(const FormContent &content, const rules::EffectiveValue &effective) const

@@ -176,9 +176,9 @@ void ListEditor::show(const yaml::Node &value, const EditorContext &context)
         }
         if (written)
             row.shown = lineText(item);
-        row.tools->setRoom(written && i > 0, i + 1 < m_written, !context.readOnly && value.alias().isEmpty());
+        row.tools->setRoom(written && i > 0, i + 1 < m_written, !context.readOnly);
     }
-    m_add->setVisible(list && !context.readOnly && value.alias().isEmpty());
+    m_add->setVisible(list && !context.readOnly);
 }
 
 QWidget *ListEditor::focusTarget()
@@ -292,9 +292,9 @@ void MapEditor::show(const yaml::Node &value, const EditorContext &context)
             row.value->setText(row.shownValue);
         row.key->setReadOnly(context.readOnly);
         row.value->setReadOnly(!editable);
-        row.remove->setEnabled(!context.readOnly && value.alias().isEmpty());
+        row.remove->setEnabled(!context.readOnly);
     }
-    m_add->setVisible(map && !context.readOnly && value.alias().isEmpty());
+    m_add->setVisible(map && !context.readOnly);
 }
 
 QWidget *MapEditor::focusTarget()

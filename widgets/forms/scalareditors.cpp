@@ -61,9 +61,7 @@ void LineEditor::show(const yaml::Node &value, const EditorContext &context)
     const QString text = value.isScalar() && !value.isNull() ? value.text() : QString();
     const bool editable = isEditable(value);
     m_edit->setReadOnly(context.readOnly || !editable);
-    m_edit->setToolTip(editable                    ? QString()
-                       : !value.alias().isEmpty() ? tr("This value comes from *%1; change it there.").arg(value.alias())
-                                                  : tr("This value can only be changed in the editor."));
+    m_edit->setToolTip(editable ? QString() : tr("This value can only be changed in the editor."));
     m_shown = editable ? text : summaryOf(value);
     showLock(m_edit, value);
     m_edit->setPlaceholderText(context.effective);

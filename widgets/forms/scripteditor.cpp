@@ -25,7 +25,7 @@ void ScriptEditor::show(const yaml::Node &value, const EditorContext &context)
     const bool isBeingTyped = m_text->document()->isModified() && m_context.item == context.item;
     m_context = context;
     m_text->setReadOnly(context.readOnly || value.isMapping() || value.isSequence() ||
-                        !value.alias().isEmpty() || secrets::isMarker(value.text()));
+                        secrets::isMarker(value.text()));
     if (!isBeingTyped && m_text->toPlainText() != lineText(value))
         m_text->setPlainText(lineText(value));
 }

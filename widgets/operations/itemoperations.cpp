@@ -3,7 +3,9 @@
 #include "widgets/operations/itemoperations.h"
 
 #include "core/base/names.h"
+#include "core/config/projectedit.h"
 #include "core/config/resourceedits.h"
+#include "core/config/sharededit.h"
 #include "core/config/singlefileloader.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
@@ -23,6 +25,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -164,6 +167,41 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
         *verdict, item,
         ItemOperations::tr("The next apply removes the deployed resource if the gate allows it."));
     return made;
+}
+
+// The entries that are based on the item go first, so that nothing needs its anchor when it goes.
+EditSheet::Outcome deletionOfAll(const rules::VerdictPtr &verdict, const model::ItemRef &item,
+                                 const QList<model::ItemRef> &others, Referrers referrers)
+{
+    EditSheet::Outcome all = deletion(verdict, item, referrers);
+    all.notes.clear();
+    config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
+    config::Loader loader;
+    auto rest = std::make_shared<rules::Verdict>(*verdict);
+    for (const QList<model::ItemRef> items = QList{item} + others;
+         const model::ItemRef &one : items | std::views::reverse) {
+        const EditSheet::Outcome made = deletion(rest, one, referrers);
+        all.notes = made.notes + all.notes;
+        all.ticks = std::max(all.ticks, made.ticks);
+        edit.take(made.edits);
+        if (!made.edits)
+            break;
+        rest->tree.files.insert(edit.files().value_or(QMap<QString, QByteArray>()));
+        rest->loaded = loader.load(
+            rest->tree,
+            {.overlays = verdict->loaded.configuration->overlays, .undeclare = {}, .started = {}});
+    }
+    all.notes.removeDuplicates();
+    all.edits = edit.edits();
+    return all;
+}
+
+QString namesOfItems(const QList<model::ItemRef> &items)
+{
+    QStringList names;
+    for (const model::ItemRef &item : items)
+        names.append(item.name);
+    return joinedSome(names);
 }
 
 } // namespace
@@ -386,16 +424,33 @@ void ItemOperations::startDelete(const model::ItemRef &item)
         return;
     EditSheet *sheet = makeEditSheet(m_workspace, tr("Delete %1 %2").arg(kindWord(item.kind), item.name),
                                      tr("Searching for references…"));
+    const QList<model::ItemRef> others = config::entriesBasedOn(m_workspace->verdict()->loaded, item);
+    const QCheckBox *all = others.isEmpty()
+                               ? nullptr
+                               : sheet->addTick(tr("Also delete the entries that repeat its settings: %1")
+                                                    .arg(namesOfItems(others))
+                                                    .replace(u'&', u"&&"_s),
+                                                false);
     const QCheckBox *with = sheet->addTick(tr("Also remove references to it"), isEveryday(item.kind));
     const QCheckBox *toDefault = sheet->addTick(tr("Use the default where a reference is optional"), false);
-    sheet->setMake([this, item, with, toDefault]() -> EditSheet::Job {
+    sheet->setMake([this, item, others, all, with, toDefault]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
         const Referrers referrers = !with->isChecked()       ? Referrers::Keep
                                     : toDefault->isChecked() ? Referrers::RemoveToDefault
                                                              : Referrers::Remove;
-        return [verdict, item, referrers] { return deletion(verdict, item, referrers); };
+        return [verdict, item, others, referrers, isForAll = all && all->isChecked()] {
+            EditSheet::Outcome made = isForAll ? deletionOfAll(verdict, item, others, referrers)
+                                               : deletion(verdict, item, referrers);
+            if (others.isEmpty())
+                return made;
+            ++made.ticks;
+            if (!isForAll)
+                made.notes.prepend(
+                    tr("The settings of %1 stay the same, and are written out.").arg(namesOfItems(others)));
+            return made;
+        };
     });
     sheet->open();
 }

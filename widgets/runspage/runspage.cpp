@@ -14,6 +14,7 @@
 #include "widgets/run/historyview.h"
 #include "widgets/run/reviewcards.h"
 #include "widgets/workspace/actions.h"
+#include "widgets/workspace/scopequestion.h"
 
 #include <QAction>
 #include <QActionGroup>
@@ -541,19 +542,45 @@ void RunsPage::editItem(const desk::Remedy &remedy)
         m_workspace->showItem(remedy.item);
         return;
     }
-    if (const rules::VerdictPtr verdict = m_workspace->validated(); verdict && !remedy.value.isEmpty()) {
-        config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
-        const config::Place key = edit.entry(remedy.item) / remedy.attributes.first();
-        if (remedy.attributes.size() > 1)
-            edit.set(key / remedy.attributes.last(), remedy.value, yaml::Writing::Text);
-        else
-            edit.setYaml(key, remedy.value);
-        const auto madeFor = [verdict](const QString &file) { return verdict->tree.files.value(file); };
-        if (const auto edits = edit.edits(); edits && m_workspace->applyEdits(*edits, remedy.title, madeFor))
-            return;
+    const auto showField = [this, remedy, project] {
+        m_workspace->showSource(desk::locationOf(remedy, *project));
+        Q_EMIT m_workspace->fieldNeeded(remedy.attributes.value(0));
+    };
+    if (remedy.value.isEmpty()) {
+        showField();
+        return;
     }
-    m_workspace->showSource(desk::locationOf(remedy, *project));
-    Q_EMIT m_workspace->fieldNeeded(remedy.attributes.value(0));
+    const rules::VerdictPtr verdict = m_workspace->validated();
+    const auto apply = [this, verdict, showField,
+                        title = remedy.title](const Result<QList<FileEdit>> &edits) {
+        const auto madeFor = [verdict](const QString &file) { return verdict->tree.files.value(file); };
+        if (edits && m_workspace->applyEdits(*edits, title, madeFor))
+            return;
+        showField();
+        m_workspace->showMessage(look::MessageBar::Kind::Warning,
+                                 edits ? tr("Nothing was edited: the file has changed or is read-only.")
+                                       : edits.error().message);
+    };
+    if (!verdict) {
+        apply(failure(u"edit.unsupported"_s, tr("Fix the errors in the project first.")));
+        return;
+    }
+    config::ProjectEdit edit(verdict->loaded, verdict->tree.files);
+    const config::Place key = edit.entry(remedy.item) / remedy.attributes.first();
+    const config::KeyEdit make = [remedy](config::ProjectEdit &target, const config::Place &place) {
+        if (remedy.attributes.size() > 1)
+            target.set(place / remedy.attributes.last(), remedy.value, yaml::Writing::Text);
+        else
+            target.setYaml(place, remedy.value);
+    };
+    const yaml::Source source{key.file, verdict->tree.files.value(key.file)};
+    if (const auto forAll = config::editForAll(source, key.path, false, make);
+        forAll && !forAll->others.isEmpty()) {
+        ScopeQuestion{remedy.item.name, source, key.path, make, *forAll}.ask(m_workspace, this, apply);
+        return;
+    }
+    make(edit, key);
+    apply(edit.edits());
 }
 
 void RunsPage::confirmMigration(const QString &root)
