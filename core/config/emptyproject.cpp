@@ -13,16 +13,18 @@ using namespace Qt::StringLiterals;
 
 namespace csis::config {
 
-void offerStart(QList<Diagnostic> &problems, const QByteArray &bytes, const yaml::Document &document,
-                const QString &directory)
+void offerStart(QList<Diagnostic> &problems, const SourceTree &tree, const yaml::Document &document)
 {
     const bool isEmpty =
         document.root.isMissing() || (document.root.isNull() && document.root.range().isEmpty());
-    if (!isEmpty || hasErrors(document.diagnostics))
+    if (!isEmpty || hasErrors(document.diagnostics) ||
+        std::ranges::any_of(tree.files.keys(),
+                            [](const QString &file) { return file.startsWith("meta-state/"_L1); }))
         return;
+    const QByteArray bytes = tree.files.value(model::singleFile);
     static const QRegularExpression separators(u"[^a-z0-9]+"_s);
     const QString id =
-        directory.section(u'/', -1).toLower().left(24).split(separators, Qt::SkipEmptyParts).join(u'-');
+        tree.root.section(u'/', -1).toLower().left(24).split(separators, Qt::SkipEmptyParts).join(u'-');
     QString text =
         u"defaults: %1\nid: %2\nregion: us-east-1\n\ninstances:\n  - name: web\n    machine_type: t3.micro\n"_s
             .arg(QString::number(model::newestDefaults), yaml::writeScalar(id.isEmpty() ? u"project"_s : id));

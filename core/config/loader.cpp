@@ -242,7 +242,7 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
     if (opened)
         opened->tidy(state.diagnostics);
     if (single)
-        offerStart(state.diagnostics, tree.files.value(model::singleFile), state.file(model::singleFile).document, tree.root);
+        offerStart(state.diagnostics, tree, state.file(model::singleFile).document);
     dropConsequences(state.diagnostics);
 
     std::ranges::stable_sort(state.diagnostics, [](const Diagnostic &a, const Diagnostic &b) {

@@ -3,8 +3,10 @@
 #include "core/rules/trialedit.h"
 
 #include "core/config/projectedit.h"
+#include "core/config/sharededit.h"
 #include "core/model/singlefile.h"
 #include "core/review/changetext.h"
+#include "core/yaml/writtentree.h"
 
 #include <QCoreApplication>
 
@@ -92,21 +94,34 @@ Result<QList<FileEdit>> revertEdits(const config::SourceTree &tree, const model:
     const bool isKnown = others.remove(identityOf(item, change)) && change.before != hiddenValue;
     const QList<Way> ways =
         change.before == unsetValue ? QList{RemoveKey, RemoveMapping, Write} : QList{Write, RemoveKey};
-    for (const Way way : isKnown ? ways : QList<Way>()) {
-        config::ProjectEdit edit(now.loaded, tree.files);
-        const config::Place place = placeOfChange(edit, item, change);
-        if (way == Write)
-            writeAppliedValue(edit, place, change);
-        else if (way == RemoveKey)
-            edit.remove(place);
-        else if (change.key.contains(u'.') && edit.at(place.parent()).size() <= 1)
-            edit.remove(place.parent());
-        Result<QList<FileEdit>> edits = edit.edits();
+    const auto textOf = [&](const QString &file) { return tree.files.value(file); };
+    const auto reverts = [&](const Result<QList<FileEdit>> &edits) {
         if (!edits || edits->isEmpty())
-            continue;
+            return false;
         const Verdict then = validateEdited(tree, *edits);
-        if (config::newErrors(now.diagnostics, then.diagnostics).isEmpty() &&
-            others.contains(differencesIn(then)) && then.pending.unknown.size() <= now.pending.unknown.size())
+        return config::newErrors(now.diagnostics, then.diagnostics).isEmpty() &&
+               others.contains(differencesIn(then)) &&
+               then.pending.unknown.size() <= now.pending.unknown.size();
+    };
+    for (const Way way : isKnown ? ways : QList<Way>()) {
+        const auto make = [&](config::ProjectEdit &edit) {
+            const config::Place place = placeOfChange(edit, item, change);
+            if (way == Write)
+                writeAppliedValue(edit, place, change);
+            else if (way == RemoveKey)
+                edit.remove(place);
+            else if (change.key.contains(u'.') && edit.at(place.parent()).size() <= 1)
+                edit.remove(place.parent());
+        };
+        // A line that several entries share is reverted for all of them, if that suits each.
+        if (yaml::mayHaveAliases(textOf(change.location.file))) {
+            if (Result<QList<FileEdit>> edits = config::editAsWritten(now.loaded, textOf, make);
+                reverts(edits))
+                return edits;
+        }
+        config::ProjectEdit edit(now.loaded, textOf);
+        make(edit);
+        if (Result<QList<FileEdit>> edits = edit.edits(); reverts(edits))
             return edits;
     }
     return failure(

@@ -108,6 +108,15 @@ private Q_SLOTS:
         }
     }
 
+    void aDeployedProjectIsNotStartedAgain()
+    {
+        const rules::Verdict project =
+            rules::validateEdited({u"/lab"_s, {{movedFile, {}}, {u"meta-state/pins.yaml"_s, "{}\n"}}, {}});
+        QVERIFY(std::ranges::any_of(project.diagnostics, [](const Diagnostic &one) {
+            return one.message.contains("restore the number"_L1);
+        }));
+    }
+
     void anUnknownTypeGetsTheNearestOnes_data()
     {
         QTest::addColumn<QString>("nearest");

@@ -220,6 +220,32 @@ private Q_SLOTS:
         QTRY_COMPARE(machineTypes(), u"room1=t3.2xlarge room2=t3.xlarge"_s);
     }
 
+    void aSharedLineIsRevertedForAll()
+    {
+        deploy(fileBytes(sourceDir() + u"/examples/class/csis.yaml"_s).replace("us-east-1", "us-east-2"));
+        m_project->edit("t3.xlarge", "t3.small");
+        openDeployed();
+        workspace()->jump({u"csis.yaml"_s, {}});
+        const QString applied = text().replace(u"t3.small"_s, u"t3.xlarge"_s);
+        QVERIFY(editor()->find(u"t3.small"_s));
+        QTRY_VERIFY(workspace()->action(u"edit.revert"_s)->isEnabled());
+        press(window(), Qt::Key_Z, Qt::ControlModifier | Qt::AltModifier);
+        QTRY_COMPARE(text(), applied);
+    }
+
+    void anInstanceIsStoppedAndStartedWhileABracketIsMissing()
+    {
+        deploy("defaults: 2\nid: lab\nregion: us-east-2\ninstances:\n  - name: web\n    packages: [git]\n");
+        m_project->edit("[git]", "[git");
+        openDeployed();
+        clickInRow(*m_studio, u"web"_s, u"Stop…"_s);
+        confirmInRows(*m_studio, u"Stop"_s);
+        clickInRow(*m_studio, u"web"_s, u"Start"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(deployedCell(*m_studio, u"web"_s, RowFact::Status), u"running"_s, 20'000);
+        QCOMPARE(m_project->aws().count("StopInstances"), 1);
+        QCOMPARE(m_project->aws().count("StartInstances"), 1);
+    }
+
     void aMisspelledKeyDisturbsNoView()
     {
         deploy("defaults: 2\nid: lab\nregion: us-east-2\nstorages:\n  - name: data\n    size: 100\n"
