@@ -181,10 +181,10 @@ private:
         const QString name = anchorAt(at(m_written.root(), alias.anchor));
         if (!(alias.mergedInto ? expand(*alias.mergedInto) : writeOut(alias.path)))
             return false;
-        if (std::ranges::contains(m_written.aliases(), alias.anchor, &Alias::anchor)) {
+        const Path copy = alias.mergedInto.value_or(alias.path);
+        if (!copy.isEmpty() && std::ranges::contains(m_written.aliases(), alias.anchor, &Alias::anchor)) {
             Unsharer trial = *this;
-            if (trial.addAnchor(alias.mergedInto.value_or(alias.path), name) &&
-                trial.dropAnchor(alias.anchor))
+            if (trial.addAnchor(copy, name) && trial.dropAnchor(alias.anchor))
                 *this = trial;
         }
         return true;

@@ -9,5 +9,6 @@ csis_test(yaml_edit_property STANDALONE OPTIMIZED SOURCES tst_editproperty.cpp U
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000 LABELS slow)
 csis_test(yaml_edit_property_all COMMAND test_yaml_edit_property edits LABELS soak TIMEOUT 1800
   ENVIRONMENT CSIS_EDITS=100000 QTEST_FUNCTION_TIMEOUT=1800000)
+csis_test(yaml_unsharing SOURCES tst_unsharing.cpp USES csis_test_edits)
 csis_test(yaml_findings SOURCES tst_findings.cpp USES csis_core_yaml
   BENCH repeatedKeysAreReadInTime)
