@@ -31,7 +31,7 @@ struct ShownProject
 {
     /// Its problems, digest and meta-state are always the latest. All its positions refer to its own `tree`.
     rules::VerdictPtr verdict;
-    bool parses = false;     ///< the latest text was read to its end
+    bool parses = false;     ///< the latest text was read to its end, and no key was lost to a typo
     bool loads = false;      ///< and its pending changes are known
     bool isRetained = false; ///< the items are those of an earlier text
     LineMap toText = {};     ///< from that text to the latest
