@@ -4,9 +4,9 @@
 
 #include "core/base/text.h"
 #include "core/base/linediff.h"
+#include "widgets/editor/hangingindentlayout.h"
 #include "widgets/look/look.h"
 
-#include <QPlainTextDocumentLayout>
 #include <QTextBlock>
 #include <QTextCursor>
 #include <QTextDocument>
@@ -85,7 +85,7 @@ EditorDocument::EditorDocument(const QString &path, QObject *parent) : QObject(p
     m_document = new QTextDocument(this);
     // Another font later means that every line is measured anew.
     m_document->setDefaultFont(look::Look::fixedFont());
-    m_document->setDocumentLayout(new QPlainTextDocumentLayout(m_document));
+    m_document->setDocumentLayout(new HangingIndentLayout(m_document));
     connect(m_document, &QTextDocument::modificationChanged, this, &EditorDocument::modifiedChanged);
     connect(m_document, &QTextDocument::contentsChange, this, [this](int position, int removed, int added) {
         if (removed == 0 && added == 0)

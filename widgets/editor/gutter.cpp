@@ -81,6 +81,7 @@ void Gutter::paintEvent(QPaintEvent *event)
         const int line = block.blockNumber();
         const QRect row(0, int(top), width(), int(height));
         top += height;
+        const int firstRow = std::min(row.height(), m_editor->fontMetrics().lineSpacing()); // of a wrapped line
         if (row.bottom() < event->rect().top())
             continue;
         painter.setPen(look.colour(line == caret ? Role::Text : Role::Muted));
@@ -95,13 +96,13 @@ void Gutter::paintEvent(QPaintEvent *event)
             const Role role = worst == Severity::Error ? Role::Error
                 : worst == Severity::Warning           ? Role::Warning
                                                        : Role::Info;
-            look::icon(name, role).paint(&painter, c.icon, row.top() + (row.height() - iconSide) / 2, iconSide, iconSide);
+            look::icon(name, role).paint(&painter, c.icon, row.top() + (firstRow - iconSide) / 2, iconSide, iconSide);
         }
         const bool folded = folding::isFolded(block);
         if (folded || (folding::canFold(block) && (m_hovered == line || underMouse()))) {
             const Role role = m_hovered == line ? Role::Accent : Role::Muted;
             look::icon(folded ? u"chevron-right"_s : u"chevron-down"_s, role)
-                .paint(&painter, c.fold + 1, row.top() + (row.height() - 12) / 2, 12, 12);
+                .paint(&painter, c.fold + 1, row.top() + (firstRow - 12) / 2, 12, 12);
         }
         using Change = EditorDocument::Change;
         const Change change = m_changes.value(line, Change::None);

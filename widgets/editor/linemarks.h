@@ -15,4 +15,8 @@ QList<QTextEdit::ExtraSelection> markLines(const QPlainTextEdit *text, int first
 /// The tooltips of the marks on a line, as rich text.
 QString markTooltip(const QPlainTextEdit &text, int line);
 
+/// Qt tints only one row of a marked line that wraps. This tints the others. `box` is the line's place.
+void tintContinuations(QPainter &painter, const QPlainTextEdit &text, const QTextBlock &line,
+                       const QRectF &box);
+
 } // namespace csis::editor

@@ -143,6 +143,13 @@ bool YamlEditor::handleCommand(QKeyEvent *event)
         carryOut(*command);
         return true;
     }
+    // Home and End go to the ends of the whole line, so that End and Enter never split a wrapped one.
+    const bool toEnd = event->matches(QKeySequence::MoveToEndOfLine) || event->matches(QKeySequence::SelectEndOfLine);
+    if (toEnd || event->matches(QKeySequence::MoveToStartOfLine) || event->matches(QKeySequence::SelectStartOfLine)) {
+        moveCursor(toEnd ? QTextCursor::EndOfBlock : QTextCursor::StartOfBlock,
+                   event->modifiers().testFlag(Qt::ShiftModifier) ? QTextCursor::KeepAnchor : QTextCursor::MoveAnchor);
+        return true;
+    }
     // Never the text's own undo: it knows nothing of steps with names and companions.
     return event->matches(QKeySequence::Undo) || event->matches(QKeySequence::Redo);
 }

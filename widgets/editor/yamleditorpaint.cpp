@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the editor draws behind and above the text.
 #include "widgets/editor/folding.h"
+#include "widgets/editor/linemarks.h"
 #include "widgets/editor/linenotes.h"
 #include "widgets/editor/secretchips.h"
 #include "widgets/editor/yamleditor.h"
@@ -69,6 +70,7 @@ void YamlEditor::paintBehind(QPainter &painter, const QRect &area)
         if (block.blockNumber() == caret)
             painter.fillRect(QRectF(0, box.top(), viewport()->width(), box.height()),
                              palette().color(QPalette::AlternateBase));
+        tintContinuations(painter, *this, block, box);
         const int indent = folding::indentOf(block);
         if (indent >= 0) {
             guides.clear();
@@ -134,14 +136,14 @@ void YamlEditor::paintAbove(QPainter &painter, const QRect &area)
             });
         }
         if (folding::isFolded(block) && block.layout()->lineCount() > 0) {
-            const QTextLine line = block.layout()->lineAt(0);
+            const QTextLine line = block.layout()->lineAt(block.layout()->lineCount() - 1);
             const QString text = tr("… %n line(s)", nullptr,
                                     folding::lastOf(block).blockNumber() - block.blockNumber());
             QFont small = font();
             small.setPointSizeF(small.pointSizeF() * 0.9);
             painter.setFont(small);
             const qreal width = QFontMetricsF(small).horizontalAdvance(text) + look::space;
-            const QRectF chip(box.left() + line.naturalTextRect().right() + look::spaceSmall, box.top() + 1.5, width,
+            const QRectF chip(box.left() + line.naturalTextRect().right() + look::spaceSmall, box.top() + line.y() + 1.5, width,
                               line.height() - 3);
             painter.setPen(Qt::NoPen);
             painter.setBrush(look.softGround(Role::Accent));
