@@ -109,4 +109,11 @@ qsizetype WrappedLine::originalColumn(qsizetype column) const
     return column - added;
 }
 
+qsizetype WrappedLine::wrappedColumn(qsizetype column) const
+{
+    for (const qsizetype at : m_breaks)
+        column += at <= column ? m_break.size() : 0;
+    return column;
+}
+
 } // namespace csis::preview

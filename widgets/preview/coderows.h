@@ -42,6 +42,8 @@ public:
     const QString &text() const { return m_text; }
     /// The position in the original line for one in text().
     qsizetype originalColumn(qsizetype column) const;
+    /// The reverse.
+    qsizetype wrappedColumn(qsizetype column) const;
 
 private:
     QString m_text;

@@ -3,6 +3,7 @@
 #include "widgets/preview/itemcode.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/membertags.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -60,16 +61,31 @@ Fold foldAt(const QStringList &lines, int line)
     // The user's own packages have "-" as their source.
     static const QRegularExpression builtIn(
         uR"(\A    "(accounts \d|mounts \d|group |owner |package \S+ (?!-")))"_s);
+    static const QRegularExpression key(uR"(\A    "key (\S+) )"_s);
+    static const QRegularExpression memberTags(
+        uR"(\A(  tags += .*?)("%1\d+" = "[\d:]+",? )+\}\z)"_s.arg(aws::memberTagPrefix));
+    if (const QRegularExpressionMatch user = key.match(lines[line]); user.hasMatch()) {
+        int last = line;
+        while (lines.value(last + 1).startsWith(user.captured()))
+            ++last;
+        return {
+            user.captured(), {line, last}, u"    "_s, FoldText::tr("… SSH keys of %1").arg(user.captured(1))};
+    }
+    if (const QRegularExpressionMatch tags = memberTags.match(lines[line]); tags.hasMatch())
+        return {u"tags"_s, {line, line}, tags.captured(1), FoldText::tr("… user IDs") + u" }"_s};
+    const auto ifLong = [](const Fold &fold) { return fold.lines.last > fold.lines.first ? fold : Fold(); };
     if (line == 0 && lines[line].contains(comment))
-        return {u"#"_s, runFrom(lines, line, comment), u"# "_s, u"…"_s};
+        return ifLong({u"#"_s, runFrom(lines, line, comment), u"# "_s, u"…"_s});
     if (const QRegularExpressionMatch name = argument.match(lines[line]); name.hasMatch()) {
         const LineRange all = runFrom(lines, line, insideArgument);
-        return {name.captured(1), all, name.captured(), FoldText::tr("… %1 lines").arg(all.last - line + 1)};
+        return ifLong(
+            {name.captured(1), all, name.captured(), FoldText::tr("… %1 lines").arg(all.last - line + 1)});
     }
     if (!lines[line].contains(builtIn))
         return {};
     const LineRange all = runFrom(lines, line, builtIn);
-    return {lines[line], all, u"    "_s, FoldText::tr("… %1 built-in entries").arg(all.last - line + 1)};
+    return ifLong(
+        {lines[line], all, u"    "_s, FoldText::tr("… %1 built-in entries").arg(all.last - line + 1)});
 }
 
 } // namespace
@@ -94,7 +110,7 @@ QList<Fold> boilerplateIn(const PreviewFile &file)
     QList<Fold> folds;
     const QStringList lines = QString::fromUtf8(file.bytes).split(u'\n');
     for (int line = 0; line < lines.size(); ++line) {
-        if (const Fold fold = foldAt(lines, line); fold.lines.last > line) {
+        if (const Fold fold = foldAt(lines, line); !fold.lines.isEmpty()) {
             folds.append(fold);
             line = fold.lines.last;
         }

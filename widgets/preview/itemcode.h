@@ -30,7 +30,8 @@ struct Fold
     bool operator==(const Fold &) const = default;
 };
 
-/// The parts of a module call or a launch script that every project has, and that the user did not write.
+/// The parts of a module call or a launch script that nobody reads: what every project has, SSH keys, and the
+/// tags that list user IDs.
 QList<Fold> boilerplateIn(const PreviewFile &file);
 bool isLaunchScript(const QString &path);
 

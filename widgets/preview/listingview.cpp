@@ -84,8 +84,9 @@ void ListingView::styleSummaries()
         if (!m_rows[row].isFolded)
             continue;
         QTextCursor cursor(document()->findBlockByNumber(row));
-        cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::MoveAnchor,
-                            int(m_listing.folds[m_rows[row].fold].start.size()));
+        const qsizetype start = WrappedLine(m_rows[row].text, m_columns)
+                                    .wrappedColumn(m_listing.folds[m_rows[row].fold].start.size());
+        cursor.setPosition(cursor.position() + int(start));
         cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
         summaries.append({cursor, format});
     }
