@@ -72,7 +72,6 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     new StatusController(m_window.workspace(), m_window.overview(), invoke);
     connect(m_window.overview()->schedule(), &shell::StatusSchedule::backendsRead, &m_session, &live::Session::rescan);
     m_window.setRecent(windowState().recentTrees());
-    m_window.setTemplates(live::exampleNames(examples()));
 }
 
 Controller::~Controller() = default;
@@ -205,14 +204,7 @@ void Controller::connectWindow()
             m_session.close();
         });
     });
-    connect(&m_window, &MainWindow::templateAsked, this, [this](const QString &destination, const QString &name) { startFromTemplate(name, destination, true); });
-    connect(m_window.actions()->action(u"file.sandbox"_s), &QAction::triggered, this, [this] {
-        const QString trial = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + "/csis-lab"_L1;
-        if (!QDir(trial).isEmpty())
-            Q_EMIT m_window.openAsked(trial);
-        else
-            startFromTemplate(u"lab"_s, trial, true);
-    });
+    connect(m_window.actions()->action(u"file.sandbox"_s), &QAction::triggered, this, &Controller::openTrialProject);
     connect(m_window.actions()->action(u"file.new"_s), &QAction::triggered, this, [this] {
         auto *wizard = new shell::ProjectWizard(&m_window);
         connectWizard(wizard);
@@ -408,18 +400,15 @@ void Controller::leaveProject(const std::function<void()> &leave)
     }
 }
 
-QString Controller::examples() const
+void Controller::openTrialProject()
 {
-    return m_examples.isEmpty() ? live::findExamples() : m_examples;
-}
-
-void Controller::startFromTemplate(const QString &name, const QString &destination, bool openAfter)
-{
-    const Result<QString> made = live::copyExample(examples(), name, destination);
-    if (!made)
-        m_window.workspace()->showMessage(look::MessageBar::Kind::Error, made.error().message);
-    else if (openAfter)
+    const QString trial = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + "/csis-lab"_L1;
+    if (!QDir(trial).isEmpty())
+        Q_EMIT m_window.openAsked(trial);
+    else if (const Result<QString> made = live::copyExample(live::findExamples(), u"lab"_s, trial))
         leaveProject([this, path = *made] { open(path); });
+    else
+        m_window.workspace()->showMessage(look::MessageBar::Kind::Error, made.error().message);
 }
 
 void Controller::saveBytes(const QString &name, const QByteArray &bytes)

@@ -10,7 +10,6 @@
 #include "widgets/shell/mainwindow.h"
 #include "workers/desk/desk.h"
 #include "workers/desk/preferencestore.h"
-#include "workers/live/examples.h"
 #include "workers/live/runclient.h"
 #include "workers/live/session.h"
 #include "workers/live/windowstate.h"
@@ -53,12 +52,6 @@ public:
         m_surveying = on;
         inquireExecutables();
     }
-    /// Where examples lie; found beside the program when not set.
-    void setExamples(const QString &folder)
-    {
-        m_examples = folder;
-        m_window.setTemplates(live::exampleNames(folder));
-    }
 
 Q_SIGNALS:
     void closed();
@@ -84,8 +77,7 @@ private:
     void inquireExecutables();
     void treeIsClosed(const QString &root);
     config::ConfigurationPtr configuration() const;
-    QString examples() const;
-    void startFromTemplate(const QString &name, const QString &destination, bool openAfter);
+    void openTrialProject();
     void saveBytes(const QString &name, const QByteArray &bytes);
     void keepLayout();
     void closeAfterRun(bool save, bool stopsRun);
@@ -110,7 +102,6 @@ private:
     std::unique_ptr<StatelessController> m_stateless; ///< created on first use
     std::unique_ptr<QWidget> m_serverWindow;          ///< likewise
     QString m_commandLine;
-    QString m_examples;
     QString m_treeRoot; ///< of the open tree, to know it when it is closed
     QTimer m_accountTimer;
     QTimer m_layoutTimer; ///< which files are open is kept while they are, for a session that is broken off

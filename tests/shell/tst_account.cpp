@@ -1,18 +1,16 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// What the window asks of the world beside the tree: declared programs, the account; and the templates it offers.
+// What the window asks of the world beside the tree: declared programs, the account.
 #include "tests/cloud/standin.h"
 #include "tests/shell/studiotest.h"
 #include "tests/support/testmain.h"
 #include "widgets/workspace/actions.h"
-#include "workers/live/examples.h"
 
 #include <QAction>
 #include <QApplication>
 #include <QDir>
 #include <QFile>
 #include <QMenu>
-#include <QSignalSpy>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -107,34 +105,6 @@ private Q_SLOTS:
         QVERIFY(studio.settle());
         QCOMPARE(messages(studio.session(), u"account"_s).size(), 3);
         QCOMPARE(service.requests().size(), asked);
-    }
-
-    void everyTemplateIsOffered()
-    {
-        test::Studio studio;
-        const QStringList names{u"quickstart"_s, u"class"_s, u"complete"_s, u"database"_s, u"europe"_s, u"gpu"_s, u"jupyter"_s, u"lab"_s, u"minimal"_s, u"standard-aws"_s, u"standard-aws-posix"_s};
-        QCOMPARE(live::exampleNames(test::sourceDir() + u"/examples"_s), names);
-        studio.controller().setExamples(test::sourceDir() + u"/examples"_s);
-        studio.controller().show();
-        const QTemporaryDir folder;
-        studio.window().askFolder = [&](const QString &) { return folder.filePath(u"new"_s); };
-        studio.window().askTemplate = [](const QStringList &list) { return list.last(); };
-        studio.window().actions()->action(u"file.template"_s)->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(studio.session().isOpen() && studio.session().verdict(), 20'000);
-        QCOMPARE(studio.session().root(), folder.filePath(u"new"_s));
-        QVERIFY(studio.session().files().contains(u"groups/users.yaml"_s));
-        QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
-
-        // From the menu the name is asked for.
-        QStringList asked;
-        studio.window().askTemplate = [&](const QStringList &list) {
-            asked = list;
-            return QString();
-        };
-        QSignalSpy made(&studio.window(), &shell::MainWindow::templateAsked);
-        studio.window().actions()->action(u"file.template"_s)->trigger();
-        QCOMPARE(asked, names);
-        QCOMPARE(made.size(), 0);
     }
 };
 

@@ -204,6 +204,8 @@ private Q_SLOTS:
         click(*wizard, u"Next"_s);
         QComboBox *templates = wizard->findChildren<QComboBox *>().last();
         QTest::keyClick(templates, Qt::Key_End);
+        QTest::keyClick(templates, Qt::Key_Up);
+        QTest::keyClick(templates, Qt::Key_Up); // those for a team need an account
         QCOMPARE(templates->currentData().toString(), u"europe"_s);
         QTest::keyClicks(templates, u"Jup"_s);
         keepPictures(wizard, u"wizard-examples"_s);

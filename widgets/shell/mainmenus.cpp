@@ -36,11 +36,10 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
         }
         return made;
     };
-    QMenu *file =
-        menu(MenuText::tr("&File"), {{"file.new", "file.open", "file.clone", "file.template", "file.sandbox"},
-                                     {"file.stateless"},
-                                     {"file.save", "file.save-all"},
-                                     {"file.close", "file.close-tree", "file.quit"}});
+    QMenu *file = menu(MenuText::tr("&File"), {{"file.new", "file.open", "file.clone", "file.sandbox"},
+                                               {"file.stateless"},
+                                               {"file.save", "file.save-all"},
+                                               {"file.close", "file.close-tree", "file.quit"}});
     const QMenu *edit =
         menu(MenuText::tr("&Edit"),
              {{"edit.undo", "edit.redo", "edit.revert"},
@@ -51,7 +50,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
               {"edit.tab-leaves"}});
     menu(MenuText::tr("&View"),
          {{"view.state", "view.map", "view.edit", "view.runs"},
-          {"view.outline", "view.preview", "view.item", "view.effect", "view.history", "view.files",
+          {"view.outline", "view.preview", "view.item", "view.effect", "view.files", "view.history",
            "view.problems", "view.log", "view.search", "view.references", "view.help", "view.editor",
            "view.next"},
           {"view.zoom-in", "view.zoom-out", "view.zoom-reset", "view.whitespace", "edit.fold", "edit.unfold"},
@@ -108,7 +107,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
     });
     auto *recent = new QMenu(MenuText::tr("Open &recent"), file);
     recent->setObjectName(u"recent"_s);
-    file->insertMenu(workspace->action(u"file.template"_s), recent);
+    file->insertMenu(workspace->action(u"file.sandbox"_s), recent);
     return recent;
 }
 

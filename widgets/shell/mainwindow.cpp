@@ -19,7 +19,6 @@
 #include <QApplication>
 #include <QDataStream>
 #include <QFileDialog>
-#include <QInputDialog>
 #include <QIODevice>
 #include <QKeySequence>
 #include <QMessageBox>
@@ -81,20 +80,6 @@ MainWindow::MainWindow(QWidget *parent) : QMainWindow(parent)
     askFolder = [this](const QString &title) {
         return QFileDialog::getExistingDirectory(this, title, m_workspace->root());
     };
-    askTemplate = [this](const QStringList &names) {
-        const QHash<QString, QString> descriptions{{u"minimal"_s, tr("One file, with an instance and a volume")},
-                                                   {u"lab"_s, tr("One file, with two instances and shared storage")},
-                                                   {u"quickstart"_s, tr("Two instances and each kind of storage, for the sandbox")},
-                                                   {u"standard-aws"_s, tr("For a team: several files, with state in S3")},
-                                                   {u"standard-aws-posix"_s, tr("The same, with several groups of users")},
-                                                   {u"complete"_s, tr("Every feature, as a reference")}};
-        QStringList texts;
-        for (const QString &name : names)
-            texts.append(descriptions.contains(name) ? u"%1 (%2)"_s.arg(descriptions[name], name) : name);
-        bool chosen = false;
-        const QString text = QInputDialog::getItem(this, tr("Start from a template"), tr("Template:"), texts, 0, false, &chosen);
-        return chosen ? names.value(texts.indexOf(text)) : QString();
-    };
     m_workspace->itemActions = ItemActions{m_workspace, m_items, m_resources, m_editPage->navigator()};
     makeActions();
     makePages();
@@ -124,8 +109,9 @@ void MainWindow::makeActions()
                             if (!path.isEmpty())
                                 Q_EMIT openAsked(path);
                         }));
+    // It is in no menu. The palette and a user's shortcut still lead to the templates.
     always(actions->add(u"file.template"_s, u"template"_s, tr("Start from a &template…"), {},
-                        [this] { startFromTemplate(); }));
+                        [actions] { actions->action(u"file.new"_s)->trigger(); }));
     always(actions->add(u"file.sandbox"_s, u"sandbox"_s, tr("Try the sand&box"), {}, {}));
     always(actions->add(u"file.stateless"_s, u"folder"_s, tr("Terraform &folder (stateless)…"), {}, {}));
     always(actions->add(u"file.quit"_s, {}, tr("&Quit"), {QKeySequence(Qt::CTRL | Qt::Key_Q)},
@@ -286,21 +272,6 @@ void MainWindow::setRecent(const QStringList &paths)
     for (const QString &path : paths)
         m_recent->addAction(path, this, [this, path] { Q_EMIT openAsked(path); });
     m_recent->setEnabled(!paths.isEmpty());
-}
-
-void MainWindow::setTemplates(const QStringList &names)
-{
-    m_templates = names;
-}
-
-void MainWindow::startFromTemplate()
-{
-    const QString chosen = m_templates.size() > 1 ? askTemplate(m_templates) : m_templates.value(0);
-    if (chosen.isEmpty())
-        return;
-    const QString path = askFolder(tr("Folder for the new project"));
-    if (!path.isEmpty())
-        Q_EMIT templateAsked(path, chosen);
 }
 
 void MainWindow::openPalette()

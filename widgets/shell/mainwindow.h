@@ -62,8 +62,6 @@ public:
     EditorTabs *tabs() const { return m_workspace->tabs(); }
 
     void setRecent(const QStringList &paths);
-    /// The examples that a new project can be copied from.
-    void setTemplates(const QStringList &names);
     /// Geometry, docks, open files and target, to be stored per project.
     QByteArray layoutState() const;
     void restoreLayout(const QByteArray &state);
@@ -73,11 +71,9 @@ public:
     /// Modal questions; tests replace them.
     std::function<CloseAnswer(const CloseQuestion &)> askClose;
     std::function<QString(const QString &title)> askFolder;
-    std::function<QString(const QStringList &names)> askTemplate;
 
 Q_SIGNALS:
     void openAsked(const QString &path);
-    void templateAsked(const QString &destination, const QString &name);
     /// The window is to close once the run has ended and, with `save`, all files are saved.
     void finishAndCloseAsked(bool save, bool stopsRun);
     void closing();
@@ -94,7 +90,6 @@ private:
     void connectPages();
     void showPage(QWidget *page);
     void chooseFirstPage();
-    void startFromTemplate();
     void openPalette();
     void refreshTitle();
 
@@ -112,7 +107,6 @@ private:
     Welcome *m_welcome = new Welcome;
     QStackedWidget *m_pages = new QStackedWidget;
     QMenu *m_recent = nullptr;
-    QStringList m_templates;
     bool m_closing = false;
     bool m_choosesFirstPage = false; ///< until the project is known, unless the user is faster
 };

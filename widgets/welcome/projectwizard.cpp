@@ -16,6 +16,21 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
+namespace {
+
+bool templateNeedsAccount(const QString &name)
+{
+    return name.startsWith("standard-"_L1);
+}
+
+// Its account and its users are examples, which `init-config` does not replace.
+bool templateIsCopiedAsItIs(const QString &name)
+{
+    return name == "quickstart"_L1 || name == "complete"_L1;
+}
+
+} // namespace
+
 ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -54,13 +69,22 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     addPathRow(project, tr("&Directory"), m_directory,
                [this] { return QFileDialog::getExistingDirectory(this); });
     m_template->addItem(tr("One file: an instance and a volume, with local state"), u"minimal"_s);
+    m_template->addItem(tr("A lab: two instances with shared storage"), u"lab"_s);
     m_template->addItem(tr("A class: two instances with shared homes, on a schedule"), u"class"_s);
     m_template->addItem(tr("An application with a database on a second instance"), u"database"_s);
     m_template->addItem(tr("A GPU instance with a home of 200 GB"), u"gpu"_s);
     m_template->addItem(tr("JupyterLab for several people"), u"jupyter"_s);
     m_template->addItem(tr("A lab in Europe, with working hours and a cost center"), u"europe"_s);
     m_template->addItem(tr("For a team: several files, with state in S3"), u"standard-aws"_s);
+    m_template->addItem(tr("For a team with several groups of users"), u"standard-aws-posix"_s);
+    m_template->addItem(tr("To read: several files, without the safeguards against deletion"),
+                        u"quickstart"_s);
+    m_template->addItem(tr("To read: every feature, in several files"), u"complete"_s);
+    m_template->setMaxVisibleItems(m_template->count());
     project->addRow(tr("Temp&late"), m_template);
+    m_asItIs->setText(tr("This template is copied as it is, with an example account and example users."));
+    m_asItIs->setWordWrap(true);
+    project->addRow(QString(), m_asItIs);
     project->addRow(tr("&User"), m_user);
     addPathRow(project, tr("SSH &key"), m_key,
                [this] { return QFileDialog::getOpenFileName(this, {}, {}, tr("Public keys (*.pub)")); });
@@ -87,6 +111,7 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     });
     connect(m_profile, &QComboBox::currentTextChanged, this, &ProjectWizard::updateButtons);
     connect(m_directory, &QLineEdit::textChanged, this, &ProjectWizard::updateButtons);
+    connect(m_template, &QComboBox::currentIndexChanged, this, &ProjectWizard::updateButtons);
     setBusy(false);
 }
 
@@ -186,15 +211,16 @@ QString ProjectWizard::directory() const
 void ProjectWizard::advance()
 {
     setBusy(true);
-    // The last template needs an account.
-    const int last = m_template->count() - 1;
-    qobject_cast<QStandardItemModel *>(m_template->model())
-        ->item(last)
-        ->setEnabled(m_withAccount->isChecked());
+    for (int row = 0; row < m_template->count(); ++row)
+        qobject_cast<QStandardItemModel *>(m_template->model())
+            ->item(row)
+            ->setEnabled(m_withAccount->isChecked() ||
+                         !templateNeedsAccount(m_template->itemData(row).toString()));
+    const QString chosen = m_template->currentData().toString();
     if (m_steps->currentIndex() == 0 && m_withoutAccount->isChecked()) {
         m_account = {};
         m_account.region = m_region->text().trimmed();
-        if (m_template->currentIndex() == last)
+        if (templateNeedsAccount(chosen))
             m_template->setCurrentIndex(0);
         m_found->setText(tr("You can add an account later, under Project > Account and region."));
         m_steps->setCurrentIndex(1);
@@ -206,7 +232,11 @@ void ProjectWizard::advance()
                               m_vpc->text().trimmed());
         return;
     }
-    QStringList arguments{u"init-config"_s, directory(), u"--from"_s, m_template->currentData().toString()};
+    QStringList arguments{u"init-config"_s, directory(), u"--from"_s, chosen};
+    if (templateIsCopiedAsItIs(chosen)) {
+        Q_EMIT creationAsked(arguments);
+        return;
+    }
     if (!m_account.profile.isEmpty())
         arguments << u"--profile"_s << m_account.profile;
     if (!m_account.region.isEmpty())
@@ -238,6 +268,10 @@ void ProjectWizard::updateButtons()
     const bool hasAccount = m_withAccount->isChecked();
     m_profile->setEnabled(hasAccount);
     m_vpc->setEnabled(hasAccount);
+    const bool isFilledIn = !templateIsCopiedAsItIs(m_template->currentData().toString());
+    m_asItIs->setVisible(!isFilledIn);
+    m_user->setEnabled(isFilledIn);
+    m_key->setEnabled(isFilledIn);
     m_region->setPlaceholderText(hasAccount ? tr("the profile's region") : tr("the template's region"));
     m_next->setEnabled(m_steps->isEnabled() &&
                        (first ? !hasAccount || !m_profile->currentText().isEmpty() : !directory().isEmpty()));

@@ -60,6 +60,7 @@ private:
     QLabel *m_found = new QLabel;
     QLineEdit *m_directory = new QLineEdit;
     QComboBox *m_template = new QComboBox;
+    QLabel *m_asItIs = new QLabel;
     QLineEdit *m_user = new QLineEdit;
     QLineEdit *m_key = new QLineEdit;
     look::MessageBar *m_error = new look::MessageBar;
