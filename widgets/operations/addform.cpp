@@ -17,6 +17,7 @@
 #include "core/operations/useraddition.h"
 #include "core/rules/publickeys.h"
 #include "core/rules/trialedit.h"
+#include "widgets/effect/itemprice.h"
 #include "widgets/operations/guided.h"
 #include "widgets/operations/itemedits.h"
 
@@ -338,9 +339,8 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
     return edit.edits();
 }
 
-QMultiMap<QString, Diagnostic> AddForm::problems(const QList<FileEdit> &edits) const
+QMultiMap<QString, Diagnostic> AddForm::problems(const rules::Verdict &after) const
 {
-    const rules::Verdict after = rules::validateEdited(m_verdict->tree, edits);
     const QList<Diagnostic> caused =
         config::newErrors(rules::validateEdited(m_verdict->tree).diagnostics, after.diagnostics);
     const config::Configuration &project =
@@ -372,6 +372,16 @@ QMultiMap<QString, Diagnostic> AddForm::problems(const QList<FileEdit> &edits) c
         byRow.insert(m_values.contains(path) ? path : QString(), problem);
     }
     return byRow;
+}
+
+look::Price AddForm::price(const rules::Verdict &after, const cost::PriceBook &prices) const
+{
+    const auto &project = after.loaded.configuration;
+    const model::ItemRef added{m_kind, safeName(m_values.value(u"name"_s))};
+    // A name that is taken would give the price of the other item.
+    return project && !m_project.item(added)
+               ? priceOf(*project, added, cost::estimate(*project, after.meta, prices))
+               : look::Price();
 }
 
 QStringList AddForm::notes() const

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/prices.h"
 #include "core/rules/keyaccounts.h"
 #include "core/rules/verdict.h"
 #include "core/schema/field.h"
+#include "widgets/look/pricebutton.h"
 
 #include <QCoreApplication>
 
@@ -38,8 +40,11 @@ public:
     QStringList notes() const;
     /// The accounts whose published keys a new user gets.
     QList<rules::KeyAccount> accounts() const;
-    /// The problems that the edits cause, by the path of their row, which is empty if none fits.
-    QMultiMap<QString, Diagnostic> problems(const QList<FileEdit> &edits) const;
+    /// The problems that the edits cause, by the path of their row, which is empty if none fits. `after` is
+    /// the project with the edits.
+    QMultiMap<QString, Diagnostic> problems(const rules::Verdict &after) const;
+    /// What the new item costs. Empty if that is nothing.
+    look::Price price(const rules::Verdict &after, const cost::PriceBook &prices) const;
 
 private:
     FormField row(const QString &key, const QString &value = {}) const;

@@ -138,6 +138,7 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     head->addWidget(m_count);
     auto *buttons = m_buttons = new QHBoxLayout;
     buttons->setSpacing(look::spaceSmall);
+    buttons->addWidget(m_price);
     buttons->addStretch(1);
     buttons->addWidget(cancel);
     buttons->addWidget(m_apply);
@@ -323,7 +324,7 @@ AddForm::Values EditSheet::values() const
 QPushButton *EditSheet::addButton(const QString &text)
 {
     auto *button = new QPushButton(text);
-    m_buttons->insertWidget(0, button);
+    m_buttons->insertWidget(m_buttons->indexOf(m_price), button);
     return button;
 }
 
@@ -436,6 +437,7 @@ void EditSheet::take(const std::shared_ptr<const Shown> &shown)
     m_changes->setLineNumbers(shown->text.isEmpty() ? QList<int>{0} : shown->numbers); // a text that is none has no first line
     const int files = outcome.edits ? int(outcome.edits->size()) : 0;
     m_count->setText(shown->places == 0 ? tr("nothing") : tr("%n place(s)", nullptr, shown->places) + u" · "_s + tr("%n file(s)", nullptr, files));
+    m_price->setPrice(outcome.price);
     m_apply->setText(outcome.apply);
     m_fingerprints->setPlainText(outcome.fingerprints.join(u'\n'));
     m_fingerprints->setVisible(!outcome.fingerprints.isEmpty());

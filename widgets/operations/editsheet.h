@@ -58,6 +58,7 @@ public:
         QMultiMap<QString, Diagnostic> problems{}; ///< by the path of a row; an error prevents the edit
         QStringList fingerprints{};
         bool needsPreparation = false; ///< the button emits preparationRequested() instead of making the edit
+        look::Price price{};
     };
     /// Makes the outcome, in any thread.
     using Job = std::function<Outcome()>;
@@ -146,6 +147,7 @@ private:
     QPushButton *m_apply;
     QPlainTextEdit *m_fingerprints;
     QProgressBar *m_progress;
+    look::PriceButton *m_price = new look::PriceButton;
 };
 
 } // namespace csis::shell

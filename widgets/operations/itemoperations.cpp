@@ -13,6 +13,7 @@
 #include "core/meta/resources.h"
 #include "core/model/registry.h"
 #include "core/rules/recordnames.h"
+#include "core/rules/trialedit.h"
 #include "core/rules/verdict.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/messagebar.h"
@@ -371,16 +372,19 @@ void ItemOperations::startAdd(const QString &kind)
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, kind, published = lookup->published(),
+        return [verdict, kind, published = lookup->published(), prices = m_workspace->views()->prices,
                 form = AddForm(verdict, kind, sheet->values(), lookup->published()),
                 path = file ? file->currentText() : only, name = sheet->value(u"name"_s)] {
             const Result<QList<FileEdit>> edits = form.edits(path);
             EditSheet::Outcome made{edits, tr("add %1").arg(name), tr("Add %1").arg(name), form.notes(),
                                     textOf(verdict)};
-            if (edits && isEveryday(kind))
-                made.problems = form.problems(*edits);
-            else if (edits) // a builder or an image can need further entries before it is valid
+            if (edits && isEveryday(kind)) {
+                const rules::Verdict after = rules::validateEdited(verdict->tree, *edits);
+                made.problems = form.problems(after);
+                made.price = form.price(after, prices);
+            } else if (edits) { // a builder or an image can need further entries before it is valid
                 made.notes += effectNotes(*verdict, *edits);
+            }
             KeyLookup::offer(made, form.accounts(), published);
             return made;
         };
