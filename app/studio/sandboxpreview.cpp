@@ -40,7 +40,8 @@ void SandboxPreview::updateOffer()
 void SandboxPreview::compare()
 {
     const rules::VerdictPtr verdict = m_window->workspace()->verdict();
-    if (!verdict || !verdict->emitted || std::exchange(m_comparing, true))
+    if (!verdict || !verdict->emitted || !m_window->editPage()->showsAllFiles() ||
+        std::exchange(m_comparing, true))
         return;
     const auto work = [verdict, overlays = m_window->workspace()->project()->overlays,
                        shown = m_window->editPage()->preview()->model()->shown()] {

@@ -29,6 +29,7 @@ csis_test(shell_images WIDGETS SOURCES tst_images.cpp userinput.h sheets.h USES 
 csis_test(shell_plan_on_save WIDGETS SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)
 csis_test(shell_hcl WIDGETS SIMULATED SOURCES tst_hcl.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
+csis_test(shell_edit_page WIDGETS SOURCES tst_editpage.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)
 csis_test(shell_screens STANDALONE WIDGETS SIMULATED SOURCES tst_screens.cpp screentext.h userinput.h sheets.h USES csis_tests_studio LABELS slow second-pass
   TIMEOUT 900 COST 200)
 csis_test(shell_typing STANDALONE WIDGETS SIMULATED SOURCES tst_typing.cpp yamltypist.h userinput.h sheets.h USES csis_tests_studio LABELS slow

@@ -5,6 +5,7 @@
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/completionpopup.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/look.h"
 
@@ -33,6 +34,19 @@ class TestCosts : public QObject
         return cost::CostText::amount(*estimate(studio).find({u"instances"_s, instance}));
     }
 
+    /// Clicks a price, and returns the text that opens.
+    static QString breakdownOf(const QWidget &parent, const QString &price)
+    {
+        click(parent, price);
+        QWidget *popup = QApplication::activePopupWidget();
+        if (!popup)
+            return {};
+        const QString text = visibleText(*popup);
+        keepPictures(popup, u"price-breakdown"_s);
+        QTest::keyClick(popup, Qt::Key_Escape);
+        return text;
+    }
+
 private Q_SLOTS:
     void initTestCase() { look::Look::instance().install(*qApp); }
 
@@ -50,7 +64,8 @@ private Q_SLOTS:
         const QString amount = amountOf(studio, u"analysis"_s);
         const QString total = cost::CostText::amount(estimate(studio));
         CSIS_SHOWS(*studio.window().editPage()->form(), amount);
-        click(studio.window(), u"About "_s + total);
+        QVERIFY(total.endsWith(" + usage"_L1));
+        click(studio.window(), u"About "_s + total.section(u" + "_s, 0, 0));
         const shell::CostView *costs = studio.window().editPage()->costs();
         CSIS_SHOWS(*costs, total);
         CSIS_SHOWS(*costs, u"us-east-1"_s);
@@ -65,6 +80,50 @@ private Q_SLOTS:
         press(studio.window(), Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(studio.settle());
         QCOMPARE(estimate(studio).monthly, before);
+    }
+
+    void anItemHasOnePriceWithItsBreakdown()
+    {
+        Studio studio(u"lab"_s);
+        studio.write(u"csis.yaml"_s,
+                     studio.read(u"csis.yaml"_s)
+                         .replace("idle_stop: 1h", "schedule: {start: 8am, stop: 8pm, time_zone: UTC}"));
+        open(studio);
+        choose(studio, {u"instances"_s, u"analysis"_s});
+        // Half of 730 hours at $0.0832 and $0.005, and 30 GiB at $0.08.
+        const QString price = u"$34.59/month"_s;
+        editor::YamlEditor *editor = studio.window().tabs()->currentView()->editor();
+        QVERIFY(editor->find(u"t3.large"_s));
+        QTRY_COMPARE(editor->notes()->text(editor->textCursor().block()), price + u" · 2 vCPUs, 8 GiB"_s);
+        const QString breakdown = breakdownOf(*studio.window().editPage()->hcl(), price);
+        for (const QString &part : {u"t3.large on a schedule: 365 hours × $0.0832 = $30.37"_s,
+                                    u"Root volume"_s, u"Its home, analysis-home,"_s, u"us-east-1"_s})
+            QVERIFY2(breakdown.contains(part), qPrintable(breakdown));
+        QVERIFY(!QApplication::activePopupWidget());
+    }
+
+    void theAddDialogHasThePriceThatTheItemGets()
+    {
+        Studio studio(u"lab"_s);
+        open(studio);
+        shell::EditSheet *sheet =
+            startAdding(studio, u"instance"_s, {{u"name"_s, u"big"_s}, {u"machine_type"_s, u"g5.xlarge"_s}});
+        // 730 hours at $1.006 and $0.005, and the GPU image's 100 GiB at $0.08.
+        const QString price = u"$746.03/month"_s;
+        CSIS_SHOWS(*sheet, price);
+        keepPictures(sheet, u"add-price"_s);
+        QVERIFY(breakdownOf(*sheet, price).contains(u"g5.xlarge: 730 hours × $1.006 = $734.38"_s));
+        auto *name = control<QLineEdit>(*sheet, u"name"_s);
+        retype(name, u"web"_s);
+        QVERIFY(!visibleText(*sheet).contains("/month"_L1));
+        retype(name, u"big"_s);
+        test::apply(sheet);
+        CSIS_SHOWS(*studio.window().editPage(), price);
+        QCOMPARE(amountOf(studio, u"big"_s), price);
+
+        sheet = startAdding(studio, u"storage"_s, {{u"size"_s, u"500"_s}});
+        CSIS_SHOWS(*sheet, u"$40.00/month"_s);
+        sheet->reject();
     }
 
     void theKeyboardOpensTheListAtTheCurrentType()
@@ -119,6 +178,15 @@ private Q_SLOTS:
         CSIS_SHOWS(*studio.window().editPage()->form(), u"+ unknown"_s);
         clickTab(studio.window(), u"Changes"_s);
         CSIS_SHOWS(*studio.window().editPage()->costs(), u"$20.00"_s);
+    }
+
+    void theToolbarHasALowerLimitIfAPriceIsUnknown()
+    {
+        Studio studio(u"lab"_s);
+        studio.write(u"csis.yaml"_s, studio.read(u"csis.yaml"_s).replace("t3.large", "zz99.enormous"));
+        open(studio);
+        click(studio.window(), u"At least %1/month"_s.arg(cost::CostText::money(estimate(studio).monthly)));
+        CSIS_SHOWS(*studio.window().editPage()->costs(), u"+ usage + unknown"_s);
     }
 
     void theSimulatedSpendingOfTheAccountIsShown()

@@ -220,6 +220,82 @@ private Q_SLOTS:
         QVERIFY(!shows("device_name"));
     }
 
+    void keysAndTheTagsOfUsersAreFolded()
+    {
+        Studio studio(u"lab"_s);
+        openActive(studio);
+        const QString key = u"AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAtxDJHRPDui7bWMs6y1zeIJpG"_s;
+        replace(studio, u"public_keys: []"_s, u"public_keys: [ssh-ed25519 %1]"_s.arg(key));
+        const auto shown = [&] { return hclOf(studio)->toPlainText().remove(u'\n').remove(u' '); };
+        QVERIFY2(shown().contains(key), qPrintable(markedLine(studio).text() + shown()));
+        putCursor(studio, u"name: web"_s);
+        QVERIFY2(!shown().contains(key) && !shown().contains("csis_users"_L1), qPrintable(shown()));
+        QVERIFY(shown().contains("csis_config"_L1) && shown().contains("SSHkeysofowner"_L1));
+        checkCopyOfAll(studio);
+        keepPictures(&studio.window(), u"hcl-folded"_s);
+        QVERIFY(hclOf(studio)->find(u"csis_config"_s));
+        QTest::keyClick(hclOf(studio), Qt::Key_Space);
+        QVERIFY(shown().contains("csis_users"_L1));
+    }
+
+    void aProjectKeyShowsTheHclThatItCauses()
+    {
+        // A line of the YAML, and a part of the first line that it highlights.
+        const QList<std::pair<QString, QString>> keys{
+            {u"profile: physics"_s, u"profile = \"physics\""_s},
+            {u"account_id: '123456789012'"_s, u"allowed_account_ids"_s},
+            {u"state: s3"_s, u"backend \"s3\""_s},
+            {u"state_bucket: our-state"_s, u"config = {"_s},
+            {u"tags: {Department: physics}"_s, u"Department"_s},
+            {u"ignore_tags: [Audit]"_s, u"ignore_tags {"_s},
+            {u"instance_profile: ours"_s, u"iam_instance_profile = \"ours\""_s},
+            {u"security_groups: [sg-0abc]"_s, u"sg-0abc"_s},
+            {u"subnet_id: subnet-0abc"_s, u"subnet_id = \"subnet-0abc\""_s},
+            {u"network: vpc-0abc"_s, u"data \"aws_vpc\""_s},
+
+            {u"internal_ports: [5432, 8000-8010]"_s, u"from_port = 5432"_s},
+        };
+        Studio studio(u"lab"_s);
+        QString added;
+        for (const auto &key : keys)
+            added += key.first + u'\n';
+        added += u"access: {read: ['s3://partner']}\nconfig:\n  member_tags: true\n  apply_storage: true\n"_s;
+        studio.write(u"csis.yaml"_s,
+                     studio.read(u"csis.yaml"_s).replace("\ninstances:", added.toUtf8() + "\ninstances:"));
+        openActive(studio);
+        QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
+        const shell::HclPanel *panel = studio.window().editPage()->hcl();
+        const QList<std::pair<QString, QString>> others{{u"id: lab"_s, u"csis_config"_s},
+                                                        {u"region: us-east-1"_s, u"region = \"us-east-1\""_s},
+                                                        {u"member_tags"_s, u"csis_users"_s}};
+        for (const auto &[yaml, hcl] : others + keys) {
+            putCursor(studio, yaml);
+            const QString line = hclOf(studio)->rows().value(hclOf(studio)->markedFirst()).text.simplified();
+            CHECK_TEXT(hclOf(studio)->isVisible() && line.contains(hcl),
+                       qPrintable(yaml + u" marks "_s + line + u" in "_s + visibleText(*panel)));
+        }
+
+        QCOMPARE(hclOf(studio)->markedLast() - hclOf(studio)->markedFirst(), 9); // both rules
+        QVERIFY(!visibleText(*panel).contains("/month"_L1));
+        keepPictures(&studio.window(), u"hcl-project-key"_s);
+        const QPoint port = hclOf(studio)->cursorRect(QTextCursor(markedLine(studio).next())).center();
+        QTest::mouseClick(hclOf(studio)->viewport(), Qt::LeftButton, {}, port);
+        QVERIFY(yamlOf(studio)->textCursor().block().text().startsWith("internal_ports"_L1));
+        replace(studio, u"network: vpc-0abc"_s, u"# no VPC"_s);
+        replace(studio, u"subnet_id: subnet-0abc"_s, u"availability_zone: us-east-1b"_s);
+        CSIS_SHOWS(*panel, u"availability_zone = \"us-east-1b\""_s);
+        replace(studio, u"5432"_s, u"6379"_s);
+        CSIS_SHOWS(*panel, u"from_port = 6379"_s);
+
+        for (const auto &[yaml, reason] : {std::pair(u"access:"_s, u"access sets up the AWS account."_s),
+                                           {u"apply_storage"_s, u"which is under All files"_s},
+                                           {u"defaults: 2"_s, u"defaults has no HCL of its own."_s},
+                                           {u"t3.small"_s, u"instance_web"_s}}) {
+            putCursor(studio, yaml);
+            CSIS_SHOWS(*panel, reason);
+        }
+    }
+
     void userdataLeadsToTheScript()
     {
         Studio studio(u"lab"_s);
@@ -284,6 +360,7 @@ private Q_SLOTS:
             {u"[shared]"_s, u"[shared, scratch]"_s, u"~user_data"_s, u"[shared] → "_s},
             {u"admin: true"_s, u"admin: false"_s, u"-\"user owner"_s, u"true → false"_s},
             {u"[git]"_s, u"[git]\n    idle_stop: 2h"_s, u"idle"_s, u"none → "_s},
+            {u"id: lab"_s, u"id: lab\ninternal_ports: [5432]"_s, u"+from_port = 5432"_s, u"5432"_s},
         };
         for (const QStringList &edit : edits) {
             replace(studio, edit[0], edit[1]);

@@ -96,7 +96,7 @@ private Q_SLOTS:
         Studio studio;
         open(studio);
         const QAbstractItemModel *files = studio.window().editPage()->preview()->model();
-        press(studio.window(), Qt::Key_1, Qt::ControlModifier);
+        runFromPalette(studio, u"All files"_s);
         QTRY_COMPARE(files
                          ->match(files->index(0, 0), Qt::DisplayRole, u"build.pkr.hcl"_s, -1,
                                  Qt::MatchExactly | Qt::MatchRecursive)

@@ -214,7 +214,7 @@ private Q_SLOTS:
     {
         Studio studio;
         openActive(studio);
-        clickTab(studio.window(), u"All files"_s);
+        click(studio.window(), u"All files"_s);
         typeAtTop(studio, storagesFile, u"@"_s);
         QVERIFY(studio.window().editPage()->preview()->isStale());
         press(studio.window(), Qt::Key_Backspace);

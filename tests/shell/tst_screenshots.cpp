@@ -317,6 +317,7 @@ private Q_SLOTS:
         // The mistake is mended, the size of the disks is another one: before and after side by side.
         QTest::keyClick(editor, Qt::Key_Backspace);
         QVERIFY(studio.settle());
+        window.actions()->action(u"view.files"_s)->trigger();
         QString roots;
         for (const preview::PreviewFile &one : window.editPage()->preview()->model()->files()) {
             if (one.state == preview::FileState::Gone)

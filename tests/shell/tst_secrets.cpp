@@ -72,7 +72,10 @@ private Q_SLOTS:
         QVERIFY2(barText(view).contains(u"undo history of all open files was cleared"_s), qPrintable(barText(view)));
         QVERIFY(studio.settle());
         QVERIFY2(studio.session().verdict()->loaded.loads, "the tree is sound with it");
+        studio.window().actions()->action(u"view.files"_s)->trigger();
+        QVERIFY(!studio.window().editPage()->preview()->code()->toPlainText().isEmpty());
         QVERIFY(!studio.window().editPage()->preview()->code()->toPlainText().contains(u"squirrels"_s));
+        editor->setFocus();
 
         // Once more: it is encrypted already.
         studio.window().actions()->action(u"edit.encrypt"_s)->trigger();

@@ -321,9 +321,10 @@ private Q_SLOTS:
         QTRY_COMPARE(runs->topLevelItem(0)->text(0).section(u'\n', 0, 0), u"Delete scratch"_s);
         press(window(), Qt::Key_1, Qt::ControlModifier);
         choose(*m_studio, {u"storages"_s, u"data"_s});
-        clickTab(window(), u"History"_s);
+        runFromPalette(*m_studio, u"Show its history"_s);
         CSIS_SHOWS(*window().editPage(), u"Not finished: Update data: encrypted: true → false"_s);
         screenshot(u"history"_s);
+        window().findChild<QDockWidget *>(u"history"_s)->close();
         clickTab(window(), u"Form"_s);
     }
 

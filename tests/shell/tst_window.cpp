@@ -74,6 +74,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         QCOMPARE(window.editPage()->problems()->model()->diagnostics(), studio.session().verdict()->diagnostics);
+        window.actions()->action(u"view.files"_s)->trigger();
         QVERIFY(!window.editPage()->preview()->model()->files().isEmpty());
         QVERIFY(!window.editPage()->preview()->code()->toPlainText().isEmpty());
 

@@ -142,7 +142,7 @@ private Q_SLOTS:
     {
         QVERIFY(m_studio->open());
         activate(window());
-        clickTab(window(), u"All files"_s);
+        click(window(), u"All files"_s);
         const preview::PreviewView *view = window().editPage()->preview();
         const auto differing = [view] {
             QStringList paths;

@@ -43,7 +43,7 @@ namespace {
 bool isOnDemand(const QString &dock)
 {
     return dock == "search"_L1 || dock == "references"_L1 || dock == "help"_L1 || dock == "problems"_L1 ||
-           dock == "log"_L1;
+           dock == "log"_L1 || dock == "history"_L1;
 }
 
 // Qt's own close button takes no focus, and is hardly visible in the dark theme.
@@ -76,7 +76,7 @@ EditPage::EditPage(Workspace *workspace, ItemOperations *items, QWidget *history
     new ContextHelp(workspace, this);
     new ChangeMarks(workspace);
     new LineHints(workspace);
-    m_hcl = new HclPanel(workspace);
+    m_hcl = new HclPanel(workspace, m_preview);
     makeDocks(history);
     makeActions();
     connectViews();
@@ -144,8 +144,7 @@ void EditPage::makeDocks(QWidget *historyView)
     QDockWidget *references = dock(u"references"_s, tr("References"), m_references, Qt::BottomDockWidgetArea);
     QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
     QDockWidget *history = dock(u"history"_s, tr("History"), historyView, Qt::RightDockWidgetArea);
-    QDockWidget *files = dock(u"files"_s, tr("All files"), m_preview, Qt::RightDockWidgetArea);
-    for (QDockWidget *next : {form, changes, history, files, help})
+    for (QDockWidget *next : {form, changes, history, help})
         tabifyDockWidget(hcl, next);
     for (QDockWidget *next : {log, find, references})
         tabifyDockWidget(problems, next);
@@ -160,14 +159,25 @@ void EditPage::makeDocks(QWidget *historyView)
             Qt::QueuedConnection);
     connect(history, &QDockWidget::visibilityChanged, this,
             [this] { m_workspace->refresher()->mark(u"history"_s); });
-    connect(files, &QDockWidget::visibilityChanged, this, [this](bool isVisible) {
-        if (!isVisible)
-            return;
+    connect(hcl, &QDockWidget::visibilityChanged, this,
+            [this] { m_workspace->refresher()->mark(u"files"_s); });
+    connect(m_hcl, &HclPanel::allFilesOpened, this, [this] {
         refreshPreview();
         // Only one of these is listed, depending on whether the sandbox's copies have been read yet.
         m_preview->showFile(m_hcl->path());
         m_preview->showFile(m_workspace->targetDirectory() + m_hcl->path());
     });
+}
+
+bool EditPage::showsAllFiles() const
+{
+    return m_preview->isVisible() && isInView(m_hcl->parentWidget());
+}
+
+void EditPage::restoreDocks(const QByteArray &state)
+{
+    restoreState(state);
+    findChild<QDockWidget *>(u"history"_s)->hide(); // older layouts have it as a permanent tab
 }
 
 // The YAML and the panel beside it get the same width.
@@ -222,8 +232,7 @@ void EditPage::makeActions()
                                                         shown->editor()->caretLine(),
                                                         shown->editor()->caretColumn());
     });
-    const QHash<QString, QString> icons{
-        {u"item"_s, u"eye"_s}, {u"history"_s, u"runs"_s}, {u"files"_s, u"folder"_s}};
+    const QHash<QString, QString> icons{{u"item"_s, u"eye"_s}, {u"history"_s, u"runs"_s}};
     int number = 1;
     for (QDockWidget *dock : std::as_const(m_docks)) {
         QList<QKeySequence> keys;
@@ -232,11 +241,18 @@ void EditPage::makeActions()
         ++number;
         actions->add(u"view."_s + dock->objectName(), icons.value(dock->objectName(), dock->objectName()),
                      dock->windowTitle(), keys, [this, id = dock->objectName()] {
+                         if (id == "preview"_L1)
+                             m_hcl->showAllFiles(false);
                          showDock(id);
                          if (id == "help"_L1 && m_help->text().trimmed().isEmpty())
                              m_help->showWindow(m_workspace->actions()->all());
                      });
     }
+    actions->add(u"view.files"_s, u"folder"_s, tr("All files"), {}, [this] {
+        showDock(u"preview"_s);
+        m_hcl->showAllFiles(true);
+        m_preview->setFocus();
+    });
     actions->add(u"view.editor"_s, {}, tr("Editor"), {QKeySequence(Qt::CTRL | Qt::Key_0)}, [this] {
         Q_EMIT m_workspace->editorNeeded();
         if (const editor::EditorView *shown = m_workspace->tabs()->currentView())
@@ -350,7 +366,7 @@ void EditPage::connectRefresh()
                                                          : QList<Diagnostic>());
     });
     add(u"hcl"_s, u"preview"_s, [this] { m_hcl->refresh(); });
-    addCalm(u"files"_s, u"files"_s, [this] { refreshPreview(); });
+    addCalm(u"files"_s, u"preview"_s, [this] { refreshPreview(); });
     addCalm(u"form"_s, u"item"_s, [binding] { binding->refreshForm(); });
     addCalm(u"outline"_s, u"outline"_s, [this] {
         if (m_workspace->views())
@@ -435,6 +451,7 @@ void EditPage::resetLayout()
     restoreState(m_defaultLayout);
     for (QDockWidget *dock : std::as_const(m_docks))
         dock->setVisible(!isOnDemand(dock->objectName()));
+    m_hcl->showAllFiles(false);
     showDock(u"preview"_s);
 }
 
@@ -463,9 +480,9 @@ void EditPage::showFirstItem()
 
 void EditPage::refreshPreview()
 {
-    if (!m_workspace->verdict())
+    if (!m_workspace->verdict() || !showsAllFiles())
         return;
-    if (m_workspace->verdict()->emitted && m_workspace->views() && m_workspace->views()->preview)
+    if (m_workspace->views() && m_workspace->views()->preview)
         m_preview->setComparison({m_workspace->views(), m_workspace->views()->preview.get()});
     m_preview->setEnvironment(m_workspace->verdict()->loaded.environment);
     if (!m_workspace->verdict()->stopped.isEmpty())

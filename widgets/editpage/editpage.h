@@ -31,7 +31,7 @@ class EditPage : public QMainWindow
 {
     Q_OBJECT
 public:
-    /// `history` becomes one of the panels.
+    /// `history` becomes one of the panels that open on demand.
     EditPage(Workspace *workspace, ItemOperations *items, QWidget *history);
     ~EditPage() override;
 
@@ -51,6 +51,10 @@ public:
     FilePrompts *prompts() const { return m_prompts; }
     /// The current row of the outline if that has the focus, otherwise the selected item.
     model::ItemRef currentItem() const;
+    /// Whether preview() is in view. It is brought up to date only then.
+    bool showsAllFiles() const;
+    /// Takes what saveState() has returned, in this version or an earlier one.
+    void restoreDocks(const QByteArray &state);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

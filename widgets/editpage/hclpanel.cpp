@@ -2,25 +2,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/editpage/hclpanel.h"
 
-#include "core/cost/costtext.h"
 #include "core/model/singlefile.h"
 #include "core/review/rowtext.h"
 #include "widgets/editpage/appliedcode.h"
 #include "widgets/editpage/changemarks.h"
+#include "widgets/effect/itemprice.h"
+#include "widgets/look/icons.h"
 #include "widgets/preview/previewmodel.h"
 
 #include <QBoxLayout>
 #include <QHelpEvent>
-#include <QToolButton>
 #include <QToolTip>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-HclPanel::HclPanel(Workspace *workspace) : m_workspace(workspace), m_applied(new AppliedCode(workspace, this))
+HclPanel::HclPanel(Workspace *workspace, QWidget *allFiles)
+    : m_workspace(workspace), m_applied(new AppliedCode(workspace, this))
 {
-    for (QLabel *label : {m_title, m_cost, m_note, m_reason})
+    for (QLabel *label : {m_title, m_note, m_reason})
         label->setTextFormat(Qt::PlainText);
     m_title->setFont(look::Look::heading(font()));
     m_note->setForegroundRole(QPalette::PlaceholderText);
@@ -34,28 +35,62 @@ HclPanel::HclPanel(Workspace *workspace) : m_workspace(workspace), m_applied(new
     m_code->viewport()->installEventFilter(this);
     m_stack->addWidget(m_reason);
     m_stack->addWidget(m_code);
-    auto *revert = new QToolButton;
-    revert->setDefaultAction(workspace->action(u"edit.revert"_s));
-    revert->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    revert->setAutoRaise(true);
+    m_price->setMinimumWidth(60); // a long price must not take room from the YAML
+    m_allFiles->setText(tr("All files"));
+    m_allFiles->setToolTip(tr("Show every generated file"));
+    m_allFiles->setIcon(look::icon(u"folder"_s));
+    m_allFiles->setCheckable(true);
+    layOut(allFiles);
 
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, look::spaceSmall, 0, 0);
-    layout->setSpacing(0);
-    for (const auto &[left, right] : {std::pair<QWidget *, QWidget *>(m_title, m_cost), {m_note, revert}}) {
-        auto *row = new QHBoxLayout;
-        row->setContentsMargins(look::space, 0, look::spaceSmall, 2);
-        row->addWidget(left, 1);
-        row->addWidget(right);
-        layout->addLayout(row);
-    }
-    layout->addWidget(m_stack, 1);
-    setFocusProxy(m_code);
     connect(workspace, &Workspace::typingEnded, this,
             [workspace] { workspace->refresher()->mark(u"hcl"_s); });
     connect(m_code, &preview::ListingView::fileLineChosen, this, &HclPanel::showSource);
     connect(m_applied, &AppliedCode::found, this, &HclPanel::refresh);
-    connect(workspace, &Workspace::projectChanged, this, [this] { m_item = {}; });
+    connect(workspace, &Workspace::projectChanged, this, [this] {
+        m_item = {};
+        m_setting = {};
+    });
+}
+
+void HclPanel::layOut(QWidget *allFiles)
+{
+    auto *revert = new QToolButton;
+    revert->setDefaultAction(m_workspace->action(u"edit.revert"_s));
+    for (QToolButton *button : {revert, m_allFiles}) {
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+        button->setAutoRaise(true);
+    }
+    const auto rowOf = [](QWidget *left, QWidget *right) {
+        auto *row = new QWidget;
+        auto *layout = new QHBoxLayout(row);
+        layout->setContentsMargins(look::space, 0, look::spaceSmall, 2);
+        layout->addWidget(left, 1);
+        layout->addWidget(right);
+        return row;
+    };
+    QWidget *titleRow = rowOf(m_title, m_price);
+    QWidget *noteRow = rowOf(m_note, revert);
+    auto *header = new QHBoxLayout;
+    header->setContentsMargins(0, 0, look::spaceSmall, 0);
+    header->addWidget(titleRow, 1);
+    header->addWidget(m_allFiles, 0, Qt::AlignRight | Qt::AlignTop);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, look::spaceSmall, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(header);
+    layout->addWidget(noteRow);
+    layout->addWidget(m_stack, 1);
+    layout->addWidget(allFiles, 1);
+    allFiles->hide();
+    setFocusProxy(m_code);
+    connect(m_allFiles, &QToolButton::toggled, this, [=, this](bool showsAll) {
+        for (QWidget *part : {titleRow, noteRow, static_cast<QWidget *>(m_stack)})
+            part->setVisible(!showsAll);
+        allFiles->setVisible(showsAll);
+        setFocusProxy(showsAll ? allFiles : m_code);
+        if (showsAll)
+            Q_EMIT allFilesOpened();
+    });
 }
 
 void HclPanel::refresh()
@@ -64,7 +99,8 @@ void HclPanel::refresh()
     // Until a new line is validated, the cursor can seem to be in the next item.
     const bool isSettled = m_workspace->isCurrent() && !m_workspace->tabs()->isUntold();
     if (const Selection *selection = m_workspace->selection();
-        isSettled && !selection->item().name.isEmpty()) {
+        isSettled && !(selection->item().name.isEmpty() && selection->setting().key.isEmpty())) {
+        m_setting = selection->setting();
         m_item = selection->item();
         m_key = selection->key();
     }
@@ -72,8 +108,9 @@ void HclPanel::refresh()
     const preview::ComparisonPtr files =
         project && m_applied->views() ? m_applied->views()->preview : nullptr;
     const bool isStale = files && !m_workspace->verdict()->emitted;
-    // A half-typed line can hide its item for a moment.
-    if (item || !isStale) {
+    if (!m_setting.key.isEmpty()) {
+        showSetting(files);
+    } else if (item || !isStale) { // a half-typed line can hide its item for a moment
         const preview::PreviewFile *file =
             item && files ? preview::fileOfItem(*files, *item, m_key, path()) : nullptr;
         m_file = file ? *file : preview::PreviewFile();
@@ -90,23 +127,50 @@ void HclPanel::refresh()
         m_note->setText(tr("The YAML has errors. This is the last valid HCL."));
 }
 
+void HclPanel::showSetting(const preview::ComparisonPtr &files)
+{
+    const preview::SettingCode code =
+        files ? preview::codeOfSetting(*files, m_setting.key) : preview::SettingCode();
+    const bool hasCode = !code.lines.isEmpty();
+    m_file = hasCode ? *code.file : preview::PreviewFile();
+    m_settingLines = code.lines;
+    m_reason->setText(hasCode ? QString() : reasonForNoCode(code));
+    m_stack->setCurrentIndex(hasCode ? 1 : 0);
+    showHeader(nullptr);
+    m_title->setText(m_setting.key);
+    m_title->setToolTip(Qt::convertFromPlainText(path()));
+    preview::Listing listing{path(), m_file.bytes, {}, {}, preview::boilerplateIn(m_file)};
+    addChanges(listing);
+    if (hasCode)
+        m_note->setText(tr("Its part of %1").arg(preview::shortFileName(path())));
+    // Such a change is recorded for each item that it affects, and any of them has the applied text.
+    const SourceRange &written = m_setting.where.range;
+    const auto isOwn = [&](const SettingChange &change) {
+        return change.location.file == m_setting.where.file &&
+               written.begin.line <= change.location.range.begin.line &&
+               change.location.range.begin.line <= written.end.line;
+    };
+    const auto &pending = m_applied->pending().items;
+    const auto affected = std::ranges::find_if(
+        pending, [&](const review::Pending &item) { return std::ranges::any_of(item.settings, isOwn); });
+    if (hasCode && listing.applied.isEmpty() && affected != pending.end())
+        listing.applied = m_applied->text(affected->ref(), path());
+    m_code->setListing(listing, code.lines);
+}
+
 void HclPanel::showHeader(const model::Item *item)
 {
-    for (QLabel *label : {m_title, m_cost, m_note})
-        label->clear();
+    m_title->clear();
+    m_note->clear();
     m_note->setToolTip({});
+    const ViewsPtr views = m_applied->views() ? m_applied->views() : m_workspace->views();
+    m_price->setPrice(
+        item ? priceOf(*m_workspace->configuration(), item->ref(), views->cost, views->appliedCost)
+             : look::Price());
     if (!item)
         return;
     m_title->setText(item->displayName);
     m_title->setToolTip(Qt::convertFromPlainText(path()));
-    const ViewsPtr views = m_applied->views() ? m_applied->views() : m_workspace->views();
-    if (const cost::ItemCost *now = views->cost.find(item->ref())) {
-        const cost::ItemCost *applied = views->appliedCost.find(item->ref());
-        const QString amount = cost::CostText::amount(*now);
-        const QString before = applied ? cost::CostText::amount(*applied) : amount;
-        m_cost->setText(before == amount ? amount : before + u" → "_s + amount);
-        m_cost->setToolTip(Qt::convertFromPlainText(cost::CostText::details(*now).join(u'\n')));
-    }
     const review::Pending *pending = m_applied->pending().find(item->ref());
     if (preview::isLaunchScript(path()) && !(pending && pending->isDeleted())) {
         m_note->setText(tr("Its launch script, which runs once as root at the first boot"));
@@ -158,6 +222,20 @@ QString HclPanel::reasonForNoCode(const model::Item *item) const
     return tr("%1 has no HCL, because nothing in the next run uses it.").arg(item->name);
 }
 
+QString HclPanel::reasonForNoCode(const preview::SettingCode &code) const
+{
+    if (!m_applied->views())
+        return reasonForNoCode(nullptr);
+    if (code.file)
+        return tr("%1 has no HCL of its own. It affects %2, which is under All files.")
+            .arg(m_setting.key, preview::shortFileName(code.file->path));
+    if (code.isOfAccount)
+        return tr("%1 sets up the AWS account. That HCL depends on what the account already has, so its "
+                  "changes appear in the review.")
+            .arg(m_setting.key);
+    return tr("%1 has no HCL of its own.").arg(m_setting.key);
+}
+
 preview::LineRange HclPanel::linesOf(const model::Item &item, const QString &key, QStringList words) const
 {
     const preview::LineRange call = preview::moduleCallIn(m_file, item.ref());
@@ -172,7 +250,9 @@ preview::LineRange HclPanel::linesOf(const model::Item &item, const QString &key
     }
     if (key == "storages"_L1)
         words.append(u"mount"_s);
-    const preview::LineRange lines = preview::linesOfKey(m_file, item.ref(), key, words);
+    preview::LineRange lines = preview::linesOfKey(m_file, item.ref(), key, words);
+    if (key == "public_keys"_L1 && lines.last > lines.first) // the keys follow the line of their account
+        ++lines.first;
     if (!lines.isEmpty())
         return lines;
     return call.isEmpty() ? preview::linesOfKey(m_file, item.ref(), {}, {item.name}) : call;
@@ -219,6 +299,10 @@ void HclPanel::showSource(int line)
     const auto project = m_workspace->isCurrent() ? m_workspace->configuration() : nullptr;
     if (!project)
         return;
+    if (!m_setting.key.isEmpty() && m_settingLines.contains(line)) {
+        m_workspace->showSource(m_setting.where);
+        return;
+    }
     Location best;
     std::tuple<bool, int> bestRank;
     for (const terraform::PlacedSpan span : m_file.provenance) {

@@ -3,7 +3,9 @@
 #pragma once
 
 #include "widgets/look/elidedlabel.h"
+#include "widgets/look/pricebutton.h"
 #include "widgets/preview/listingview.h"
+#include "widgets/preview/settingcode.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QStackedWidget>
@@ -12,25 +14,33 @@ namespace csis::shell {
 
 class AppliedCode;
 
-/// The HCL of the selected item, with its cost and with what differs from the last apply.
+/// The HCL of the selected item or project key, with its cost and with what differs from the last apply. A
+/// switch shows all generated files instead.
 class HclPanel : public QWidget
 {
     Q_OBJECT
 public:
-    explicit HclPanel(Workspace *workspace);
+    HclPanel(Workspace *workspace, QWidget *allFiles);
 
     void refresh();
+    void showAllFiles(bool shows) { m_allFiles->setChecked(shows); }
     preview::ListingView *code() const { return m_code; }
     /// Empty if no file is shown.
     const QString &path() const { return m_file.path; }
+
+Q_SIGNALS:
+    void allFilesOpened();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    void layOut(QWidget *allFiles);
+    void showSetting(const preview::ComparisonPtr &files);
     void showHeader(const model::Item *item);
     QString headline(const review::Pending &pending) const;
     QString reasonForNoCode(const model::Item *item) const;
+    QString reasonForNoCode(const preview::SettingCode &code) const;
     preview::LineRange linesOf(const model::Item &item, const QString &key, QStringList words = {}) const;
     void addChanges(preview::Listing &listing);
     void showSource(int line);
@@ -38,7 +48,8 @@ private:
     Workspace *m_workspace;
     AppliedCode *m_applied;
     QLabel *m_title = new look::ElidedLabel(Qt::ElideRight);
-    QLabel *m_cost = new QLabel;
+    look::PriceButton *m_price = new look::PriceButton;
+    QToolButton *m_allFiles = new QToolButton;
     QLabel *m_note = new QLabel;
     QLabel *m_reason = new QLabel;
     preview::ListingView *m_code = new preview::ListingView;
@@ -47,6 +58,8 @@ private:
     QMultiMap<int, SettingChange> m_causes; ///< by line of the file
     model::ItemRef m_item;                  ///< the last one that was selected
     QString m_key;
+    Selection::Setting m_setting; ///< in the place of an item
+    preview::LineRange m_settingLines;
 };
 
 } // namespace csis::shell

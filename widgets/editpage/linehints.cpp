@@ -107,7 +107,7 @@ void LineHints::addInstance(const model::Instance &instance)
         cost::InstanceType brief = *type;
         if (brief.architecture == "x86_64"_L1)
             brief.architecture.clear();
-        add(where, cost::CostText::price(charge.rate));
+        add(where, cost::CostText::amount(*cost));
         add(where, cost::CostText::hardware(brief));
     }
     if (instance.schedule && !(instance.schedule->start.isEmpty() && instance.schedule->stop.isEmpty()))

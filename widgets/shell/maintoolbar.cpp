@@ -91,8 +91,15 @@ void MainToolBar::refreshCost()
     if (!views)
         return;
     const bool over = views->cost.isOverBudget();
-    const QString text =
-        (over ? tr("Over budget: %1") : tr("About %1")).arg(cost::CostText::amount(views->cost));
+    // What depends on usage or has no price is named in the breakdown.
+    const QString amount = views->cost.monthly > 0
+                               ? cost::CostText::amount(cost::ItemCost{.monthly = views->cost.monthly})
+                               : cost::CostText::amount(views->cost);
+    const bool isPartial = views->cost.hasUnknown && views->cost.monthly > 0;
+    const QString text = (over        ? tr("Over budget: %1")
+                          : isPartial ? tr("At least %1")
+                                      : tr("About %1"))
+                             .arg(amount);
     if (text != m_cost->text()) {
         m_cost->setIcon(over ? look::icon(u"warning"_s, look::Role::Warning) : QIcon());
         m_cost->setText(text);

@@ -330,7 +330,7 @@ void MainWindow::restoreLayout(const QByteArray &state)
         return;
     restoreGeometry(geometry);
     if (version == layoutVersion) // earlier ones have other docks
-        m_editPage->restoreState(docks);
+        m_editPage->restoreDocks(docks);
     if (version > 1) {
         bool cloud = false;
         in >> cloud;

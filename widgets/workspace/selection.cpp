@@ -42,6 +42,36 @@ bool isAmongSettings(const QString &file, QTextBlock line)
     return true;
 }
 
+// The last entry that starts before the cursor. Null if there is none.
+const yaml::Entry *entryAtCursor(const yaml::Node &mapping, int line, int column)
+{
+    const yaml::Entry *found = nullptr;
+    int previousLine = -1;
+    for (const yaml::Entry &entry : mapping.entries()) {
+        const Position &at = entry.key.range().begin;
+        // The indentation belongs to the first key of a line.
+        const int start = std::exchange(previousLine, at.line) == at.line ? at.column : 0;
+        if (std::pair(at.line, start) <= std::pair(line, column))
+            found = &entry;
+    }
+    return found;
+}
+
+Selection::Setting settingAtCursor(const QString &file, const yaml::Node &root, int line, int column)
+{
+    const schema::Kind *document = model::documentKindOf(file);
+    const yaml::Entry *entry = entryAtCursor(root, line, column);
+    const schema::Field *field = document && entry ? document->field(entry->key.text()) : nullptr;
+    if (!field || field->type == schema::FieldType::ObjectList)
+        return {};
+    QString key = field->name;
+    if (const yaml::Entry *inner = key == "config"_L1 ? entryAtCursor(entry->value, line, column) : nullptr) {
+        key += u'.' + inner->key.text();
+        entry = inner;
+    }
+    return {key, {file, {entry->key.range().begin, entry->value.range().end}}};
+}
+
 } // namespace
 
 Selection::Selection(Workspace *workspace) : QObject(workspace), m_workspace(workspace)
@@ -51,6 +81,7 @@ Selection::Selection(Workspace *workspace) : QObject(workspace), m_workspace(wor
     connect(workspace, &Workspace::verdictChanged, this, &Selection::update);
     connect(workspace, &Workspace::projectChanged, this, [this] {
         m_item = {};
+        m_setting = {};
         m_isChosen = false;
     });
 }
@@ -60,6 +91,7 @@ void Selection::select(const model::ItemRef &item)
     m_workspace->commitEdits(); // what is being typed belongs to the previous item
     m_item = item;
     m_key.clear();
+    m_setting = {};
     m_isChosen = true;
     m_workspace->whenValidated([this, item] {
         if (const auto project = m_workspace->configuration(); project && m_isChosen && m_item == item)
@@ -108,17 +140,15 @@ void Selection::update()
     }
     m_item = item ? item->ref() : model::ItemRef();
     m_key.clear();
+    m_setting = {};
+    const auto &documents = m_workspace->verdict()->loaded.documents;
     if (item) {
-        const yaml::Node root = m_workspace->verdict()->loaded.documents.value(item->file).root;
+        const yaml::Node root = documents.value(item->file).root;
         const yaml::Node written = yaml::at(root, config::entryPath(root, m_item));
-        int previousLine = -1;
-        for (const yaml::Entry &entry : written.entries()) {
-            const Position &at = entry.key.range().begin;
-            // The indentation belongs to the first key of a line.
-            const int column = std::exchange(previousLine, at.line) == at.line ? at.column : 0;
-            if (std::pair(at.line, column) <= std::pair(line, editor->caretColumn()))
-                m_key = entry.key.text();
-        }
+        if (const yaml::Entry *entry = entryAtCursor(written, line, editor->caretColumn()))
+            m_key = entry->key.text();
+    } else if (editor && isAmongSettings(file, editor->textCursor().block())) {
+        m_setting = settingAtCursor(file, documents.value(file).root, line, editor->caretColumn());
     }
     Q_EMIT changed();
 }

@@ -17,6 +17,13 @@ class Selection : public QObject
 {
     Q_OBJECT
 public:
+    /// A key of the project itself, such as `region` or `config.live_updates`.
+    struct Setting
+    {
+        QString key;
+        Location where;
+    };
+
     explicit Selection(Workspace *workspace);
 
     /// Puts the cursor on the item once its line is known, and leaves the focus where it is.
@@ -24,6 +31,8 @@ public:
     const model::ItemRef &item() const { return m_item; }
     /// The item's key at the cursor. Empty if the item was chosen as a whole.
     const QString &key() const { return m_key; }
+    /// The project key at the cursor. It has no key while an item is selected.
+    const Setting &setting() const { return m_setting; }
     void followCursor();
     /// Runs something that moves the cursor without choosing another item.
     void keepDuring(const std::function<void()> &work);
@@ -37,6 +46,7 @@ private:
     Workspace *m_workspace;
     model::ItemRef m_item;
     QString m_key;
+    Setting m_setting;
     QString m_file; ///< in which the item was selected
     bool m_isChosen = false;
     bool m_ignoresCursor = false;
