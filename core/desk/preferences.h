@@ -22,7 +22,7 @@ struct Preferences {
     Appearance appearance = Appearance::System;
     QString fontFamily; ///< of code; empty: the system's fixed font
     int fontSize = 0;   ///< points; 0: the system's
-    bool wrap = false;
+    bool wrap = true;
     bool whitespace = false;
     bool hints = true;
     int keepRuns = 50; ///< how many runs stay in .csis/runs; 0: all

@@ -66,13 +66,13 @@ private Q_SLOTS:
         const desk::PreferenceStore store(folder.filePath(u"deep/settings.ini"_s));
         QCOMPARE(store.read(), desk::Preferences());
         desk::Preferences wanted;
-        wanted.wrap = true;
+        wanted.wrap = false;
         wanted.keepRuns = 3;
         wanted.keys.insert(u"run.dry"_s, {u"Ctrl+R"_s, u"F9"_s});
         wanted.keys.insert(u"file.save"_s, {});
         store.write(wanted);
         QCOMPARE(desk::PreferenceStore(store.file()).read(), wanted);
-        wanted.wrap = false;
+        wanted.wrap = true;
         wanted.keys.clear();
         store.write(wanted);
         QCOMPARE(desk::PreferenceStore(store.file()).read(), wanted);

@@ -37,14 +37,14 @@ private Q_SLOTS:
         wanted.toolPath = u"/opt/tofu"_s;
         wanted.appearance = desk::Appearance::Dark;
         wanted.fontSize = 13;
-        wanted.wrap = true;
+        wanted.wrap = false;
         wanted.notify = false;
         wanted.keys.insert(u"run.dry"_s, {u"Ctrl+R"_s});
         wanted.keys.insert(u"file.save"_s, {});
         QCOMPARE(desk::decode(desk::encode(wanted)), wanted);
 
         const desk::Preferences editor = desk::withDefaults(wanted, desk::Page::Editor);
-        QVERIFY(!editor.wrap);
+        QVERIFY(editor.wrap);
         QCOMPARE(editor.fontSize, 0);
         QCOMPARE(editor.toolPath, wanted.toolPath);
         QCOMPARE(editor.keys, wanted.keys);

@@ -181,8 +181,8 @@ private Q_SLOTS:
         QVERIFY(wrap->isVisible());
         QVERIFY(!page->editorOf(u"editor/size"_s)->isVisible());
         QTest::keyClick(wrap, Qt::Key_Space);
-        QCOMPARE(editor->lineWrapMode(), QPlainTextEdit::WidgetWidth);
-        QVERIFY(desk::PreferenceStore(Studio::preferencesFile()).read().wrap);
+        QCOMPARE(editor->lineWrapMode(), QPlainTextEdit::NoWrap);
+        QVERIFY(!desk::PreferenceStore(Studio::preferencesFile()).read().wrap);
         QTest::keyClicks(page->searchField(), u"zzz"_s);
         QCOMPARE(page->pages()->item(0)->isHidden(), true);
         page->searchField()->clear();
@@ -198,8 +198,8 @@ private Q_SLOTS:
         // Reset takes back the page, and only it.
         page->showPage(desk::Page::Editor);
         QTest::mouseClick(page->resetButton(), Qt::LeftButton);
-        QCOMPARE(editor->lineWrapMode(), QPlainTextEdit::NoWrap);
-        QVERIFY(!wrap->isChecked());
+        QCOMPARE(editor->lineWrapMode(), QPlainTextEdit::WidgetWidth);
+        QVERIFY(wrap->isChecked());
         QVERIFY(look::Look::instance().isDark());
         page->showPage(desk::Page::Appearance);
         QTest::mouseClick(page->resetButton(), Qt::LeftButton);

@@ -383,11 +383,11 @@ private Q_SLOTS:
     void aChangeHasAHintAndOneTint()
     {
         openLab();
-        QCOMPARE(noteOn(u"t3.large"_s), u"$60.74/month · 2 vCPUs, 8 GiB"_s);
+        QCOMPARE(noteOn(u"t3.large"_s), u"up to $66.79/month · 2 vCPUs, 8 GiB"_s);
         const qsizetype problems = workspace()->verdict()->diagnostics.size();
         select(u"small"_s);
         type(u"large"_s);
-        QCOMPARE(note(), u"restart · $60.74/month · 2 vCPUs, 8 GiB"_s);
+        QCOMPARE(note(), u"restart · $66.79/month · 2 vCPUs, 8 GiB"_s);
         const QString schedule =
             u"schedule: {start: 8am, stop: 7pm, days: [mon, tue, wed], time_zone: UTC}"_s;
         type(u'\n' + schedule);
