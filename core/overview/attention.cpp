@@ -364,7 +364,7 @@ private:
                 {u"report.unread"_s,
                  Level::Unchecked,
                  {},
-                 tr("There is no new report from %1, so logins, disks and updates were not checked.")
+                 tr("There is no new report from %1, so logins, disk space and updates were not checked.")
                      .arg(OverviewText::some(names)),
                  {tryAgain()},
                  {},
