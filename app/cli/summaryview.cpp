@@ -66,6 +66,8 @@ QStringList SummaryView::linesOf(desk::ChangeRow row, const desk::Review &review
 
     if (!m_isForPerson) {
         row.advice = advice.join(u' ');
+        row.description = ReviewText::description(row);
+        row.commonLines.clear();
         const bool listsResources = row.state != Blocked && (row.exceedsList || row.item.kind.isEmpty());
         return QStringList{ReviewText::line(row)} +
                (listsResources ? resourceLines(row, false) : QStringList());
@@ -94,7 +96,7 @@ void SummaryView::showNews(const desk::Review &review)
     if (lines.isEmpty() && isFirst == m_shown.isEmpty())
         return;
     if (isFirst) {
-        lines += review.commonChanges + review.access;
+        lines += review.commonTexts();
         for (const events::Note &note : review.notices) {
             if (!m_view.hasSaid(note.text) && !note.isDetail)
                 lines.append(tr("Note: %1").arg(note.text));
@@ -104,7 +106,7 @@ void SummaryView::showNews(const desk::Review &review)
             priced.priceSources.clear();
         if (!m_omitsDeletions)
             lines.append(desk::ReviewText::costSummary(priced));
-        if (m_isForPerson && !m_omitsDeletions)
+        if (m_isForPerson && !m_omitsDeletions && std::ranges::all_of(review.gates, &events::Gate::passed))
             lines.append(desk::GateText::result(review));
         lines.removeAll(QString());
     }

@@ -183,9 +183,9 @@ void TerminalReview::take(const events::RunFinished &finished)
 void TerminalReview::showBlocks(const desk::Review &review)
 {
     for (const events::Gate &gate : review.gates) {
-        const auto block =
-            std::ranges::find(review.blocks, gate::messagesOf(gate.blocks), &desk::RunBlock::reasons);
-        if (gate.passed() || block == review.blocks.end() || m_explained.contains(gate.root))
+        QList<desk::RunBlock> blocks = review.blocks;
+        blocks.removeIf([&gate](const desk::RunBlock &block) { return block.root != gate.root; });
+        if (blocks.isEmpty() || m_explained.contains(gate.root))
             continue;
         m_explained.insert(gate.root);
         QStringList titles;
@@ -193,16 +193,21 @@ void TerminalReview::showBlocks(const desk::Review &review)
             if (item.blocked && item.root == gate.root)
                 titles.append(desk::ReviewText::item(item.item));
         }
-        m_view.message(titles.isEmpty() ? block->title
+        m_view.message(titles.isEmpty() ? blocks.first().title
                                         : tr("Blocked by the gate: %1").arg(titles.join(u", "_s)),
                        Color::Red);
-        // A pipe has the reasons from the gate itself.
-        QStringList lines = (m_isLive ? block->reasons : QStringList()) + block->advice;
-        for (const desk::Remedy &remedy : block->advice.isEmpty() ? block->remedies : QList<desk::Remedy>()) {
-            if (remedy.kind == gate::Remedy::Kind::AllowChange)
-                lines.append(tr("To allow it, run again with --allow-change %1")
-                                 .arg(shellQuote(remedy.arguments.last())));
+        QStringList lines;
+        for (const desk::RunBlock &block : std::as_const(blocks)) {
+            // A pipe has the reasons from the gate itself, and ends with the advice.
+            lines += m_isLive ? block.reasons + block.advice : QStringList();
+            for (const desk::Remedy &remedy :
+                 block.advice.isEmpty() ? block.remedies : QList<desk::Remedy>()) {
+                if (remedy.kind == gate::Remedy::Kind::AllowChange)
+                    lines.append(tr("To allow it, run again with --allow-change %1")
+                                     .arg(shellQuote(remedy.arguments.last())));
+            }
         }
+        lines.removeDuplicates();
         for (const QString &line : std::as_const(lines))
             m_view.message(u"  "_s + line);
     }

@@ -59,7 +59,7 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
     return isNew && kind == Alias;
 }
 
-// The first ports of the rules that the pending changes of a root module open or close.
+// The ports of the rules that the pending changes of a root module open or close.
 QStringList listedPorts(const QList<ExpectedItem> &forecast, const QString &root)
 {
     QStringList ports;
@@ -71,7 +71,7 @@ QStringList listedPorts(const QList<ExpectedItem> &forecast, const QString &root
                 continue;
             for (const model::PortRange &range :
                  model::portRanges(entriesOfListValue(change.before) + entriesOfListValue(change.after)))
-                ports.append(QString::number(range.first));
+                ports.append(range.text());
         }
     }
     return ports;
@@ -81,8 +81,7 @@ QStringList listedPorts(const QList<ExpectedItem> &forecast, const QString &root
 bool changesListedPorts(const ResourceChange &group, const QStringList &listed)
 {
     return !listed.isEmpty() && group.action == ReviewAction::Update &&
-           std::ranges::all_of(portsOnlyIn(group, &gate::Attribute::before, &gate::Attribute::after) +
-                                   portsOnlyIn(group, &gate::Attribute::after, &gate::Attribute::before),
+           std::ranges::all_of(group.ports.opened + group.ports.closed,
                                [&](const QString &port) { return listed.contains(port); });
 }
 

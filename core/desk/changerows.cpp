@@ -4,10 +4,10 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/base/remedies.h"
+#include "core/desk/approval.h"
 #include "core/desk/gatetext.h"
 #include "core/desk/reviewtext.h"
 #include "core/desk/unlistedchanges.h"
-#include "core/review/accesstext.h"
 #include "core/review/changetext.h"
 
 #include <algorithm>
@@ -45,14 +45,17 @@ void mergePass(ItemChanges &whole, const ItemChanges &pass)
 }
 
 // Where the two disagree about the action, the plan is what would happen.
-events::PendingItem asPlanned(events::PendingItem pending, const ItemChanges &planned)
+events::PendingItem asPlanned(events::PendingItem pending, const ItemChanges &planned, const Review &review)
 {
     using enum events::PendingItem::Action;
     const bool archives = RowText::verbOf(pending) == review::Verb::Archive;
     pending.kind = planned.item.kind;
     if (planned.action <= ReviewAction::Replace && planned.destroysData && !archives) {
+        // The side effects of a blocked plan are never listed.
+        const auto gate = std::ranges::find(review.gates, planned.root, &events::Gate::root);
+        if (gate == review.gates.end() || gate->passed() || !pending.isDeleted())
+            pending.keepsSnapshot = planned.effects.contains(events::EffectKind::Snapshot);
         pending.action = planned.action == ReviewAction::Destroy ? Destroy : Replace;
-        pending.keepsSnapshot = planned.effects.contains(events::EffectKind::Snapshot);
     } else if (pending.name.isEmpty() && planned.action == ReviewAction::Forget) {
         pending.action = Forget;
     } else if (pending.action == Replace && planned.action == ReviewAction::Create &&
@@ -119,8 +122,7 @@ void ChangeRows::addTo(Review &review, const events::Forecast &forecast)
 {
     ChangeRows rows(review);
     rows.collect(forecast);
-    rows.nameCommonTags();
-    review.access = review::AccessText::sentences(forecast.items);
+    review.commonChanges = rows.m_common.all();
     for (const model::ItemRef &item : std::as_const(rows.m_order))
         review.rows.append(rows.rowOf(item, rows.m_subjects[item]));
     for (const ItemChanges &one : std::as_const(review.items)) {
@@ -129,7 +131,15 @@ void ChangeRows::addTo(Review &review, const events::Forecast &forecast)
     }
 }
 
-// True for shared resources that are only created or destroyed along with the items of their root module.
+Review ChangeRows::ofPending(const QList<events::PendingItem> &items)
+{
+    Review review;
+    addTo(review, {items});
+    return review;
+}
+
+// True for shared resources that only come and go with the items of their root module, or that change as
+// the rows of those items say.
 bool ChangeRows::isIncidental(const ItemChanges &shared) const
 {
     using enum ReviewAction;
@@ -140,8 +150,15 @@ bool ChangeRows::isIncidental(const ItemChanges &shared) const
                           one.action == resource.action;
                });
     };
-    return shared.item.kind.isEmpty() && !shared.blocked && !shared.isExposed && shared.effects.isEmpty() &&
-           std::ranges::all_of(shared.resources, follows);
+    if (!shared.item.kind.isEmpty() || shared.blocked || !shared.effects.isEmpty())
+        return false;
+    if (!shared.isExposed && std::ranges::all_of(shared.resources, follows))
+        return true;
+    const bool hasListedItem = std::ranges::any_of(m_forecast, [&](const events::PendingItem &one) {
+        return one.root == shared.root && review::isApplicable(one);
+    });
+    return hasListedItem && shared.action == Update && !m_subjects.contains(shared.item) &&
+           (m_review.loading || isExpected(m_forecast, shared));
 }
 
 ChangeRows::Subject &ChangeRows::subjectOf(const model::ItemRef &item)
@@ -168,6 +185,9 @@ void ChangeRows::collect(const events::Forecast &forecast)
     const qsizetype listed = m_order.size();
     for (const events::PendingItem &one : forecast.drift)
         subjectOf(one.ref()) = {.pending = one};
+    for (const model::ItemRef &item : std::as_const(m_order))
+        m_forecast.append(m_subjects[item].pending);
+    m_common = review::CommonChanges(m_forecast);
     const bool isAccount = m_review.kind == events::RunKind::Bootstrap;
     for (ItemChanges one : std::as_const(m_review.items)) {
         const bool isPlanned = std::ranges::contains(m_review.gates, one.root, &events::Gate::root);
@@ -196,28 +216,11 @@ void ChangeRows::collect(const events::Forecast &forecast)
     std::sort(m_order.begin() + listed, m_order.end());
 }
 
-void ChangeRows::nameCommonTags()
-{
-    constexpr qsizetype many = 3;
-    QMap<QString, QStringList> namesByLine;
-    for (const model::ItemRef &item : std::as_const(m_order)) {
-        for (const SettingChange &change : std::as_const(m_subjects[item].pending.settings)) {
-            if (change.key.startsWith("tags."_L1))
-                namesByLine[RowText::line(change).text].append(item.name);
-        }
-    }
-    for (const auto &[line, names] : namesByLine.asKeyValueRange()) {
-        if (names.size() < many)
-            continue;
-        m_commonTags.insert(line);
-        m_review.commonChanges.append(tr("%1 on %2").arg(line, ChangeText::names(names)));
-    }
-}
-
 ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) const
 {
     const std::optional<ItemChanges> &planned = subject.planned;
-    const events::PendingItem pending = planned ? asPlanned(subject.pending, *planned) : subject.pending;
+    const events::PendingItem pending =
+        planned ? asPlanned(subject.pending, *planned, m_review) : subject.pending;
 
     ChangeRow row{.item = item,
                   .title = ReviewText::item(item, m_review.isSingleFile),
@@ -233,8 +236,8 @@ ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) 
                                   review::isApplicable(pending)};
     if (pending.action == events::PendingItem::Action::Create)
         row.description = ChangeText::creationPhrases(pending).join(u", "_s);
-    if (row.lines.removeIf([this](const ChangeLine &line) { return m_commonTags.contains(line.text); }) > 0)
-        row.description = tr("tags, as listed below");
+    for (const ChangeLine &line : std::exchange(row.lines, {}))
+        (subject.isInRun && m_common.covers(item, line) ? row.commonLines : row.lines).append(line);
     for (const QString &key : pending.changedInAws) {
         if (const SettingChange *change = pending.setting(key))
             addChangeFromAws(row, *change);
@@ -299,9 +302,9 @@ QStringList ChangeRows::partLines(const ResourceChange &change)
 {
     QStringList lines;
     if (change.action == ReviewAction::Update) {
-        for (const QString &port : portsOnlyIn(change, &gate::Attribute::before, &gate::Attribute::after))
+        for (const QString &port : change.ports.closed)
             lines.append(RowText::closesPort(port));
-        for (const QString &port : portsOnlyIn(change, &gate::Attribute::after, &gate::Attribute::before))
+        for (const QString &port : change.ports.opened)
             lines.append(tr("opens port %1").arg(port));
     }
     const std::array byAction{tr("deletes %1"), tr("replaces %1"), tr("stops managing %1"), tr("updates %1"),
@@ -396,10 +399,11 @@ ChangeRow::State ChangeRows::stateOf(const ChangeRow &row, const Subject &subjec
     const bool isFinished =
         planned &&
         (planned->applied || (hasBegun && planned->finishedResources() == planned->resources.size()));
+    if (const auto block = std::ranges::find(m_review.blocks, row.item, &RunBlock::item);
+        block != m_review.blocks.end())
+        return block->isFailure() ? Failed : Blocked;
     if (planned && planned->blocked)
         return Blocked;
-    if (std::ranges::contains(m_review.blocks, row.item, &RunBlock::item))
-        return Failed;
     const bool hasSucceeded = status == Status::Applied || status == Status::NoChanges;
     if (m_left.contains(row.item) || !row.isApplicable)
         return hasBegun || hasSucceeded || !row.isApplicable ? Left : NotApplied;
@@ -423,7 +427,7 @@ QString ChangeRows::statusOf(const ChangeRow &row, const Subject &subject) const
     using enum ChangeRow::State;
     switch (row.state) {
     case Waiting:
-        return m_review.status <= Review::Status::Running ? tr("Planning…") : tr("Not planned yet");
+        return m_review.status <= Review::Status::Running ? tr("Planning…") : QString();
     case Planned:
         return tr("Planned");
     case Done:
@@ -446,6 +450,43 @@ QString ChangeRows::statusOf(const ChangeRow &row, const Subject &subject) const
     return tr("Finishing…");
 }
 
+void ChangeRows::addBlocks(ChangeRow &row) const
+{
+    QStringList sentences;
+    for (const RunBlock &block : std::as_const(m_review.blocks)) {
+        if (block.item != row.item)
+            continue;
+        if (block.isFailure())
+            sentences.append(block.heading + u'.');
+        sentences += block.sentences;
+        for (const Remedy &remedy : block.remedies) {
+            if (!row.remedies.contains(remedy))
+                row.remedies.append(remedy);
+        }
+    }
+    sentences.removeDuplicates();
+    row.advice = sentences.join(u' ');
+}
+
+// Offers to revert the settings that no apply can change, or else a row's only setting.
+void ChangeRows::addReverts(ChangeRow &row, const events::PendingItem &pending)
+{
+    QList<Remedy> reverts;
+    for (const SettingChange &change : pending.settings) {
+        const bool isCause = !change.obstacle.isEmpty() || change.consequence == Consequence::Replacement ||
+                             pending.settings.size() == 1;
+        if (isCause && !change.before.isEmpty() && change.before != hiddenValue &&
+            !pending.changedInAws.contains(change.key))
+            reverts.append({{Remedy::Kind::EditItem, {}, tr("Revert %1").arg(ChangeText::key(change))},
+                            row.item,
+                            {},
+                            {change.key},
+                            {},
+                            change});
+    }
+    row.remedies = reverts + row.remedies;
+}
+
 void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
 {
     using enum ChangeRow::State;
@@ -463,21 +504,22 @@ void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
     if (row.state == Done && row.verb == review::Verb::Create && !row.result.isEmpty() &&
         row.item.kind == "instances"_L1 && !m_review.sandbox)
         row.remedies.append({Remedies::connect(row.item.name), row.item});
-    if (row.state == Failed) {
-        const RunBlock &failure = *std::ranges::find(m_review.blocks, row.item, &RunBlock::item);
-        row.advice = u"%1. %2"_s.arg(failure.heading, failure.sentences.join(u' '));
-        row.remedies = failure.remedies;
+    if (row.state == Failed || row.state == Blocked) {
+        addBlocks(row);
+        if (row.state == Blocked)
+            addReverts(row, subject.pending);
         return;
     }
-    // A block has its own advice, and the result of a run that tried nothing is the same for every row.
-    if (row.state == Done || row.state == Blocked ||
-        (m_review.status == Review::Status::Blocked && m_review.gates.isEmpty()))
+    // The result of a run that tried nothing is the same for every row.
+    if (row.state == Done || (m_review.status == Review::Status::Blocked && m_review.gates.isEmpty()))
         return;
     const Advice advice =
         RowText::advice(row.state == NotApplied ? subject.pending : m_left.value(row.item, subject.pending));
     row.advice = advice.sentence;
     for (const csis::Remedy &remedy : advice.remedies)
         row.remedies.append({remedy, row.item});
+    if (!row.advice.isEmpty() && !row.isApplicable)
+        addReverts(row, subject.pending);
 }
 
 } // namespace csis::desk

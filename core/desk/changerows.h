@@ -18,6 +18,9 @@ public:
     /// Fills `rows` and `commonChanges`. The rest of the review must be complete.
     static void addTo(Review &review, const events::Forecast &forecast);
 
+    /// The rows of pending changes that no run has planned.
+    static Review ofPending(const QList<events::PendingItem> &items);
+
 private:
     /// All that is known about one item.
     struct Subject
@@ -33,7 +36,7 @@ private:
     void collect(const events::Forecast &forecast);
     Subject &subjectOf(const model::ItemRef &item);
     bool isIncidental(const ItemChanges &shared) const;
-    void nameCommonTags();
+
     void addFacts(ChangeRow &row, const Subject &subject) const;
     ChangeRow rowOf(const model::ItemRef &item, const Subject &subject) const;
     void addUnlisted(ChangeRow &row, const Subject &subject) const;
@@ -42,6 +45,8 @@ private:
     static QStringList partLines(const ResourceChange &change);
     ChangeRow::State stateOf(const ChangeRow &row, const Subject &subject) const;
     QString statusOf(const ChangeRow &row, const Subject &subject) const;
+    void addBlocks(ChangeRow &row) const;
+    static void addReverts(ChangeRow &row, const events::PendingItem &pending);
     void addOutcome(ChangeRow &row, const Subject &subject) const;
 
     Review &m_review;
@@ -49,7 +54,8 @@ private:
     QHash<model::ItemRef, Subject> m_subjects;
     QHash<model::ItemRef, events::PendingItem> m_left;
     QHash<QString, QStringList> m_mountedOn; ///< by storage
-    QSet<QString> m_commonTags;              ///< their lines
+    QList<events::PendingItem> m_forecast;
+    review::CommonChanges m_common;
 };
 
 } // namespace csis::desk

@@ -86,7 +86,8 @@ void GateReview::addConsequences(ItemChanges &item, const events::Change &change
             gate::isPublishedProgram(change.address))
             continue; // the plan overwrites it with our own program
         item.blocked |= loss.lossClass >= gate::LossClass::Exposure && loss.sanctionedBy.isEmpty();
-        item.destroysData |= loss.lossClass == gate::LossClass::Loss;
+        // What is forgotten stays in AWS.
+        item.destroysData |= loss.lossClass == gate::LossClass::Loss && loss.rule != "forget"_L1;
         (loss.rule == "import"_L1 ? item.isAdopted : item.isExposed) |=
             loss.lossClass == gate::LossClass::Exposure;
         if (loss.lossClass == gate::LossClass::Exposure && loss.rule != "import"_L1)
@@ -113,7 +114,8 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
             {change.address, *action,
              root.details ? root.details->changes.value(change.address) : QList<gate::Attribute>(),
              root.ids.value(change.address), progressOf(root.progress.value(change.address), *action),
-             change.type, change.actionReason == "replace_because_tainted"_L1});
+             change.type, change.actionReason == "replace_because_tainted"_L1,
+             root.details ? root.details->ports.value(change.address) : aws::PortChanges()});
         if (holdsData(change) || ref.kind.isEmpty() || ref.kind == resourceKind)
             mainActions.insert(ref, std::min(*action, mainActions.value(ref, *action)));
         addConsequences(item, change, *action);
@@ -164,6 +166,26 @@ QList<ItemChanges> GateReview::itemsOf(const events::Waiting &waiting) const
     return items.values();
 }
 
+QList<RunBlock> GateReview::blocksOf(const events::Gate &gate) const
+{
+    if (m_kind != events::RunKind::Project || gate.blocks.isEmpty())
+        return {blockOf(gate)};
+    QMap<model::ItemRef, QList<gate::Block>> byItem;
+    for (const gate::Block &block : gate.blocks) {
+        const bool isOfPlan = block.address.isEmpty() || block.rule == "check"_L1;
+        byItem[isOfPlan ? model::ItemRef() : itemAt(block.address, gate.root)].append(block);
+    }
+    QList<RunBlock> blocks;
+    for (const auto &[item, reasons] : byItem.asKeyValueRange()) {
+        events::Gate part = gate;
+        part.blocks = reasons;
+        part.changes.removeIf(
+            [&](const events::Change &one) { return itemAt(one.address, gate.root) != item; });
+        blocks.emplace_back(blockOf(part)).item = item;
+    }
+    return blocks;
+}
+
 RunBlock GateReview::blockOf(const events::Gate &gate) const
 {
     RunBlock shown{gate.verdict == gate::Outcome::Refused
@@ -171,6 +193,7 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
                        : tr("The gate could not evaluate the plan of %1").arg(gate.root),
                    gate::messagesOf(gate.blocks)};
 
+    shown.root = gate.root;
     const bool isProject = m_kind == events::RunKind::Project;
     if (isProject)
         shown.heading = gate.verdict == gate::Outcome::Refused ? tr("Why it is blocked")

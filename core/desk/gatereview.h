@@ -42,10 +42,12 @@ public:
     QList<ItemChanges> itemsOf(const RootReport &root) const;
     /// The requested destroys of a root module that cannot be planned yet.
     QList<ItemChanges> itemsOf(const events::Waiting &waiting) const;
-    RunBlock blockOf(const events::Gate &gate) const;
+    /// In a project, each blocked item has its own.
+    QList<RunBlock> blocksOf(const events::Gate &gate) const;
     static Remedy unmountRemedy(const QString &instance, const QString &storage);
 
 private:
+    RunBlock blockOf(const events::Gate &gate) const;
     void addConsequences(ItemChanges &item, const events::Change &change, ReviewAction action) const;
     QString adviceFor(const events::Change &change, const model::ItemRef &item) const;
     static QString adviceFor(const gate::Block &block);

@@ -94,9 +94,7 @@ QString GateText::passed(const Review &review)
     QStringList later;
     for (const events::PendingItem &one : review.expected.value_or(QList<events::PendingItem>()))
         later.append(one.kind.isEmpty() ? ReviewText::item(one.ref(), review.isSingleFile) : one.name);
-    QStringList sentences{(later.isEmpty() && !review.hasUnplannedRoots ? tr("Gate passed: %1.")
-                                                                        : tr("Gate passed so far: %1."))
-                              .arg(found)};
+    QStringList sentences{tr("Gate passed: %1.").arg(found)};
     const auto add = [&sentences](const QString &sentence, const QString &names) {
         if (!names.isEmpty())
             sentences.append(sentence.arg(names));
@@ -104,8 +102,18 @@ QString GateText::passed(const Review &review)
     add(tr("A loss of data in %1 is allowed."), namesWhere(review, [](const ItemChanges &one) {
             return one.destroysData && one.action > ReviewAction::Replace;
         }));
-    add(tr("Wider access to %1 is allowed."), namesWhere(review, &ItemChanges::isExposed));
-    add(tr("It has yet to check %1."), review::ChangeText::names(later));
+    const auto exposed = [&review](bool isShared) {
+        return namesWhere(review, [&](const ItemChanges &one) {
+            return one.isExposed && one.item.kind.isEmpty() == isShared;
+        });
+    };
+    add(tr("Wider access to %1 is allowed."), exposed(false));
+    if (!exposed(true).isEmpty())
+        sentences.append(tr("Wider access to the project's shared resources is allowed."));
+    add(later.size() == 1 ? tr("It checks %1 before that changes.") : tr("It checks %1 before they change."),
+        review::ChangeText::list(later));
+    if (later.isEmpty() && review.hasUnplannedRoots)
+        sentences.append(tr("It checks the rest before that changes."));
     return sentences.join(u' ');
 }
 
@@ -177,10 +185,9 @@ QStringList GateText::findings(const Review &review)
             for (const gate::Loss &loss : change.losses) {
                 if (loss.lossClass < gate::LossClass::Exposure)
                     continue;
-                lines.append((loss.sanctionedBy.isEmpty()
-                                  ? tr("%1: %2. The rule “%3” blocks that.")
-                                  : tr("%1: %2. Your change or your decision lifts the rule “%3”."))
-                                 .arg(title, consequence(loss), loss.rule));
+                lines.append((loss.sanctionedBy.isEmpty() ? tr("%1: %2. The gate blocks that.")
+                                                          : tr("%1: %2. Allowed, because you requested it."))
+                                 .arg(title, consequence(loss)));
             }
         }
         // It names the request or the commit.

@@ -63,6 +63,8 @@ PlanDetails parsePlanDetails(const QByteArray &json, const cost::PriceBook &pric
     QHash<QString, QSet<QString>> typesByModule;
     for (const gate::ResourceChange &entry : plan->resources) {
         typesByModule[entry.module].insert(entry.type);
+        if (entry.type == "aws_security_group"_L1 && !entry.isDeposed)
+            details.ports.insert(entry.address, aws::portChangesOf(entry.before, entry.after));
         if (entry.action != gate::PlanAction::NoOp && !entry.isDeposed)
             details.changes.insert(entry.address, withoutRepeatedTags(gate::attributesOf(entry)));
     }

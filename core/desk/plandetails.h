@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/portrules.h"
 #include "core/cost/plancost.h"
 #include "core/gate/attributes.h"
 
@@ -16,6 +17,7 @@ struct PlanDetails
     QHash<QString, QList<gate::Attribute>> drift;   ///< by resource address; empty for provider normalisation
     QString error;                                  ///< why the plan could not be read
     cost::PlanCost cost = {};
+    QHash<QString, aws::PortChanges> ports = {}; ///< by the address of a security group
 };
 
 /// Reads the output of `show -json`.

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/portrules.h"
 #include "core/base/commandhint.h"
 #include "core/cost/plancost.h"
 #include "core/events/notices.h"
 #include "core/model/item.h"
-#include "core/review/rowtext.h"
+#include "core/review/commonchanges.h"
 
 #include <QDateTime>
 #include <QMap>
@@ -29,6 +30,8 @@ struct ResourceChange
     std::optional<events::ResourceProgress> progress = {}; ///< once the apply has reached it
     QString type = {};
     bool isTainted = false; ///< an earlier apply did not finish creating it
+
+    aws::PortChanges ports = {};
 
     bool operator==(const ResourceChange &) const = default;
 };
@@ -67,6 +70,8 @@ struct Remedy : gate::Remedy
     QString storage = {};        ///< the storage to unmount from `item`
     QStringList attributes = {}; ///< those that force the replacement which an edit would avoid
     QString value = {};          ///< if set, the edit writes it there; a tag has two `attributes`
+    std::optional<SettingChange> reverted =
+        {}; ///< if set, the edit gives this setting its applied value again
     friend bool operator==(const Remedy &, const Remedy &) = default;
 };
 
@@ -77,12 +82,15 @@ struct RunBlock
     QStringList reasons; ///< exactly as the run reported them
     QStringList advice = {};
     QList<Remedy> remedies = {};
-    model::ItemRef item = {}; ///< the one that a step failed on, if that is known
+    model::ItemRef item = {}; ///< the one that is blocked or that a step failed on, if that is known
     QStringList rules = {};   ///< the ID of each reason, if they have any
     // The same for Studio, where it is known in other words than a terminal's.
     QString heading = {};
     QStringList sentences = {};
     QString step = {}; ///< the one that failed
+    QString root = {}; ///< the root module whose plan the gate has blocked
+
+    bool isFailure() const { return rules.isEmpty(); }
 };
 
 /// One item of a run, from the click to the result.
@@ -95,6 +103,8 @@ struct ChangeRow
     review::Verb verb = review::Verb::Update;
     QString description = {}; ///< the main settings of a new item
     QList<review::ChangeLine> lines = {};
+    QList<review::ChangeLine> commonLines =
+        {}; ///< `Review::commonChanges` has these, so they are not in `lines`
     cost::Difference cost = {};
     bool isApplicable = true; ///< the run does at least a part of it
     State state = State::Waiting;
@@ -177,7 +187,6 @@ struct Review
     QHash<model::ItemRef, QString> activity; ///< the progress of a side effect, such as a snapshot
     bool hasUnplannedRoots = false;          ///< whose changes `cost` lacks
 
-    QStringList access = {}; ///< who gains or loses access, in sentences
     /// The forecast for the root modules that are not planned yet. Nothing if the run sent no forecast.
     std::optional<QList<events::PendingItem>> expected = {};
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
@@ -189,9 +198,16 @@ struct Review
     QList<ChangeRow> rows = {}; ///< of a project or of `bootstrap`; their order never changes during a run
     /// Shared resources that only follow from `rows`. Only JSON lists them.
     QList<ChangeRow> incidentalRows = {};
-    QStringList commonChanges = {}; ///< those of many rows, which are named only once
-    QStringList news = {};          ///< what a second question has that was not approved
+    QList<review::CommonChange> commonChanges = {}; ///< access, and what several rows share
+    QStringList news = {};                          ///< what a second question has that was not approved
 
+    QStringList commonTexts() const
+    {
+        QStringList texts;
+        for (const review::CommonChange &change : commonChanges)
+            texts.append(change.text);
+        return texts;
+    }
     /// The printed texts of the notices.
     QStringList warnings() const
     {

@@ -283,7 +283,7 @@ void ReviewBuilder::addRoot(Review &review, const RootReport &root) const
     review.items += items;
     review.gates.append(gate);
     if (!gate.passed())
-        review.blocks.append(m_gates.blockOf(gate));
+        review.blocks += m_gates.blocksOf(gate);
     if (gate.passed() && !items.isEmpty() && !root.answer && !root.applied)
         review.approvable.insert(gate.root, root.plan.digest);
     const events::Drift drift = gate.drift.value_or(events::Drift());
@@ -473,8 +473,7 @@ void ReviewBuilder::addFailures(Review &review) const
         const bool isOfGate =
             m_hints.isForStudio && step.kind == events::StepKind::Gate && gate && !gate->passed();
         const auto shown =
-            isOfGate ? std::ranges::find(review.blocks, m_gates.blockOf(*gate).title, &RunBlock::title)
-                     : review.blocks.end();
+            isOfGate ? std::ranges::find(review.blocks, gate->root, &RunBlock::root) : review.blocks.end();
         if (shown == review.blocks.end())
             review.blocks.append(failure);
         else

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/reviewtext.h"
 
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
 #include "core/desk/gatetext.h"
@@ -115,16 +116,18 @@ QString markdownRows(const Review &review)
 {
     QStringList lines;
     for (const ChangeRow &row : review.rows) {
-        lines.append(u"- %1 · %2"_s.arg(markdownText(ReviewText::heading(row)), markdownText(row.status)));
+        lines.append(u"- "_s + markdownText(ReviewText::heading(row) +
+                                            (row.status.isEmpty() ? QString() : u" · "_s + row.status)));
         QStringList below;
         for (const review::ChangeLine &line : row.lines)
             below.append(line.text);
-        below << row.advice << remedyLines(review, row.remedies);
+        if (row.state != ChangeRow::State::Blocked) // its block has a section
+            below << row.advice << remedyLines(review, row.remedies);
         below.removeAll(QString());
         for (const QString &text : std::as_const(below))
             lines.append(u"  - "_s + markdownText(text));
     }
-    return (lines << markdownList(review.commonChanges + review.access)).join(u'\n').trimmed();
+    return (lines << markdownList(review.commonTexts())).join(u'\n').trimmed();
 }
 
 QStringList markdownGate(const Review &review)
@@ -318,19 +321,32 @@ QString ReviewText::verb(const ChangeRow &row)
     return row.isApplicable ? review::RowText::word(row.verb) : review::RowText::tr("Not in effect");
 }
 
+QString ReviewText::description(const ChangeRow &row)
+{
+    return row.description.isEmpty() ? review::CommonChanges::labels(row.commonLines) : row.description;
+}
+
 QString ReviewText::heading(const ChangeRow &row)
 {
     QString text = u"%1: %2"_s.arg(row.title, verb(row));
-    if (!row.description.isEmpty())
-        text += u" – "_s + row.description;
+    if (!description(row).isEmpty())
+        text += u" – "_s + description(row);
     return row.cost.isEmpty() ? text : u"%1 (%2)"_s.arg(text, cost::CostText::difference(row.cost));
+}
+
+QString ReviewText::plainText(const ChangeRow &row)
+{
+    QStringList lines{heading(row)};
+    for (const review::ChangeLine &line : row.lines)
+        lines.append(line.text);
+    return withoutCodeMarks((lines << row.advice).join(u'\n').trimmed());
 }
 
 QString ReviewText::line(ChangeRow row)
 {
     QStringList phrases{row.description};
     QStringList sentences;
-    for (const review::ChangeLine &one : std::as_const(row.lines))
+    for (const review::ChangeLine &one : std::exchange(row.commonLines, {}) + row.lines)
         (one.text.endsWith(u'.') ? sentences : phrases).append(one.text);
     phrases.removeAll(QString());
     row.description = phrases.join(u"; "_s);

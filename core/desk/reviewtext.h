@@ -34,9 +34,13 @@ public:
     /// The name of an item, or the role or bucket of `bootstrap` that it belongs to.
     static QString title(const ItemChanges &changes, const Review &review);
     static QString verb(const ChangeRow &row);
+    /// The main settings of a new item, or the keys whose changes it has in common with others.
+    static QString description(const ChangeRow &row);
+    /// The heading, each line and the advice, for a view that has only plain text.
+    static QString plainText(const ChangeRow &row);
     /// For example "Storage data: Create – 500 GiB volume (+$40.00/month)".
     static QString heading(const ChangeRow &row);
-    /// The heading, the lines and the advice in one line, for pipes, JSON and commit messages.
+    /// The whole row in one line, with its common lines, for pipes, JSON and commit messages.
     static QString line(ChangeRow row);
     /// For example "Creating… 10s".
     static QString progress(const events::ResourceProgress &progress);

@@ -157,23 +157,6 @@ bool isListedValue(const SettingChange &planned, const events::PendingItem &list
 
 } // namespace
 
-// A removed rule shifts those after it, so only the difference of the two lists counts.
-QStringList portsOnlyIn(const ResourceChange &group, QString gate::Attribute::*side,
-                        QString gate::Attribute::*other)
-{
-    QList<gate::Attribute> attributes = group.attributes;
-    attributes.removeIf([](const gate::Attribute &one) {
-        return !one.path.startsWith("ingress["_L1) || !one.path.endsWith(".from_port"_L1);
-    });
-    QStringList ports;
-    for (const gate::Attribute &one : std::as_const(attributes))
-        ports.append(one.*side);
-    for (const gate::Attribute &one : std::as_const(attributes))
-        ports.removeOne(one.*other);
-    ports.removeAll(QString());
-    return ports;
-}
-
 bool isImpliedExposure(const QString &rule, const events::PendingItem &listed)
 {
     const SettingChange *docker = listed.setting(u"docker");

@@ -17,8 +17,4 @@ bool isImpliedExposure(const QString &rule, const events::PendingItem &listed);
 /// The YAML key whose value is exactly this attribute; empty if there is none.
 QString keyOfAttribute(const ResourceChange &change, const QString &path);
 
-/// The first ports of the rules that a security group has on one `side` of its change only.
-QStringList portsOnlyIn(const ResourceChange &group, QString gate::Attribute::*side,
-                        QString gate::Attribute::*other);
-
 } // namespace csis::desk

@@ -80,6 +80,13 @@ void addSetting(PendingUpdate &update, SettingChange change, const QString &pers
     update.settings.append(change);
 }
 
+// The sentences on access have every name.
+QString peopleInShort(const QStringList &names)
+{
+    constexpr qsizetype few = 3;
+    return names.size() <= few ? names.join(u", "_s) : InstanceUpdates::tr("%1 people").arg(names.size());
+}
+
 QString contentsDigest(const InstanceContents &contents)
 {
     return shortDigest(QString::fromUtf8(yaml::writeRecord(meta::encode(contents))));
@@ -198,8 +205,10 @@ void InstanceUpdates::describeInheritance(const aws::InstanceView &view, Pending
             continue;
         update.revoked.append(name);
         update.access.append({name, AccessChange::Kind::LosesLogin});
-        update.changes.append(tr("remove the access of %1 and end their sessions").arg(name));
     }
+    if (!update.revoked.isEmpty())
+        update.changes.append(
+            tr("remove the access of %1 and end their sessions").arg(peopleInShort(update.revoked)));
     update.changes.append(tr("remove the access of any other member of group %1").arg(view.group));
 }
 
@@ -323,8 +332,8 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
         for (const QString &former : login.formerNames) {
             if (!known.accounts.contains(former) || wanted.accounts.contains(former))
                 continue;
-            update.changes.append(tr("rename the account and home of %1 to %2, and end their sessions")
-                                      .arg(former, login.name));
+            update.addRestated(tr("rename the account and home of %1 to %2, and end their sessions")
+                                   .arg(former, login.name));
             update.access.append({login.name, AccessChange::Kind::IsRenamed, former});
             addSetting(update, {u"name"_s, former, login.name, Consequence::Access}, former);
             const meta::AccountRecord account = known.accounts.take(former);
@@ -347,20 +356,26 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
         }
         update.revoked.append(name);
         update.access.append({name, AccessChange::Kind::LosesLogin});
-        update.changes.append(tr("remove the access of %1 and end their sessions").arg(name));
     }
+    if (!update.revoked.isEmpty())
+        update.addRestated(
+            tr("remove the access of %1 and end their sessions").arg(peopleInShort(update.revoked)));
     if (users != wanted.accounts.keys()) {
         addSetting(update, listChange(u"users"_s, users, wanted.accounts.keys()));
         update.settings.last().consequence = Consequence::Access;
     }
+    QStringList added;
     for (const auto &[name, account] : wanted.accounts.asKeyValueRange()) {
         if (known.accounts.contains(name)) {
             compareAccount(name, known.accounts.value(name), account, update);
             continue;
         }
-        update.addRestated(tr("add the account of %1").arg(name));
+        added.append(name);
         update.access += accessOfNewAccount(name, !account.keys.isEmpty(), account.sudo);
     }
+    if (!added.isEmpty())
+        update.addRestated((added.size() == 1 ? tr("add the account of %1") : tr("add the accounts of %1"))
+                               .arg(peopleInShort(added)));
 }
 
 QList<AccessChange> InstanceUpdates::accessAtLaunch(const aws::InstanceView &view)

@@ -142,6 +142,10 @@ QStringList ChangeText::creationPhrases(const PendingItem &item)
             phrases.append(tr("image %1").arg(after));
         else if (key == "internet"_L1)
             phrases.append(tr("internet access"));
+        else if (key == "schedule"_L1)
+            phrases.append(tr("schedule %1").arg(after));
+        else if (key == "idle_stop"_L1)
+            phrases.append(tr("stops when idle for %1").arg(after));
         else if (key == model::internalPortsKey)
             phrases.append(tr("open to the project's instances on %1").arg(names(entriesOfListValue(after))));
         else

@@ -9,7 +9,9 @@
 #include "core/cost/plancost.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/sharedrecords.h"
+#include "core/model/instancekeys.h"
 #include "core/review/changetext.h"
+#include "core/review/rowtext.h"
 #include "core/secrets/opener.h"
 
 using namespace Qt::StringLiterals;
@@ -36,6 +38,8 @@ void describeCreation(events::PendingItem &item, const config::Configuration &co
         add(u"machine_type"_s, view->machineType);
         add(u"image"_s, view->image);
         add(u"internet"_s, flagValue(view->internet));
+        add(u"schedule"_s, view->schedule ? RowText::schedule(*view->schedule) : QString());
+        add(u"idle_stop"_s, view->idleMinutes > 0 ? model::idleStopValue(view->idleMinutes) : QString());
         const model::AwsRuntime *runtime =
             aws::runtimeOf(configuration, *configuration.builder(config::BuilderClass::Instance, item.root));
         if (const QList<model::PortRange> ports = aws::viewOf(*runtime).internalPorts; !ports.isEmpty())

@@ -184,14 +184,19 @@ QList<ChangeLine> RowText::lines(const events::PendingItem &item, const QStringL
         return item.isUnfinished
                    ? QList<ChangeLine>{{tr("It exists and is billed, but its launch did not finish.")}}
                    : all;
+    static const QStringList accessKeys{u"users"_s, u"admin"_s, u"is_enabled"_s, u"managed"_s, u"name"_s};
     const QString schedule = wholeSchedule(item);
     if (!schedule.isEmpty())
-        all.append({schedule});
+        all.append({.text = schedule, .key = u"schedule"_s});
     for (const SettingChange &change : item.settings) {
         const bool isSaid = (!schedule.isEmpty() && change.key.startsWith("schedule."_L1)) ||
                             (item.action == Replace && change.key == "snapshot_id"_L1);
-        if (!isSaid)
-            all.append(line(change));
+        if (isSaid)
+            continue;
+        ChangeLine &added = all.emplace_back(line(change));
+        added.key = change.key;
+        added.isAboutAccess = change.isInside && change.obstacle.isEmpty() && !item.access.isEmpty() &&
+                              accessKeys.contains(change.key);
     }
     if (!item.detached.isEmpty() && item.action == Update)
         all.append({ChangeText::tr("unmounts %1, which ends the programs that use it")

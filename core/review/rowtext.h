@@ -37,7 +37,10 @@ struct ChangeLine
     QString text;
     Weight weight = Weight::Routine;
 
-    bool operator==(const ChangeLine &) const = default;
+    QString key = {};           ///< the setting that it is about, if there is one
+    bool isAboutAccess = false; ///< the sentences on access say the same
+
+    bool operator==(const ChangeLine &other) const { return text == other.text && weight == other.weight; }
 };
 
 /// The words of an item's row, which are the same in Studio's views, on a terminal and in the export.

@@ -77,12 +77,32 @@ Advice adviceOnRow(const events::PendingItem &item)
     return {review::RowText::describe(item, u" · "_s), review::RowText::advice(item).remedies};
 }
 
+// The instances on which the next apply revokes the access of the same people.
+QStringList revokedAlike(const Subject &subject, const Pending &item)
+{
+    QStringList instances;
+    for (const Pending &one : subject.pending->items) {
+        if (one.inside.isLive && !one.waitsForStart() && one.inside.revoked == item.inside.revoked)
+            instances.append(one.name);
+    }
+    return instances;
+}
+
 void checkInside(const Subject &subject, Findings &findings)
 {
     for (const Pending &item : subject.pending->items) {
         const bool isHarmless = item.inside.isLive && item.inside.revoked.isEmpty();
         if (item.inside.isEmpty() || (isHarmless && subject.isForStudio))
             continue;
+        if (subject.isForStudio && item.inside.isLive && !item.waitsForStart()) {
+            if (const QStringList instances = revokedAlike(subject, item); instances.first() == item.name)
+                findings
+                    .add(item.ref(), u"name"_s,
+                         ChangeText::tr("Until you apply, access to %1 is not yet revoked for %2.")
+                             .arg(ChangeText::list(instances), ChangeText::list(item.inside.revoked)))
+                    .arguments = {{u"instance"_s, item.name}};
+            continue;
+        }
         QString message = lifecycle::InstanceUpdates::describe(item.inside, subject.configuration.hints);
         if (const QString edits = settingsText(item, std::mem_fn(&SettingChange::isInside)); !edits.isEmpty())
             message += u' ' + ChangeText::tr("Changes: %1.").arg(edits);

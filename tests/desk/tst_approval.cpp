@@ -132,7 +132,7 @@ private Q_SLOTS:
         QCOMPARE(desk::ReviewText::line(review.rows[1]),
                  u"Storage data: Update. size: 20 → 100. The volume cannot shrink again."_s);
         QVERIFY(review.rows[1].isPlanned && review.rows[1].exceedsList);
-        QCOMPARE(review.access, QStringList{u"owner gains sudo on web."_s});
+        QCOMPARE(review.commonTexts(), QStringList{u"owner gains sudo on web."_s});
     }
 
     void aMoveIsCoveredAlthoughItsPlanLacksTheZone()
@@ -205,6 +205,7 @@ private Q_SLOTS:
                                          .kind = u"instances"_s,
                                          .name = u"web"_s,
                                          .settings = {{u"tags.team"_s, u"a"_s, u"b"_s}}};
+        review.items[0].resources[0].ports.closed = {u"80"_s};
         review.gates[0].sideEffects = {
             {.kind = events::EffectKind::Retire, .item = listed.ref(), .text = u"Retire it."_s}};
         desk::ChangeRows::addTo(review, {{listed}});

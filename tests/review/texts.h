@@ -19,7 +19,7 @@ inline QString summaryOf(const desk::Review &review)
     QStringList lines;
     for (const desk::ChangeRow &row : review.rows)
         lines.append(desk::ReviewText::line(row));
-    return (lines + review.commonChanges + review.access).join(u'\n');
+    return (lines + review.commonTexts()).join(u'\n');
 }
 
 /// How an apply ended, or else all that it printed.

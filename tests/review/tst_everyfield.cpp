@@ -3,6 +3,7 @@
 #include "core/config/projectedit.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
+#include "core/review/accesstext.h"
 #include "tests/review/shownviews.h"
 #include "tests/review/texts.h"
 
@@ -223,10 +224,19 @@ private:
         });
         const QString text =
             u"%1: %2 → %3"_s.arg(review::ChangeText::key(change), change.before, change.after);
+        const QString access =
+            review::AccessText::sentences({after.pending.items.begin(), after.pending.items.end()}).value(0);
+        const bool isAboutAccess =
+            !access.isEmpty() && change.isInside && change.consequence == Consequence::Access;
         for (const auto &[view, shown] : views.asKeyValueRange()) {
             // An ordinary change is no problem.
             if (view == "Problems" && change.obstacle.isEmpty() &&
                 change.consequence < Consequence::LostProtection)
+                continue;
+            // Where several items are listed, a sentence on access takes the place of the key.
+            if ((view == "review" || view == "Effect") && isAboutAccess && shown.contains(access))
+                continue;
+            if (view == "Problems" && isAboutAccess && shown.contains("is not yet revoked for"_L1))
                 continue;
             if (!shown.contains(text) &&
                 !(view == "Problems" && !after.emitted && !shown.contains("launch.immutable"_L1)))

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/desk/gatetext.h"
 #include "core/desk/reviewtext.h"
 #include "core/secrets/opener.h"
 #include "tests/review/texts.h"
@@ -52,6 +53,48 @@ private Q_SLOTS:
         const QJsonValue change = QJsonDocument::fromJson(plan.out.toUtf8())[u"changes"][0];
         VERIFY_HAS(change[u"text"].toString(), "Storage old: Archive");
         QCOMPARE(change[u"action"].toString(), u"destroy"_s);
+    }
+
+    void aRangeOfPortsIsNamedOnceAndAsARange()
+    {
+        for (const auto &[before, after, line] : QList<std::array<QByteArray, 3>>{
+                 {"id: lab", "id: lab\ninternal_ports: [8000-8010]\ntags: {a: b}", "none → [8000-8010]"},
+                 {"8010]\ntags: {a: b}", "8005]\ntags: {a: c}", "[8000-8010] → [8000-8005]"}}) {
+            m_lab->edit(before, after);
+            const SimulatedRun run = m_lab->apply();
+            QVERIFY2(conclusionOf(run) == inEffect, qPrintable(run.err.right(1500)));
+            QCOMPARE(run.questions.size(), 1);
+            VERIFY_HAS(summaryOf(run.review), "On web and gpu: internal_ports: " + line);
+            QVERIFY2(!summaryOf(run.review).contains(" port 8"_L1), qPrintable(summaryOf(run.review)));
+            QVERIFY(!std::ranges::contains(run.review.rows, QString(),
+                                           [](const auto &row) { return row.item.kind; }));
+        }
+        const auto group = [](int last) {
+            return QJsonObject{{u"ingress"_s, QJsonArray{QJsonObject{{u"protocol"_s, u"udp"_s},
+                                                                     {u"from_port"_s, 8000},
+                                                                     {u"to_port"_s, last}}}}};
+        };
+        QCOMPARE(aws::portChangesOf(group(8010), group(8005)),
+                 (aws::PortChanges{{u"8000-8005/udp"_s}, {u"8000-8010/udp"_s}}));
+    }
+
+    void whatStaysOrHasASnapshotIsNotCalledLost()
+    {
+        m_lab->edit("instances:", "  - {name: kept, on_remove: retain}\n  - {name: spare}\ninstances:");
+        QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
+        CSIS_ENDS_WITH(m_lab->command("remove kept"), 0);
+        const desk::Review kept = m_lab->plan().review;
+        VERIFY_HAS(summaryOf(kept), "It stays in AWS");
+        QVERIFY2(!summaryOf(kept).contains("destroys"_L1), qPrintable(summaryOf(kept)));
+        QCOMPARE(desk::GateText::result(kept), u"Gate passed: nothing is deleted."_s);
+
+        CSIS_ENDS_WITH(m_lab->command("remove spare"), 0);
+        m_lab->edit("backup: true", "backup: true, encrypted: false");
+        const desk::Review blocked = m_lab->plan().review;
+        QCOMPARE(blocked.status, desk::Review::Status::Blocked);
+        VERIFY_HAS(desk::ReviewText::line(
+                       *std::ranges::find(blocked.rows, u"Storage spare"_s, &desk::ChangeRow::title)),
+                   "deleted after a snapshot");
     }
 
     void oneApprovalNamesEveryEditAndCoversIt()
@@ -275,5 +318,4 @@ private Q_SLOTS:
 
 CSIS_TEST_MAIN(TestRemaining)
 #include "tst_remaining.moc"
-#include <QJsonDocument>
 #include <QRegularExpression>

@@ -6,6 +6,7 @@
 
 #include <QAbstractItemView>
 #include <QApplication>
+#include <QRegularExpression>
 #include <QTextDocumentFragment>
 
 // Reads what Studio shows.
@@ -48,6 +49,26 @@ inline QStringList screenTexts(const QWidget &window)
     }
     texts.removeAll(QString());
     return texts;
+}
+
+/// The sentences and phrases that occur more than once. Numbers do not count as a difference, so those about
+/// s01 and s02 or about room1 and room2 are the same.
+inline QStringList repeatedSentences(const QStringList &texts)
+{
+    constexpr qsizetype fewestWords = 5;
+    static const QRegularExpression end(QStringLiteral(R"([.;](?: |$)| · )"));
+    static const QRegularExpression number(QStringLiteral(R"(\d+)"));
+    QSet<QString> seen;
+    QStringList repeated;
+    for (const QString &text : texts) {
+        for (const QString &sentence : text.split(end)) {
+            const QString shape = sentence.simplified().remove(number);
+            if (shape.count(u' ') + 1 >= fewestWords && seen.contains(shape))
+                repeated.append(sentence);
+            seen.insert(shape);
+        }
+    }
+    return repeated;
 }
 
 } // namespace csis::test

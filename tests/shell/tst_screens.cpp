@@ -11,8 +11,10 @@
 
 #include "widgets/look/look.h"
 #include "widgets/operations/commandcatalog.h"
+#include "widgets/run/reviewcards.h"
 
 #include <QDirIterator>
+#include <QScrollBar>
 #include <QTranslator>
 
 using namespace Qt::StringLiterals;
@@ -45,6 +47,21 @@ class ScreensTest : public QObject
         return withoutPseudo(texts.join(u' ')).simplified();
     }
 
+    /// For a screen on which everything has one cause.
+    void expectNoRepeats()
+    {
+        QStringList texts = screenTexts(window());
+        std::ranges::transform(texts, texts.begin(), [](const QString &text) { return withoutPseudo(text); });
+        for (const QString &sentence : repeatedSentences(texts))
+            m_faults.insert(u"repeated: "_s + sentence.left(200));
+    }
+    void expectShortReview(const char *name)
+    {
+        picture(name);
+        expectNoRepeats();
+        if (window().findChild<run::ReviewCards *>()->verticalScrollBar()->maximum() > 0)
+            m_faults.insert(u"the review needs scrolling: "_s + QLatin1StringView(name));
+    }
     QAbstractButton *findButton(const char *text)
     {
         for (QAbstractButton *one : (dialog() ? dialog() : &window())->findChildren<QAbstractButton *>()) {
@@ -337,7 +354,8 @@ private Q_SLOTS:
         approve();
         picture("applied");
         QVERIFY(wasDisabled);
-        VERIFY_HAS(question, "Gate passed so far: nothing is deleted. It has yet to check web, gpu.");
+        VERIFY_HAS(question, "Gate passed: nothing is deleted. It checks web and gpu before they change.");
+        VERIFY_HAS(question, "stops when idle for 1h");
         QCOMPARE(atClick.size(), 6);
         QCOMPARE(atQuestion, atClick);
         QCOMPARE(rowTitles(), atClick);
@@ -392,7 +410,6 @@ private Q_SLOTS:
         }
         trigger("state.drift");
         SCREEN_HAS("tag by.web was added");
-        finishDialog("Close");
         edit("610 GiB", "615 GiB");
         review();
         SCREEN_HAS("Someone changed tags.by.gpu in AWS.");
@@ -536,13 +553,22 @@ private Q_SLOTS:
 
     void theGateBlocksAReplacement()
     {
+        const QByteArray before = fileBytes(m_project->path());
         edit("backup: true", "backup: true, encrypted: false");
         review(Status::Blocked);
         picture("blocked");
         const QString blocked = screen();
         const bool offersApply = findButton("Apply") != nullptr;
-        edit(", encrypted: false", "");
-        VERIFY_HAS(blocked, "Gate blocked: the plan replaces data, which you did not request.");
+        expectNoRepeats();
+        push("Revert encrypted");
+        QTRY_VERIFY_WITH_TIMEOUT(!m_studio->session().bytes(u"csis.yaml"_s).contains("encrypted: false"),
+                                 patience);
+        press(window(), Qt::Key_S, Qt::ControlModifier);
+        QTRY_COMPARE_WITH_TIMEOUT(fileBytes(m_project->path()), before, patience);
+
+        QCOMPARE(blocked.count("would be re-created empty"_L1), 1);
+        QVERIFY2(!blocked.contains("Gate blocked"_L1) && !blocked.contains("Why it is blocked"_L1),
+                 qPrintable(blocked));
         QVERIFY(!offersApply);
     }
 
@@ -1218,6 +1244,46 @@ instances:
         review(Status::Blocked);
         SCREEN_HAS("which does not exist yet");
         QVERIFY(findButton("Prepare the account"));
+    }
+
+    void aClassComesAndGoes()
+    {
+        const auto user = [](const QByteArray &name, int number, const QByteArray &more = {}) -> QByteArray {
+            return "  - {name: " + name + more + ", public_keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" +
+                   QByteArray(41, 'B') + QByteArray::number(number + 10) + "]}\n";
+        };
+        QByteArray students = user("assistant", 1, ", admin: true");
+        for (int number = 2; number <= 30; ++number)
+            students += user('s' + QByteArray::number(number).rightJustified(2, '0'), number);
+        m_studio.reset();
+        m_applied = "defaults: 2\nid: lab\nregion: us-east-2\nusers:\n" +
+                    user("teacher", 0, ", admin: true") +
+                    "instances:\n  - {name: room1}\n  - {name: room2}\n";
+        m_project.emplace(m_applied);
+        openProject();
+        applyEdits({});
+        const auto change = [this](const QByteArray &before, const QByteArray &after, const char *name) {
+            edit(before, after);
+            window().workspace()->showItem({u"instances"_s, u"room1"_s});
+            for (const char *view : {"view.problems", "view.effect"}) {
+                trigger(view);
+                QTest::qWait(500); // new problems appear when typing pauses
+                expectNoRepeats();
+            }
+            picture(QByteArray(name).append("-edit").constData());
+            review();
+            expectShortReview(name);
+            const QString question = screen();
+            approve();
+            expectShortReview(QByteArray(name).append("-applied").constData());
+            return question;
+        };
+        const QString added = change("instances:", students + "instances:", "class-added");
+        const QString removed = change(students, "", "class-removed");
+        VERIFY_HAS(added,
+                   "assistant gains sudo on room1 and room2. 30 people gain access to room1 and room2.");
+        VERIFY_HAS(removed, "30 people lose access to room1 and room2");
+        VERIFY_HAS(removed, "s29, s30.");
     }
 
     // Only a project in separate files can use Okta.

@@ -4,12 +4,12 @@
 
 #include "core/review/changetext.h"
 #include "core/review/rowtext.h"
-#include "core/rules/trialedit.h"
 #include "core/yaml/lineshape.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/linemarks.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/workspace/elsewhere.h"
+#include "widgets/workspace/revertsetting.h"
 
 #include <QTextBlock>
 
@@ -141,27 +141,8 @@ std::optional<ChangeMarks::Change> ChangeMarks::changeAtCursor() const
 
 void ChangeMarks::revert()
 {
-    const std::optional<Change> found = changeAtCursor();
-    if (!found)
-        return;
-    const rules::VerdictPtr verdict = m_workspace->validated();
-    if (!verdict || !m_workspace->shown().loads) {
-        m_workspace->showMessage(look::MessageBar::Kind::Info,
-                                 Workspace::tr("Fix the errors in the project first."));
-        return;
-    }
-    workElsewhere(
-        m_workspace->project(),
-        [verdict, change = *found] { return rules::revertEdits(verdict->tree, change.first, change.second); },
-        [this, verdict, key = found->second.key](const auto &edits) {
-            if (!*edits)
-                m_workspace->showMessage(look::MessageBar::Kind::Info, edits->error().message);
-            else if (!m_workspace->applyEdits(**edits, tr("revert %1").arg(key), [&](const QString &file) {
-                         return verdict->tree.files.value(file);
-                     }))
-                m_workspace->showMessage(look::MessageBar::Kind::Warning,
-                                         tr("Nothing was edited: the file has changed or is read-only."));
-        });
+    if (const std::optional<Change> found = changeAtCursor())
+        revertSetting(m_workspace, found->first, found->second);
 }
 
 } // namespace csis::shell

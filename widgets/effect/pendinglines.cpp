@@ -3,6 +3,9 @@
 #include "widgets/effect/pendinglines.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/remedies.h"
+#include "core/desk/changerows.h"
+#include "core/desk/reviewtext.h"
 #include "core/review/changetext.h"
 #include "core/review/rowtext.h"
 
@@ -29,13 +32,13 @@ Location recordOf(const rules::Verdict &verdict, const Pending &item)
     return {};
 }
 
-EffectLine lineOf(const rules::Verdict &verdict, const Pending &item)
+EffectLine lineOf(const rules::Verdict &verdict, const Pending &item, const QString &text)
 {
     const auto line = [&](look::Role role, const QString &icon) -> EffectLine {
         const Location cause = !item.settings.isEmpty()       ? item.settings.first().location
                                : item.location.file.isEmpty() ? recordOf(verdict, item)
                                                               : item.location;
-        return {role, icon, review::RowText::describe(item), cause, item.ref()};
+        return {role, icon, text, cause, item.ref()};
     };
     if (item.action == Pending::Action::Create)
         return line(look::Role::Create, u"chip-create"_s);
@@ -62,15 +65,25 @@ Effects effectsOf(const rules::Verdict &verdict, int most)
             {look::Role::Error, u"error"_s,
              EffectView::tr("Fix %n error(s) before you run.", nullptr, errors),
              std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity)->where});
-    for (const Pending &item : verdict.pending.items) {
-        const bool isShown = hasRoom();
-        if (isShown)
-            effects.lines.append(lineOf(verdict, item));
+    const QList<Pending> &pending = verdict.pending.items;
+    const qsizetype shown = std::min<qsizetype>(pending.size(), most - effects.count);
+    const desk::Review rows = desk::ChangeRows::ofPending({pending.begin(), pending.begin() + shown});
+    for (const desk::ChangeRow &row : rows.rows)
+        effects.lines.append(
+            lineOf(verdict, *verdict.pending.find(row.item), desk::ReviewText::plainText(row)));
+    effects.count += int(pending.size());
+    for (const review::CommonChange &change : rows.commonChanges) {
+        const Pending &first = *verdict.pending.find(change.item);
+        const SettingChange *cause = first.setting(change.key);
+        if (hasRoom())
+            effects.lines.append({look::Role::Change, u"chip-change"_s, withoutCodeMarks(change.text),
+                                  cause ? cause->location : first.location});
+    }
+    for (const Pending &item : pending) {
         const bool isAllNew = item.kind == aws::storagesKind ? verdict.meta.storageState.isEmpty()
                                                              : verdict.meta.launchParams.isEmpty();
         if (!isAllNew && !item.location.file.isEmpty())
-            effects.pending.insert(item.kind + u':' + item.name,
-                                   isShown ? effects.lines.last().text : review::RowText::describe(item));
+            effects.pending.insert(item.kind + u':' + item.name, review::RowText::describe(item));
     }
     QStringList unknown;
     for (const model::ItemRef &item : verdict.pending.unknown)

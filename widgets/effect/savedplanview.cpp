@@ -119,18 +119,18 @@ void SavedPlanView::showPlan(const desk::Review &review)
     using desk::ReviewText;
     showNote(headlineOf(review));
     m_hasPlan = true;
-    for (const desk::RunBlock &block : review.blocks)
-        addLine(look::icon(u"error"_s, look::Role::Error),
-                (QStringList{block.heading.isEmpty() ? block.title : block.heading} << withoutCodeMarks(
-                     (block.sentences.isEmpty() ? block.reasons : block.sentences).mid(0, 3).join(u'\n')))
-                    .join(u'\n'));
-    for (const desk::ChangeRow &row : review.rows) {
-        QStringList texts{ReviewText::heading(row)};
-        for (const review::ChangeLine &line : row.lines)
-            texts.append(withoutCodeMarks(line.text));
-        addLine(verbIcon(row.verb), texts.join(u'\n'), row.item);
+    for (const desk::RunBlock &block : review.blocks) {
+        if (!std::ranges::contains(review.rows, block.item, &desk::ChangeRow::item))
+            addLine(look::icon(u"error"_s, look::Role::Error),
+                    (QStringList{block.heading.isEmpty() ? block.title : block.heading} << withoutCodeMarks(
+                         (block.sentences.isEmpty() ? block.reasons : block.sentences).mid(0, 3).join(u'\n')))
+                        .join(u'\n'));
     }
-    for (const QString &change : review.commonChanges)
+    for (const desk::ChangeRow &row : review.rows)
+        addLine(row.state == desk::ChangeRow::State::Blocked ? look::icon(u"error"_s, look::Role::Error)
+                                                             : verbIcon(row.verb),
+                ReviewText::plainText(row), row.item);
+    for (const QString &change : review.commonTexts())
         addLine(verbIcon(review::Verb::Update), change);
     if (const QString result = desk::GateText::result(review); !result.isEmpty())
         addLine(look::icon(u"gate"_s, look::Role::Muted), result);

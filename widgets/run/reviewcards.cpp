@@ -232,18 +232,21 @@ void ReviewCards::rebuild()
         card->body()->addWidget(new look::TextBlock(sentencesHtml(m_review.news)));
         above->addWidget(card);
     }
-    if (!desk::GateText::result(m_review).isEmpty() ||
-        (!m_review.rows.isEmpty() && m_review.status == desk::Review::Status::Running))
+    // A block is explained in its row or its card.
+    const bool isExplained = !showsDetails() && !std::ranges::all_of(m_review.gates, &events::Gate::passed);
+    if ((!desk::GateText::result(m_review).isEmpty() && !isExplained) ||
+        (!m_review.rows.isEmpty() && m_review.status == desk::Review::Status::Running && !isExplained))
         above->addWidget(gateCard());
     m_log->hide();
     QList<std::pair<QStringList, QList<desk::Remedy>>> shown; // several root modules often have one cause
     for (const desk::RunBlock &block : std::as_const(m_review.blocks)) {
-        if (std::ranges::contains(m_review.rows, block.item,
-                                  &desk::ChangeRow::item)) // its row has the failure
+        const bool isInRow = std::ranges::contains(m_review.rows, block.item, &desk::ChangeRow::item);
+        if (isInRow && !block.step.isEmpty())
             m_log->show();
-        else if (block.sentences.isEmpty() || !shown.contains({block.sentences, block.remedies}))
+        if (!isInRow && (block.sentences.isEmpty() || !shown.contains({block.sentences, block.remedies})))
             above->addWidget(blockCard(block));
-        shown.append({block.sentences, block.remedies});
+        if (!isInRow)
+            shown.append({block.sentences, block.remedies});
     }
     m_summary->setReview(m_review, m_limit, m_remediesEnabled);
     m_summary->setVisible(!m_review.rows.isEmpty());
@@ -410,6 +413,11 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
     card->header()->addWidget(look::makeBadge(ReviewText::action(item.action), actionRole(item.action)));
     if (!item.notes.isEmpty())
         card->body()->addWidget(new look::TextBlock(sentencesHtml(item.notes)));
+    for (const desk::RunBlock &block : std::as_const(m_review.blocks)) {
+        if (block.item == item.item && !block.root.isEmpty())
+            card->body()->addWidget(
+                new look::TextBlock(monospaced(tinted(block.reasons.join(u'\n'), look::Role::Muted))));
+    }
     if (item.resources.isEmpty())
         return card;
 

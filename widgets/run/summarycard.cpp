@@ -55,8 +55,8 @@ QString rowHtml(const desk::ChangeRow &row)
     using enum review::ChangeLine::Weight;
     const bool isOff = row.state == RowState::Blocked || row.state == RowState::NotApplied;
     QStringList lines{u"<b>%1</b>"_s.arg(row.title.toHtmlEscaped())};
-    if (!row.description.isEmpty())
-        lines.first() += u": "_s + row.description.toHtmlEscaped();
+    if (const QString description = desk::ReviewText::description(row); !description.isEmpty())
+        lines.first() += u": "_s + description.toHtmlEscaped();
     for (const review::ChangeLine &line : row.lines) {
         if (line.weight == Routine || row.state == RowState::Done)
             lines.append(withCodeSpans(line.text));
@@ -69,8 +69,9 @@ QString rowHtml(const desk::ChangeRow &row)
     if (!row.result.isEmpty())
         lines.append(inColor(row.result, look::Role::Muted));
     if (!row.advice.isEmpty())
-        lines.append(
-            inColor(row.advice, row.state == RowState::Failed ? look::Role::Error : look::Role::Warning));
+        lines.append(inColor(row.advice, row.state == RowState::Failed || row.state == RowState::Blocked
+                                             ? look::Role::Error
+                                             : look::Role::Warning));
     return tableRow(
         inColor(desk::ReviewText::verb(row),
                 isOff || !row.isApplicable ? look::Role::Muted : verbRole(row.verb)),
@@ -137,7 +138,7 @@ SummaryCard::SummaryCard() : Card(u"effect"_s, tr("Summary"), look::Role::Accent
 {
     body()->addLayout(m_list);
     body()->addWidget(m_footer);
-    m_footer->setAccessibleName(tr("Tags and access"));
+    m_footer->setAccessibleName(tr("Access and common changes"));
     m_more.setSingleShot(true);
     connect(&m_more, &QTimer::timeout, this, &SummaryCard::showSomeRows);
     connect(&look::Look::instance(), &look::Look::changed, this, [this] {
@@ -163,15 +164,15 @@ void SummaryCard::setReview(const desk::Review &review, qsizetype limit, bool re
         });
         m_rows.append(row);
     }
+    QMap<review::CommonChange::Topic, QStringList> byTopic;
+    for (const review::CommonChange &change : review.commonChanges)
+        byTopic[change.topic].append(change.text);
     QString footer;
-    if (!review.commonChanges.isEmpty())
-        footer += tableRow(inColor(tr("Tags"), look::Role::Change),
-                           withCodeSpans(review.commonChanges.join(u'\n')));
-    QStringList access = review.access;
-    if (review.status > desk::Review::Status::Applied)
-        access.prepend(tr("Once everything is applied:"));
-    if (!review.access.isEmpty())
-        footer += tableRow(inColor(tr("Access"), look::Role::Info), withCodeSpans(access.join(u'\n')));
+    if (!byTopic.isEmpty() && review.status > desk::Review::Status::Applied)
+        footer = tableRow({}, tr("Once everything is applied:"));
+    for (const auto &[topic, texts] : byTopic.asKeyValueRange())
+        footer += tableRow(inColor(review::CommonChanges::title(topic), look::Role::Info),
+                           withCodeSpans(texts.join(u'\n')));
     if (std::exchange(m_footerHtml, footer) != footer)
         m_footer->setHtml(footer);
     m_footer->setVisible(!footer.isEmpty());

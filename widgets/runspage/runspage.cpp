@@ -14,6 +14,7 @@
 #include "widgets/run/historyview.h"
 #include "widgets/run/reviewcards.h"
 #include "widgets/workspace/actions.h"
+#include "widgets/workspace/revertsetting.h"
 #include "widgets/workspace/scopequestion.h"
 
 #include <QAction>
@@ -475,7 +476,8 @@ void RunsPage::reportResult()
     const bool failed =
         review.status == desk::Review::Status::Failed || review.status == desk::Review::Status::Blocked;
     for (const desk::RunBlock &block : review.blocks) {
-        if (!block.item.kind.isEmpty() && m_follower->choice().target == m_workspace->target())
+        if (block.isFailure() && !block.item.kind.isEmpty() &&
+            m_follower->choice().target == m_workspace->target())
             m_workspace->live()->setActivity(
                 {block.item}, {tr("apply failed"), LiveStatus::Activity::Phase::Failed, block.title});
     }
@@ -530,7 +532,9 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         m_resources->confirmUnmount(remedy.item.name, remedy.storage);
         break;
     case EditItem:
-        m_workspace->whenValidated([this, remedy] { editItem(remedy); });
+        m_workspace->whenValidated([this, remedy] {
+            remedy.reverted ? revertSetting(m_workspace, remedy.item, *remedy.reverted) : editItem(remedy);
+        });
         break;
     }
 }

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/statepage/itemhistory.h"
 
-#include "core/review/rowtext.h"
+#include "core/base/remedies.h"
+#include "core/desk/changerows.h"
+#include "core/desk/reviewtext.h"
+#include "core/review/accesstext.h"
 #include "widgets/run/historyview.h"
 #include "widgets/run/runname.h"
 #include "widgets/statepage/statetables.h"
@@ -12,11 +15,14 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
-QString historyLine(const events::PendingItem &change)
+QString historyLine(const events::PendingItem &change, const model::ItemRef &subject)
 {
-    const QString action = review::RowText::task(review::RowText::verbOf(change), change.name);
-    const QStringList phrases = review::RowText::texts(change);
-    return phrases.isEmpty() ? action : action + u": "_s + phrases.join(u"; "_s);
+    if (subject.kind == "users"_L1 && change.kind != subject.kind) {
+        events::PendingItem own = change;
+        own.access.removeIf([&subject](const AccessChange &one) { return one.user != subject.name; });
+        return review::AccessText::sentences({own}).join(u' ');
+    }
+    return withoutCodeMarks(desk::ReviewText::line(desk::ChangeRows::ofPending({change}).rows.first()));
 }
 
 } // namespace
@@ -67,9 +73,9 @@ QString ItemHistory::runsHtml(const model::ItemRef &item) const
                 names.append(change.formerName);
             const bool isLeft = past.remaining && std::ranges::contains(past.remaining->items, change.ref(),
                                                                         &events::PendingItem::ref);
-            lines +=
-                u"<br>"_s + (isLeft ? tr("Not finished: %1").arg(historyLine(change)) : historyLine(change))
-                                .toHtmlEscaped();
+            lines += u"<br>"_s + (isLeft ? tr("Not finished: %1").arg(historyLine(change, item))
+                                         : historyLine(change, item))
+                                     .toHtmlEscaped();
         }
         if (!lines.isEmpty())
             html += u"<p><a href=\"#%1\">%2</a> · %3%4</p>"_s.arg(

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/openedports.h"
 
+#include "core/aws/portrules.h"
 #include "workers/cloud/lookups.h"
 
 using namespace Qt::StringLiterals;
@@ -29,7 +30,7 @@ QStringList undeclaredPorts(const live::Element &group, const aws::RuntimeView &
              {"ipRanges"_L1, "ipv6Ranges"_L1, "groups"_L1, "prefixListIds"_L1})
             declared -= qsizetype(rule[sources].children.size());
         if (declared < 0 || protocol != range.protocol())
-            ports.append(QString::number(range.first));
+            ports.append(aws::portsOfRule(protocol, range.first, range.last));
     }
     ports.removeDuplicates();
     return ports;

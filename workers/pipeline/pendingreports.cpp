@@ -90,17 +90,24 @@ QList<events::PendingItem> portForecast(const RunContext &context)
     if (!context.request.stateQuery ||
         !std::ranges::contains(context.forecast.items, aws::storagesKind, &events::PendingItem::kind))
         return items;
+    const meta::Resources records(context.tree.meta);
     for (const aws::InstanceOwner &owner : aws::instanceOwners(*context.emitted)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(*context.emitted, *owner.builder);
         QStringList ids;
-        for (const model::Instance *instance : owner.instances)
+        QStringList applied;
+        for (const model::Instance *instance : owner.instances) {
             ids.append(meta::instanceId(context.tree.meta, instance->name));
+            applied += entriesOfListValue(records.find(instance->kind, instance->name)
+                                              .settings.value(model::internalPortsKey.toString()));
+        }
         if (!runtime || ids.join(QString()).isEmpty() || !context.plannedRoots.contains(owner.builder->name))
             continue;
+        // What the last apply opened was not opened in AWS, even if the YAML no longer has it.
+        aws::RuntimeView known = aws::viewOf(*runtime);
+        known.internalPorts += model::portRanges(applied);
         const auto ports = process::aside([&] {
-            return context.clientOf(*runtime).and_then([&](const cloud::AwsClient &client) {
-                return cloud::openedPorts(client, ids, aws::viewOf(*runtime));
-            });
+            return context.clientOf(*runtime).and_then(
+                [&](const cloud::AwsClient &client) { return cloud::openedPorts(client, ids, known); });
         });
         events::PendingItem shared{owner.builder->name, {}, owner.builder->name};
         for (const QString &port : ports.value_or(QStringList()))
