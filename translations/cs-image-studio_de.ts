@@ -1287,10 +1287,6 @@
         <translation>geändert:</translation>
     </message>
     <message>
-        <source>destroyed</source>
-        <translation>gelöscht:</translation>
-    </message>
-    <message>
         <source>imported</source>
         <translation>importiert:</translation>
     </message>
@@ -2077,6 +2073,34 @@
     <message>
         <source>Cannot read the running hours: %1</source>
         <translation>Die Laufzeiten lassen sich nicht lesen: %1</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>gelöscht</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>zurückgesetzt</translation>
+    </message>
+    <message>
+        <source>archived</source>
+        <translation>archiviert</translation>
+    </message>
+    <message>
+        <source>renamed</source>
+        <translation>umbenannt</translation>
+    </message>
+    <message>
+        <source>grown</source>
+        <translation>vergrößert</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>prepared</source>
+        <translation>vorbereitet</translation>
     </message>
 </context>
 <context>
@@ -3148,6 +3172,18 @@
         <source>`internal_ports` can have %1 entries at most. Write neighboring ports as a range, such as 8000-8010.</source>
         <translation>`internal_ports` kann höchstens %1 Einträge haben. Schreiben Sie benachbarte Ports als Bereich, etwa 8000-8010.</translation>
     </message>
+    <message>
+        <source>Start a project with one instance</source>
+        <translation>Ein Projekt mit einer Instanz beginnen</translation>
+    </message>
+    <message>
+        <source>csis.yaml is empty. A project needs `defaults`, `id` and `region`.</source>
+        <translation>csis.yaml ist leer. Ein Projekt braucht `defaults`, `id` und `region`.</translation>
+    </message>
+    <message>
+        <source>This cannot be changed for all entries that share it.</source>
+        <translation>Dies lässt sich nicht für alle Einträge ändern, die es gemeinsam nutzen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>
@@ -3504,14 +3540,6 @@
 <context>
     <name>csis::desk::ChangeRows</name>
     <message>
-        <source>%1 on %2</source>
-        <translation>%1 auf %2</translation>
-    </message>
-    <message>
-        <source>tags, as listed below</source>
-        <translation>Tags, wie unten aufgeführt</translation>
-    </message>
-    <message>
         <source>AWS has the new `%1` already.</source>
         <translation>AWS hat den neuen Wert von `%1` bereits.</translation>
     </message>
@@ -3572,10 +3600,6 @@
         <translation>Wird geplant…</translation>
     </message>
     <message>
-        <source>Not planned yet</source>
-        <translation>Noch ungeplant</translation>
-    </message>
-    <message>
         <source>Planned</source>
         <translation>Geplant</translation>
     </message>
@@ -3615,128 +3639,9 @@
         <source>Someone changed %1 in AWS.</source>
         <translation>Jemand hat %1 in AWS geändert.</translation>
     </message>
-</context>
-<context>
-    <name>csis::desk::ChangeSummary</name>
     <message>
-        <source>Its root volume is deleted after a snapshot.</source>
-        <translation>Ihr Root-Volume wird nach einem Snapshot gelöscht.</translation>
-    </message>
-    <message>
-        <source>Its volume is deleted after a snapshot.</source>
-        <translation>Das Volume wird nach einem Snapshot gelöscht.</translation>
-    </message>
-    <message>
-        <source>The files on its root volume are lost.</source>
-        <translation>Die Dateien auf ihrem Root-Volume gehen verloren.</translation>
-    </message>
-    <message>
-        <source>Its data is lost.</source>
-        <translation>Die Daten gehen verloren.</translation>
-    </message>
-    <message>
-        <source>The volume cannot shrink again.</source>
-        <translation>Das Volume lässt sich nicht wieder verkleinern.</translation>
-    </message>
-    <message>
-        <source>the security group of the instances</source>
-        <translation>die Sicherheitsgruppe der Instanzen</translation>
-    </message>
-    <message>
-        <source>it stays in AWS, and is still billed</source>
-        <translation>bleibt in AWS und kostet weiter</translation>
-    </message>
-    <message>
-        <source>an earlier run ended while creating it, and it was never used</source>
-        <translation>ein früherer Lauf endete beim Anlegen; nie benutzt</translation>
-    </message>
-    <message>
-        <source>This change destroys data.</source>
-        <translation>Diese Änderung löscht Daten.</translation>
-    </message>
-    <message>
-        <source>%1 loses access to %2, and their sessions end. Their files are kept.</source>
-        <translation>%1 verliert den Zugang zu %2, und die Sitzungen enden. Die Dateien bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 loses sudo on %2.</source>
-        <translation>%1 verliert sudo auf %2.</translation>
-    </message>
-    <message>
-        <source>A key of %1 stops working on %2.</source>
-        <translation>Ein Schlüssel von %1 gilt auf %2 nicht mehr.</translation>
-    </message>
-    <message>
-        <source>%1 becomes %2 on %3, with the same files.</source>
-        <translation>%1 heißt auf %3 künftig %2 und behält alle Dateien.</translation>
-    </message>
-    <message>
-        <source>%1 gains access to %2.</source>
-        <translation>%1 erhält Zugang zu %2.</translation>
-    </message>
-    <message>
-        <source>%1 gains sudo on %2.</source>
-        <translation>%1 erhält sudo auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 gains a key on %2.</source>
-        <translation>%1 erhält einen Schlüssel auf %2.</translation>
-    </message>
-    <message>
-        <source>Not planned yet.</source>
-        <translation>Noch nicht geplant.</translation>
-    </message>
-    <message>
-        <source>it becomes less protected</source>
-        <translation>der Schutz wird schwächer</translation>
-    </message>
-    <message>
-        <source>the plan also changes %1</source>
-        <translation>der Plan ändert außerdem %1</translation>
-    </message>
-    <message>
-        <source>Not in effect</source>
-        <translation>Nicht wirksam</translation>
-    </message>
-    <message>
-        <source>it is terminated before the new one is launched, which will be running</source>
-        <translation>sie wird vor dem Start der neuen Instanz beendet, die danach läuft</translation>
-    </message>
-    <message>
-        <source>what already exists in AWS is adopted</source>
-        <translation>was in AWS schon existiert, wird übernommen</translation>
-    </message>
-    <message>
-        <source>%1 has root access to %2 through Docker.</source>
-        <translation>%1 hat über Docker Root-Zugriff auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 loses Docker on %2, and their sessions end.</source>
-        <translation>%1 verliert Docker auf %2, und die Sitzungen enden.</translation>
-    </message>
-    <message>
-        <source>the program that new instances fetch</source>
-        <translation>das Programm, das neue Instanzen abrufen</translation>
-    </message>
-    <message>
-        <source>%1 has no SSH key and cannot log in to %2.</source>
-        <translation>%1 hat keinen SSH-Schlüssel und kann sich bei %2 nicht anmelden.</translation>
-    </message>
-    <message>
-        <source>When %1 starts: %2</source>
-        <translation>Beim Start von %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 gets back the revoked access to %2.</source>
-        <translation>%1 erhält den entzogenen Zugriff auf %2 zurück.</translation>
-    </message>
-    <message>
-        <source>%1 gets back the revoked sudo on %2.</source>
-        <translation>%1 erhält die entzogenen sudo-Rechte auf %2 zurück.</translation>
-    </message>
-    <message>
-        <source>A revoked key of %1 works again on %2.</source>
-        <translation>Ein widerrufener Schlüssel von %1 funktioniert wieder auf %2.</translation>
+        <source>Revert %1</source>
+        <translation>%1 zurücknehmen</translation>
     </message>
 </context>
 <context>
@@ -3943,20 +3848,12 @@
         <translation>Gate bestanden: %1.</translation>
     </message>
     <message>
-        <source>Gate passed so far: %1.</source>
-        <translation>Gate bisher bestanden: %1.</translation>
-    </message>
-    <message>
         <source>A loss of data in %1 is allowed.</source>
         <translation>Ein Datenverlust in %1 ist erlaubt.</translation>
     </message>
     <message>
         <source>Wider access to %1 is allowed.</source>
         <translation>Erweiterter Zugriff auf %1 ist erlaubt.</translation>
-    </message>
-    <message>
-        <source>It has yet to check %1.</source>
-        <translation>Es muss %1 noch prüfen.</translation>
     </message>
     <message>
         <source>Gate blocked: the plan deletes %1, which you did not request.</source>
@@ -4023,14 +3920,6 @@
         <translation>%1: %2 wird gelöscht. %3</translation>
     </message>
     <message>
-        <source>%1: %2. The rule “%3” blocks that.</source>
-        <translation>%1: %2. Die Regel „%3“ blockiert das.</translation>
-    </message>
-    <message>
-        <source>%1: %2. Your change or your decision lifts the rule “%3”.</source>
-        <translation>%1: %2. Ihre Änderung oder Ihre Entscheidung hebt die Regel „%3“ auf.</translation>
-    </message>
-    <message>
         <source>The guards are off, so only deletions and replacements were checked.</source>
         <translation>Die Schutzregeln sind aus, daher wurden nur Löschungen und Ersetzungen geprüft.</translation>
     </message>
@@ -4093,6 +3982,30 @@
     <message>
         <source>A file of the plan is missing or damaged. Plan again.</source>
         <translation>Eine Datei des Plans fehlt oder ist beschädigt. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Wider access to the project&apos;s shared resources is allowed.</source>
+        <translation>Erweiterter Zugriff auf die gemeinsamen Ressourcen des Projekts ist erlaubt.</translation>
+    </message>
+    <message>
+        <source>It checks %1 before that changes.</source>
+        <translation>Es prüft %1 vor der Änderung.</translation>
+    </message>
+    <message>
+        <source>It checks %1 before they change.</source>
+        <translation>Es prüft %1 vor den Änderungen.</translation>
+    </message>
+    <message>
+        <source>It checks the rest before that changes.</source>
+        <translation>Es prüft den Rest vor der Änderung.</translation>
+    </message>
+    <message>
+        <source>%1: %2. The gate blocks that.</source>
+        <translation>%1: %2. Das Gate blockiert das.</translation>
+    </message>
+    <message>
+        <source>%1: %2. Allowed, because you requested it.</source>
+        <translation>%1: %2. Erlaubt, weil Sie es angefordert haben.</translation>
     </message>
 </context>
 <context>
@@ -5343,10 +5256,6 @@
         <translation>Verbergen</translation>
     </message>
     <message>
-        <source>This value comes from *%1; change it there.</source>
-        <translation>Dieser Wert kommt von *%1; ändern Sie ihn dort.</translation>
-    </message>
-    <message>
         <source>This value can only be changed in the editor.</source>
         <translation>Dieser Wert lässt sich nur im Editor ändern.</translation>
     </message>
@@ -5867,6 +5776,14 @@
     <message>
         <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `%1`.</source>
         <translation>Das Anwenden erledigt dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>%1 people</source>
+        <translation>%1 Personen</translation>
+    </message>
+    <message>
+        <source>add the accounts of %1</source>
+        <translation>die Konten von %1 anlegen</translation>
     </message>
 </context>
 <context>
@@ -6633,6 +6550,17 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Dismiss this message</source>
         <translation>Diese Meldung schließen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::look::PriceButton</name>
+    <message>
+        <source>Show how this price is made up</source>
+        <translation>Anzeigen, wie sich dieser Preis zusammensetzt</translation>
+    </message>
+    <message>
+        <source>Estimated cost: %1</source>
+        <translation>Geschätzte Kosten: %1</translation>
     </message>
 </context>
 <context>
@@ -10401,8 +10329,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Ein Apply hat seine Arbeit an %1 nicht beendet.</translation>
     </message>
     <message>
-        <source>There is no new report from %1, so logins, disks and updates were not checked.</source>
-        <translation>Von %1 gibt es keinen neuen Bericht, daher wurden Anmeldungen, Datenträger und Updates nicht geprüft.</translation>
+        <source>There is no new report from %1, so logins, disk space and updates were not checked.</source>
+        <translation>Von %1 gibt es keinen neuen Bericht, daher wurden Anmeldungen, Speicherplatz und Updates nicht geprüft.</translation>
     </message>
 </context>
 <context>
@@ -10820,6 +10748,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>… %1 lines that set up the instance</source>
         <translation>… %1 Zeilen, die die Instanz einrichten</translation>
+    </message>
+    <message>
+        <source>… SSH keys of %1</source>
+        <translation>… SSH-Schlüssel von %1</translation>
+    </message>
+    <message>
+        <source>… user IDs</source>
+        <translation>… Benutzer-IDs</translation>
     </message>
 </context>
 <context>
@@ -11403,6 +11339,125 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::review::AccessText</name>
+    <message>
+        <source>When %1 starts: %2</source>
+        <translation>Beim Start von %1: %2</translation>
+    </message>
+    <message>
+        <source>When %1 start: %2</source>
+        <translation>Beim Start von %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 They are %2.</source>
+        <translation>%1 Es sind %2.</translation>
+    </message>
+    <message>
+        <source>%1 people</source>
+        <translation>%1 Personen</translation>
+    </message>
+    <message>
+        <source>%1 loses access to %2, and their sessions end. Their files are kept.</source>
+        <translation>%1 verliert den Zugang zu %2, und die Sitzungen enden. Die Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 lose access to %2, and their sessions end. Their files are kept.</source>
+        <translation>%1 verlieren den Zugang zu %2, und die Sitzungen enden. Die Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 loses sudo on %2.</source>
+        <translation>%1 verliert sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 lose sudo on %2.</source>
+        <translation>%1 verlieren sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>A key of %1 stops working on %2.</source>
+        <translation>Ein Schlüssel von %1 gilt auf %2 nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Keys of %1 stop working on %2.</source>
+        <translation>Schlüssel von %1 gelten auf %2 nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 becomes %2 on %3, with the same files. Their sessions end.</source>
+        <translation>%1 wird auf %3 zu %2, mit denselben Dateien. Die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>%1 gets back the revoked access to %2.</source>
+        <translation>%1 erhält den entzogenen Zugriff auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 get back the revoked access to %2.</source>
+        <translation>%1 erhalten den entzogenen Zugriff auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 gains access to %2.</source>
+        <translation>%1 erhält Zugang zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 gain access to %2.</source>
+        <translation>%1 erhalten Zugang zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 has no SSH key and cannot log in to %2.</source>
+        <translation>%1 hat keinen SSH-Schlüssel und kann sich bei %2 nicht anmelden.</translation>
+    </message>
+    <message>
+        <source>%1 have no SSH key and cannot log in to %2.</source>
+        <translation>%1 haben keinen SSH-Schlüssel und können sich nicht auf %2 anmelden.</translation>
+    </message>
+    <message>
+        <source>%1 gets back the revoked sudo on %2.</source>
+        <translation>%1 erhält die entzogenen sudo-Rechte auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 get back the revoked sudo on %2.</source>
+        <translation>%1 erhalten die entzogenen sudo-Rechte auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 gains sudo on %2.</source>
+        <translation>%1 erhält sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 gain sudo on %2.</source>
+        <translation>%1 erhalten sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 has root access to %2 through Docker.</source>
+        <translation>%1 hat über Docker Root-Zugriff auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 have root access to %2 through Docker.</source>
+        <translation>%1 haben über Docker Root-Zugriff auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 loses Docker on %2, and their sessions end.</source>
+        <translation>%1 verliert Docker auf %2, und die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>%1 lose Docker on %2, and their sessions end.</source>
+        <translation>%1 verlieren Docker auf %2, und die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>A revoked key of %1 works again on %2.</source>
+        <translation>Ein widerrufener Schlüssel von %1 funktioniert wieder auf %2.</translation>
+    </message>
+    <message>
+        <source>Revoked keys of %1 work again on %2.</source>
+        <translation>Widerrufene Schlüssel von %1 funktionieren wieder auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 gains a key on %2.</source>
+        <translation>%1 erhält einen Schlüssel auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 gain a key on %2.</source>
+        <translation>%1 erhalten einen Schlüssel auf %2.</translation>
+    </message>
+</context>
+<context>
     <name>csis::review::AccountText</name>
     <message>
         <source>AWS account of %1</source>
@@ -11662,6 +11717,49 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>It stays off until that is complete, which can take hours. `final_snapshot: false` avoids the wait.</source>
         <translation>Sie bleibt aus, bis er fertig ist, was Stunden dauern kann. `final_snapshot: false` vermeidet das Warten.</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>schedule %1</source>
+        <translation>Zeitplan %1</translation>
+    </message>
+    <message>
+        <source>stops when idle for %1</source>
+        <translation>stoppt nach %1 Leerlauf</translation>
+    </message>
+    <message>
+        <source>Until you apply, access to %1 is not yet revoked for %2.</source>
+        <translation>Bis zum Anwenden ist der Zugang zu %1 für %2 noch nicht entzogen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::review::CommonChanges</name>
+    <message>
+        <source>On %1: %2</source>
+        <translation>Auf %1: %2</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugang</translation>
+    </message>
+    <message>
+        <source>Ports</source>
+        <translation>Ports</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <translation>Tags</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>access</source>
+        <translation>Zugriff</translation>
     </message>
 </context>
 <context>
@@ -13558,6 +13656,34 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>`replaces_volume` needs a volume ID and `snapshot_id`. Remove it, or roll %1 back in the Overview, which writes both.</source>
         <translation>`replaces_volume` braucht eine Volume-ID und `snapshot_id`. Entfernen Sie es, oder setzen Sie %1 auf einen Snapshot zurück, was beides einträgt.</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos;: &apos;%2&apos; is not a known instance type; similar types: %3</source>
+        <translation>„%1“: „%2“ ist kein bekannter Instanztyp; ähnliche Typen: %3</translation>
+    </message>
+    <message>
+        <source>Move &apos;%1&apos; to `%2`, with %3</source>
+        <translation>„%1“ nach `%2` verschieben, zusammen mit %3</translation>
+    </message>
+    <message>
+        <source>Move these entries to the top-level `%1`</source>
+        <translation>Diese Einträge nach `%1` auf oberster Ebene verschieben</translation>
+    </message>
+    <message>
+        <source>Move &apos;%1&apos; to the top-level `%2`</source>
+        <translation>„%1“ nach `%2` auf oberster Ebene verschieben</translation>
+    </message>
+    <message>
+        <source>Move &apos;%1&apos; to `%2`</source>
+        <translation>„%1“ nach `%2` verschieben</translation>
+    </message>
+    <message>
+        <source>Move `%1` to the top level</source>
+        <translation>`%1` auf die oberste Ebene verschieben</translation>
+    </message>
+    <message>
+        <source>Move `%1` to &apos;%2&apos;</source>
+        <translation>`%1` nach „%2“ verschieben</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -14425,10 +14551,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Zusammenfassung</translation>
     </message>
     <message>
-        <source>Access</source>
-        <translation>Zugang</translation>
-    </message>
-    <message>
         <source>If it were applied: %1</source>
         <translation>Falls es angewendet würde: %1</translation>
     </message>
@@ -14445,16 +14567,12 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>ein Preis ist unbekannt</translation>
     </message>
     <message>
-        <source>Tags and access</source>
-        <translation>Tags und Zugang</translation>
-    </message>
-    <message>
-        <source>Tags</source>
-        <translation>Tags</translation>
-    </message>
-    <message>
         <source>Once everything is applied:</source>
         <translation>Sobald alles angewendet ist:</translation>
+    </message>
+    <message>
+        <source>Access and common changes</source>
+        <translation>Zugang und gemeinsame Änderungen</translation>
     </message>
 </context>
 <context>
@@ -18544,14 +18662,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>%1 (not applied yet)</source>
         <translation>%1 (noch nicht angewendet)</translation>
     </message>
-    <message>
-        <source>revert %1</source>
-        <translation>%1 zurücknehmen</translation>
-    </message>
-    <message>
-        <source>Nothing was edited: the file has changed or is read-only.</source>
-        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
-    </message>
 </context>
 <context>
     <name>csis::shell::CommandCatalog</name>
@@ -19873,6 +19983,22 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>Click to show these lines.</source>
         <translation>Klicken Sie, um diese Zeilen anzuzeigen.</translation>
     </message>
+    <message>
+        <source>All files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Show every generated file</source>
+        <translation>Alle erzeugten Dateien anzeigen</translation>
+    </message>
+    <message>
+        <source>%1 sets up the AWS account. That HCL depends on what the account already has, so its changes appear in the review.</source>
+        <translation>%1 richtet das AWS-Konto ein. Dieses HCL hängt davon ab, was es im Konto schon gibt; die Änderungen erscheinen deshalb in der Prüfung.</translation>
+    </message>
+    <message>
+        <source>%1 has no HCL of its own.</source>
+        <translation>%1 hat kein eigenes HCL.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::HelpView</name>
@@ -20289,6 +20415,14 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>Add several from a list…</source>
         <translation>Mehrere aus einer Liste…</translation>
     </message>
+    <message>
+        <source>Also delete the entries that repeat its settings: %1</source>
+        <translation>Auch die Einträge löschen, die seine Einstellungen wiederholen: %1</translation>
+    </message>
+    <message>
+        <source>The settings of %1 stay the same, and are written out.</source>
+        <translation>Die Einstellungen von %1 bleiben gleich und werden ausgeschrieben.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::KeyLookup</name>
@@ -20462,6 +20596,10 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
             <numerusform>%n Hinweise</numerusform>
         </translation>
     </message>
+    <message>
+        <source>At least %1</source>
+        <translation>Mindestens %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::MainWindow</name>
@@ -20578,14 +20716,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Lauf: %1</translation>
     </message>
     <message>
-        <source>Start from a template</source>
-        <translation>Mit einer Vorlage beginnen</translation>
-    </message>
-    <message>
-        <source>Template:</source>
-        <translation>Vorlage:</translation>
-    </message>
-    <message>
         <source>Check against the &amp;account</source>
         <translation>Mit dem &amp;Konto vergleichen</translation>
     </message>
@@ -20630,10 +20760,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Map</source>
         <translation>Karte</translation>
-    </message>
-    <message>
-        <source>Folder for the new project</source>
-        <translation>Ordner für das neue Projekt</translation>
     </message>
     <message>
         <source>Type a command</source>
@@ -20694,30 +20820,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Add a storage…</source>
         <translation>Speicher hinzufügen…</translation>
-    </message>
-    <message>
-        <source>One file, with an instance and a volume</source>
-        <translation>Eine Datei, mit einer Instanz und einem Volume</translation>
-    </message>
-    <message>
-        <source>One file, with two instances and shared storage</source>
-        <translation>Eine Datei mit zwei Instanzen und gemeinsamem Speicher</translation>
-    </message>
-    <message>
-        <source>Two instances and each kind of storage, for the sandbox</source>
-        <translation>Zwei Instanzen und jede Art von Speicher, für die Sandbox</translation>
-    </message>
-    <message>
-        <source>For a team: several files, with state in S3</source>
-        <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
-    </message>
-    <message>
-        <source>The same, with several groups of users</source>
-        <translation>Dasselbe, mit mehreren Benutzergruppen</translation>
-    </message>
-    <message>
-        <source>Every feature, as a reference</source>
-        <translation>Alle Funktionen, zum Nachschlagen</translation>
     </message>
     <message>
         <source>Add a user…</source>
@@ -21207,6 +21309,13 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::PriceText</name>
+    <message>
+        <source>Its home, %1, is a storage of its own and adds %2.</source>
+        <translation>Ihr Home-Volume %1 ist ein eigener Speicher und kostet zusätzlich %2.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::ProjectWizard</name>
     <message>
         <source>New project</source>
@@ -21371,6 +21480,26 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>the template&apos;s region</source>
         <translation>die Region der Vorlage</translation>
+    </message>
+    <message>
+        <source>A lab: two instances with shared storage</source>
+        <translation>Ein Labor: zwei Instanzen mit gemeinsamem Speicher</translation>
+    </message>
+    <message>
+        <source>For a team with several groups of users</source>
+        <translation>Für ein Team mit mehreren Benutzergruppen</translation>
+    </message>
+    <message>
+        <source>To read: several files, without the safeguards against deletion</source>
+        <translation>Zum Nachlesen: mehrere Dateien, ohne die Schutzvorkehrungen gegen das Löschen</translation>
+    </message>
+    <message>
+        <source>To read: every feature, in several files</source>
+        <translation>Zum Nachlesen: alle Funktionen, in mehreren Dateien</translation>
+    </message>
+    <message>
+        <source>This template is copied as it is, with an example account and example users.</source>
+        <translation>Diese Vorlage wird unverändert kopiert, mit einem Beispielkonto und Beispielbenutzern.</translation>
     </message>
 </context>
 <context>
@@ -22343,6 +22472,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>The deletion has finished. The Overview lists what is still billed.</source>
         <translation>Das Löschen ist beendet. Der Überblick zeigt, was noch berechnet wird.</translation>
     </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::SavedPlanView</name>
@@ -22373,6 +22506,33 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Plan of the saved files</source>
         <translation>Plan der gespeicherten Dateien</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ScopeQuestion</name>
+    <message>
+        <source>Shared settings</source>
+        <translation>Gemeinsame Einstellungen</translation>
+    </message>
+    <message>
+        <source>%1 shares its settings with %2 through a YAML anchor. Where should %3 change?</source>
+        <translation>%1 teilt seine Einstellungen über einen YAML-Anker mit %2. Wo soll sich %3 ändern?</translation>
+    </message>
+    <message>
+        <source>Change only %1</source>
+        <translation>Nur %1 ändern</translation>
+    </message>
+    <message>
+        <source>Change %1 and %2</source>
+        <translation>%1 und %2 ändern</translation>
+    </message>
+    <message>
+        <source>Change all %1</source>
+        <translation>Alle %1 ändern</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -23075,6 +23235,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Showing the last readable version of the YAML</source>
         <translation>Angezeigt wird der letzte lesbare YAML-Stand</translation>
+    </message>
+    <message>
+        <source>%1 already has its applied value.</source>
+        <translation>%1 hat bereits den angewendeten Wert.</translation>
+    </message>
+    <message>
+        <source>revert %1</source>
+        <translation>%1 zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
     </message>
 </context>
 <context>
