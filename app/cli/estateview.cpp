@@ -139,7 +139,7 @@ void EstateView::take(const events::Gate &gate)
     }
     for (const gate::Block &block : gate.blocks) {
         complain(block.message);
-        for (const gate::Remedy &remedy : block.remedies)
+        for (const gate::Remedy &remedy : block.advice.remedies)
             showRemedy(remedy, block, m_scope);
     }
 }

@@ -172,7 +172,7 @@ QList<RunBlock> GateReview::blocksOf(const events::Gate &gate) const
         return {blockOf(gate)};
     QMap<model::ItemRef, QList<gate::Block>> byItem;
     for (const gate::Block &block : gate.blocks) {
-        const bool isOfPlan = block.address.isEmpty() || block.rule == "check"_L1;
+        const bool isOfPlan = block.address.isEmpty() || block.id == "check"_L1;
         byItem[isOfPlan ? model::ItemRef() : itemAt(block.address, gate.root)].append(block);
     }
     QList<RunBlock> blocks;
@@ -203,15 +203,15 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
     QSet<QString> offered;
     QSet<QString> destroyed;
     for (const gate::Block &block : gate.blocks) {
-        shown.rules.append(block.rule);
+        shown.rules.append(block.id);
         // A project has no option that allows a destroy, so allowing its consequences would not help.
-        if (isProject && block.rule == "destroy"_L1)
+        if (isProject && block.id == "destroy"_L1)
             destroyed.insert(block.address);
         else if (destroyed.contains(block.address))
             continue;
         shown.advice.append(adviceFor(block));
         const model::ItemRef item =
-            block.rule == "check"_L1
+            block.id == "check"_L1
                 ? model::ItemRef{{}, isProject ? block.address.section(u'.', -1) : block.address}
                 : itemAt(block.address, gate.root);
         const auto change = std::ranges::find(gate.changes, block.address, &events::Change::address);
@@ -219,8 +219,8 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
             shown.sentences.append(
                 GateText::cause(block, change == gate.changes.end() ? events::Change() : *change, item));
         else if (m_kind == events::RunKind::Bootstrap)
-            shown.sentences.append(block.sentence.isEmpty() ? block.message : block.sentence);
-        for (const gate::Remedy &one : block.remedies) {
+            shown.sentences.append(block.advice.sentenceOr(block.message));
+        for (const gate::Remedy &one : block.advice.remedies) {
             Remedy remedy = remedyFor(one, block, item);
             if (one.kind == gate::Remedy::Kind::EditItem && change != gate.changes.end())
                 remedy.attributes = change->replacePaths;
@@ -253,13 +253,13 @@ QString GateReview::adviceFor(const events::Change &change, const model::ItemRef
 
 QString GateReview::adviceFor(const gate::Block &block)
 {
-    if (std::ranges::contains(block.remedies, gate::Remedy::Kind::Move, &gate::Remedy::kind))
+    if (std::ranges::contains(block.advice.remedies, gate::Remedy::Kind::Move, &gate::Remedy::kind))
         return tr("If you renamed it, run: `cs-image-system stateless mv %1 %2`")
             .arg(shellQuote(block.arguments[u"from"_s]), shellQuote(block.arguments[u"to"_s]));
-    if (block.rule == "not-evaluated"_L1)
+    if (block.id == "not-evaluated"_L1)
         return tr("Remove it from the root module, or use a version that supports it. This block cannot be "
                   "overridden.");
-    if (block.rule == "stale-plan"_L1)
+    if (block.id == "stale-plan"_L1)
         return tr("The plan step failed, or the root module changed afterwards. Run again.");
     return {};
 }
@@ -274,7 +274,7 @@ Remedy GateReview::remedyFor(const gate::Remedy &remedy, const gate::Block &bloc
     };
     switch (remedy.kind) {
     case AllowChange:
-        if (item.kind.isEmpty() && block.rule != "check"_L1)
+        if (item.kind.isEmpty() && block.id != "check"_L1)
             return titled(tr("Allow this change (%1)").arg(block.arguments[u"allow"_s]));
         return titled(tr("Allow this change: %1 (%2)").arg(item.name, block.arguments[u"allow"_s]));
     case AllowDestroy:

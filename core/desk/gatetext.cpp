@@ -224,9 +224,9 @@ QString GateText::destroyCause(const events::Change &change, const model::ItemRe
 QString GateText::cause(const gate::Block &block, const events::Change &change, const model::ItemRef &item)
 {
     const QString title = ReviewText::item(item, true);
-    if (!block.sentence.isEmpty())
-        return block.sentence;
-    if (block.rule == "destroy"_L1)
+    if (!block.advice.sentence.isEmpty())
+        return block.advice.sentence;
+    if (block.id == "destroy"_L1)
         return destroyCause(change, item);
     if (const auto loss =
             std::ranges::find(change.losses, block.arguments.value(u"allow"_s), &gate::Loss::rule);
@@ -253,7 +253,7 @@ QString GateText::cause(const gate::Block &block, const events::Change &change, 
         {u"not-evaluated"_s, tr("The plan has something that the gate cannot evaluate. The plan details name "
                                 "it. This block cannot be overridden.")},
         {u"stale-plan"_s, tr("The plan failed, or the generated files changed afterward. Plan again.")}};
-    return byRule.value(block.rule, block.message);
+    return byRule.value(block.id, block.message);
 }
 
 } // namespace csis::desk

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/reviewbuilder.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
@@ -101,12 +102,12 @@ void ReviewBuilder::take(const events::TargetChecked &target)
 void ReviewBuilder::take(const events::Blocked &blocked)
 {
     RunBlock &block = m_blocks.emplace_back(tr("This run needs a decision"), QStringList{blocked.message});
-    block.rules = {blocked.reason};
-    block.sentences = {blocked.sentence.isEmpty() ? blocked.message : blocked.sentence};
-    if (m_hints.isForStudio && (blocked.reason == "behind"_L1 || blocked.reason == "revoked"_L1))
+    block.rules = {blocked.id};
+    if (blocked.items.size() == 1 && blocked.items.first().kind != aws::accountsKind)
+        block.item = blocked.items.first();
+    if (blocked.id == "behind"_L1 || blocked.id == "revoked"_L1)
         block.remedies.append({Remedies::getChanges()});
-    for (const gate::Remedy &remedy : blocked.remedies)
-        block.remedies.append({remedy});
+    addAdvice(block, blocked.message, blocked.advice);
 }
 
 void ReviewBuilder::take(const events::StepsPlanned &planned)

@@ -103,9 +103,11 @@ QStringList remedyLines(const Review &review, const QList<Remedy> &remedies)
 {
     QStringList lines;
     for (const Remedy &remedy : remedies) {
+        if (remedy.arguments.isEmpty())
+            continue;
         if (remedy.kind == Remedy::Kind::Command || remedy.kind == Remedy::Kind::Bootstrap)
             lines.append(remedy.title + u": "_s + commandText(review, remedy.arguments));
-        else if (!remedy.arguments.isEmpty())
+        else
             lines.append(
                 ReviewText::tr("%1: run again with %2").arg(remedy.title, remedy.arguments.join(u' ')));
     }

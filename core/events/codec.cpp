@@ -106,6 +106,35 @@ void afterRead(const QJsonObject &object, SideEffect &effect)
     upgrade(effect);
 }
 
+// A block has the fields of its advice as its own.
+void afterWrite(const gate::Block &block, QJsonObject &object)
+{
+    const QJsonObject advice = toJson(block.advice);
+    for (auto field = advice.begin(); field != advice.end(); ++field)
+        object.insert(field.key(), field.value());
+}
+
+void afterRead(const QJsonObject &object, gate::Block &block)
+{
+    block.advice = adviceFrom(object);
+}
+
+void afterWrite(const Blocked &blocked, QJsonObject &object)
+{
+    afterWrite(static_cast<const gate::Block &>(blocked), object);
+    if (blocked.items.size() != 1)
+        return;
+    object["item"_L1] = blocked.items.first().name;
+    object["itemKind"_L1] = blocked.items.first().kind;
+}
+
+void afterRead(const QJsonObject &object, Blocked &blocked)
+{
+    blocked.advice = adviceFrom(object);
+    if (object.contains("item"_L1))
+        blocked.items = {{object["itemKind"_L1].toString(), object["item"_L1].toString()}};
+}
+
 void afterWrite(const Note &note, QJsonObject &object)
 {
     if (note.item.name.isEmpty())

@@ -44,12 +44,8 @@ struct TargetChecked
 };
 
 /// The run needs a decision that is not the gate's.
-struct Blocked
+struct Blocked : gate::Block
 {
-    QString reason;
-    QString message;
-    QList<gate::Remedy> remedies = {};
-    QString sentence = {}; ///< see Advice
 };
 
 /// Something that the user should know about the run.

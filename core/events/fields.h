@@ -135,9 +135,8 @@ CSIS_FIELDS(gate::Remedy, always("kind", &T::kind), always("arguments", &T::argu
             ifSet("title", &T::title), ifSet("task", &T::task), ifSet("itemKind", &T::itemKind),
             ifSet("item", &T::itemName));
 CSIS_FIELDS(Advice, ifSet("sentence", &T::sentence), always("remedies", &T::remedies));
-CSIS_FIELDS(gate::Block, always("rule", &T::rule), always("message", &T::message),
-            ifSet("address", &T::address), ifSet("arguments", &T::arguments),
-            always("remedies", &T::remedies), ifSet("sentence", &T::sentence));
+CSIS_FIELDS(gate::Block, always("rule", &T::id), always("message", &T::message),
+            ifSet("address", &T::address), ifSet("arguments", &T::arguments));
 CSIS_FIELDS(gate::Loss, always("rule", &T::rule), always("class", &T::lossClass), always("text", &T::text),
             ifSet("sanctionedBy", &T::sanctionedBy), ifSet("why", &T::why));
 CSIS_FIELDS(gate::FailedCheck, always("address", &T::address), always("status", &T::status));
@@ -185,8 +184,7 @@ CSIS_FIELDS(RunStarted, always("kind", &T::kind), always("lifecycles", &T::lifec
             always("digest", &T::digest), always("folder", &T::folder), always("pid", &T::pid));
 CSIS_FIELDS(TargetChecked, always("kind", &T::kind), always("description", &T::description),
             always("accounts", &T::accounts));
-CSIS_FIELDS(Blocked, always("reason", &T::reason), always("message", &T::message),
-            always("remedies", &T::remedies), ifSet("sentence", &T::sentence));
+CSIS_FIELDS(Blocked, always("reason", &T::id), always("message", &T::message));
 CSIS_FIELDS(Note, always("text", &T::text), ifSet("result", &T::isResult), ifSet("final", &T::isFinal),
             ifSet("detail", &T::isDetail), ifSet("id", &T::id), always("meaning", &T::meaning),
             ifSet("arguments", &T::arguments), ifSet("advice", &T::advice));

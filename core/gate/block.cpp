@@ -10,31 +10,28 @@ Block destroyBlock(const Change &change, const QString &message)
 {
     static const QList<Remedy> replace{{Remedy::Kind::ReplaceInstance}};
     static const QList<Remedy> edit{{Remedy::Kind::EditItem}};
-    Block block{u"destroy"_s, message, change.address};
+    Block block{u"destroy"_s, message, {}, {}, change.address};
     if (change.address.startsWith("module.instance_"_L1))
-        block.remedies = change.type == "aws_instance"_L1 && change.replaces() ? replace : edit;
+        block.advice.remedies = change.type == "aws_instance"_L1 && change.replaces() ? replace : edit;
     else if (change.address.startsWith("module.storage_"_L1))
-        block.remedies = edit;
+        block.advice.remedies = edit;
     return block;
 }
 
 Block allowableBlock(const QString &rule, const QString &message, const QString &address,
                      const QString &allowRule)
 {
-    return {rule,
-            message,
-            address,
-            {{u"allow"_s, allowRule}},
-            {{Remedy::Kind::AllowChange, {u"--allow-change"_s, address + u'=' + allowRule}}}};
+    const Remedy allow{Remedy::Kind::AllowChange, {u"--allow-change"_s, address + u'=' + allowRule}};
+    Block block{rule, message, {{}, {allow}}, {}, address};
+    block.arguments = {{u"allow"_s, allowRule}};
+    return block;
 }
 
 Block unmountBlock(const QString &pair, const QString &message)
 {
-    return {u"unmount-receipt"_s,
-            message,
-            {},
-            {{u"instance"_s, pair.section(u':', 0, 0)}, {u"storage"_s, pair.section(u':', 1)}},
-            {{Remedy::Kind::ConfirmUnmount}}};
+    Block block{u"unmount-receipt"_s, message, {{}, {{Remedy::Kind::ConfirmUnmount}}}};
+    block.arguments = {{u"instance"_s, pair.section(u':', 0, 0)}, {u"storage"_s, pair.section(u':', 1)}};
+    return block;
 }
 
 QStringList messagesOf(const QList<Block> &blocks)

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/remedy.h"
+#include "core/base/message.h"
 #include "core/gate/plan.h"
+#include "core/model/item.h"
 
 #include <QMap>
 
@@ -11,15 +12,18 @@ namespace csis::gate {
 
 using csis::Remedy;
 
-/// One reason why a plan may not be applied. `message` is only for display.
-struct Block
+/// One reason why a plan may not be applied, or why a run must not go ahead. Its ID is that of the rule.
+struct Block : Message
 {
-    QString rule;
-    QString message;
-    QString address = {}; ///< empty if the block concerns the whole plan
-    QMap<QString, QString> arguments = {};
-    QList<Remedy> remedies = {};
-    QString sentence = {}; ///< see Advice
+    QList<model::ItemRef> items; ///< if it is known before the plan; no destroy is allowed for these
+    QString address;             ///< of a planned change; empty if the block concerns the whole plan
+
+    Block() = default;
+    Block(const QString &rule, const QString &text, const Advice &help = {},
+          const QList<model::ItemRef> &blocked = {}, QString change = {})
+        : Message{rule, text, help}, items(blocked), address(std::move(change))
+    {
+    }
 
     friend bool operator==(const Block &, const Block &) = default;
 };

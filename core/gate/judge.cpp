@@ -85,7 +85,7 @@ QString outcomeName(Outcome outcome)
 void Verdict::refuse(Block block)
 {
     if (outcome != Outcome::Refused)
-        rule = block.rule;
+        rule = block.id;
     outcome = Outcome::Refused;
     blocks.append(std::move(block));
 }

@@ -41,7 +41,7 @@ EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaStat
     guards.unseen = applied.unseen;
     // A runner script has no other check.
     for (const Block &block : intent.blocks) {
-        for (const model::ItemRef &item : block.reason == "revoked"_L1 ? block.items : QList<model::ItemRef>())
+        for (const model::ItemRef &item : block.id == "revoked"_L1 ? block.items : QList<model::ItemRef>())
             guards.unseen.insert(aws::moduleAddress(item), u"access was revoked which it gives back (`plan` names it)"_s);
     }
     guards.addresses = applied.addresses;

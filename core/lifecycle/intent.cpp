@@ -78,7 +78,7 @@ private:
 
     void block(const QString &reason, const model::ItemRef &item, const QString &message)
     {
-        m_review.blocks.append({reason, message, {item}, {}});
+        m_review.blocks.append({reason, message, {}, {item}});
     }
 
     QString plain(const QString &text) const
@@ -130,11 +130,11 @@ private:
             return;
         const Error &obstacle = possible.error();
         const QString cancel = u' ' + tr("To cancel the restore, remove `replaces_volume`.");
-        m_review.blocks.append({obstacle.id,
-                                obstacle.message + cancel,
-                                {storage.ref()},
-                                obstacle.advice.remedies,
-                                obstacle.advice.sentenceOr(obstacle.message) + cancel});
+        m_review.blocks.append(
+            {obstacle.id,
+             obstacle.message + cancel,
+             {obstacle.advice.sentenceOr(obstacle.message) + cancel, obstacle.advice.remedies},
+             {storage.ref()}});
     }
 
     // A `snapshot_id` that the deleted volume was created from is a leftover, not a choice.
@@ -161,13 +161,13 @@ private:
                 " data, apply with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module,
                       m_configuration.hints.mention(Remedies::undelete(u"storages"_s, item.name))),
-             {item},
-             {gate::Remedy::runAgain(tr("Create it without the data"),
-                                     {u"--allow-change"_s, module + u"=recreate"_s}),
-              command(tr("Restore it from the snapshot"), u"undelete"_s, item),
-              gate::Remedy::runAgain(tr("Get all volumes back"), {u"--restore-volumes"_s})},
-             tr("Storage %1 was deleted, and its data is in snapshot %2.")
-                 .arg(item.name, record.snapshot.id)});
+             {tr("Storage %1 was deleted, and its data is in snapshot %2.")
+                  .arg(item.name, record.snapshot.id),
+              {gate::Remedy::runAgain(tr("Create it without the data"),
+                                      {u"--allow-change"_s, module + u"=recreate"_s}),
+               command(tr("Restore it from the snapshot"), u"undelete"_s, item),
+               gate::Remedy::runAgain(tr("Get all volumes back"), {u"--restore-volumes"_s})}},
+             {item}});
     }
 
     void checkRetained(const model::Storage &storage, const meta::StorageRecord &state)
@@ -207,7 +207,7 @@ private:
                      "entry and apply, then declare it under '%3'.")
                       .arg(describeItems({item}), record.root, builder));
             if (m_configuration.defaultsVersion > 0)
-                m_review.blocks.last().sentence =
+                m_review.blocks.last().advice.sentence =
                     tr("%1 cannot change its `type`, because it would be created again empty. Undo the edit, "
                        "or declare a new storage and copy the data.")
                         .arg(item.name);
@@ -315,7 +315,7 @@ private:
         QString message = cause;
         for (const gate::Remedy &one : commands)
             message += u"\n  %1: %2"_s.arg(one.title, m_configuration.hints.mention(one));
-        m_review.blocks.append({reason, message, {item}, commands, cause});
+        m_review.blocks.append({reason, message, {cause, commands}, {item}});
     }
 
     // A forgotten request would delete the resource whenever its entry goes missing.
@@ -348,7 +348,7 @@ private:
                      "and keep it until an apply has removed its resources.")
                       .arg(describeItem(item), record.root));
             if (m_configuration.defaultsVersion > 0)
-                m_review.blocks.last().sentence =
+                m_review.blocks.last().advice.sentence =
                     tr("%1 still exists, but this version of the defaults lacks its type. Set `defaults` "
                        "back, and keep it until an apply has removed the storage.")
                         .arg(item.name);
@@ -438,23 +438,23 @@ private:
             Block rename{u"rename"_s,
                          tr("Removed: %1. Added: %2.").arg(describeItems(removed), describeItems(added)) +
                              u' ',
-                         removed,
-                         {}};
-            rename.sentence = rename.message;
+                         {},
+                         removed};
+            rename.advice.sentence = rename.message;
             if (removed.size() == 1 && added.size() == 1) {
-                rename.sentence += tr("If this is a rename, the resource and its data can be kept.");
+                rename.advice.sentence += tr("If this is a rename, the resource and its data can be kept.");
                 m_review.likelyMoves.append({key.first, removed.first().name, added.first().name});
                 rename.message +=
                     tr("If this is a rename, run again with --move to keep the resource and its data.");
-                rename.remedies.append(gate::Remedy::runAgain(tr("Treat as a rename"), {u"--move"_s}));
+                rename.advice.remedies.append(gate::Remedy::runAgain(tr("Treat as a rename"), {u"--move"_s}));
             } else {
                 rename.message += tr("Add `moved_from: [old name]` to each entry that you renamed.");
-                rename.sentence = rename.message;
+                rename.advice.sentence = rename.message;
             }
             if (std::ranges::none_of(m_removals, &Removal::isUndecided)) {
                 rename.message +=
                     u' ' + tr("To remove the old and create the new, run again with --no-move.");
-                rename.remedies.append(
+                rename.advice.remedies.append(
                     gate::Remedy::runAgain(tr("Remove the old and create the new"), {u"--no-move"_s}));
             }
             m_review.blocks.prepend(rename);
@@ -491,9 +491,9 @@ private:
             {u"removals"_s,
              cause + u' ' +
                  tr("Restore what is missing, or confirm the destroy with --allow-removals %1.").arg(number),
-             items,
-             {gate::Remedy::runAgain(tr("Confirm the removals"), {u"--allow-removals"_s, number})},
-             cause + u' ' + tr("Restore what is missing, or confirm that it is to be deleted.")});
+             {cause + u' ' + tr("Restore what is missing, or confirm that it is to be deleted."),
+              {gate::Remedy::runAgain(tr("Confirm the removals"), {u"--allow-removals"_s, number})}},
+             items});
     }
 
     const config::Configuration &m_configuration;

@@ -8,15 +8,7 @@
 
 namespace csis::lifecycle {
 
-/// A reason why a run must not go ahead with the configuration as it is.
-struct Block
-{
-    QString reason; ///< as in the event `blocked`
-    QString message;
-    QList<model::ItemRef> items; ///< no destroy is allowed for these
-    QList<gate::Remedy> remedies;
-    QString sentence = {}; ///< see Advice
-};
+using gate::Block;
 
 struct IntentReview
 {

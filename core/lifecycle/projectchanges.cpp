@@ -50,12 +50,11 @@ public:
                    id,
                    {u"project"_s,
                     message,
-                    {},
-                    {gate::Remedy::command(tr("Make this copy a new project"), separate),
-                     gate::Remedy::command(tr("Rename the project"), rename)},
-                    tr("The deployed resources belong to project %1, but `id` is now %2. If that is a "
-                       "mistake, set it back.")
-                        .arg(id, m_configuration.forEmission().settings.id)}});
+                    {tr("The deployed resources belong to project %1, but `id` is now %2. If that is a "
+                        "mistake, set it back.")
+                         .arg(id, m_configuration.forEmission().settings.id),
+                     {gate::Remedy::command(tr("Make this copy a new project"), separate),
+                      gate::Remedy::command(tr("Rename the project"), rename)}}}});
     }
 
     void compareRegion(const QString &root, const QString &region)
@@ -76,12 +75,11 @@ public:
                    region,
                    {u"region"_s,
                     message,
-                    {},
-                    {},
-                    tr("This project was applied in %1, and its resources cannot change their region. Set "
-                       "`region` back to %1. To move, make a copy of the directory a new project, apply it "
-                       "in the new region, and copy your data.")
-                        .arg(region)}});
+                    {tr("This project was applied in %1, and its resources cannot change their region. Set "
+                        "`region` back to %1. To move, make a copy of the directory a new project, apply it "
+                        "in the new region, and copy your data.")
+                         .arg(region),
+                     {}}}});
     }
 
     const QList<ProjectChange> &changes() const { return m_changes; }
@@ -148,11 +146,10 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
                 ProjectComparison::tr(
                     "This project was shut down with `destroy`. To create its resources again, run again "
                     "with --redeploy. Add --restore-volumes to get the data of its volumes back."),
-                {},
-                {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
-                 gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
-                                        {u"--redeploy"_s, u"--restore-volumes"_s})},
-                ProjectComparison::tr("Everything in this project was deleted.")};
+                {ProjectComparison::tr("Everything in this project was deleted."),
+                 {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
+                  gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
+                                         {u"--redeploy"_s, u"--restore-volumes"_s})}}};
     const auto add = [&](const auto &item) {
         if (roots.value(item.type).isShutDown)
             block.items.append(item.ref());

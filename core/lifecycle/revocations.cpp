@@ -152,10 +152,9 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
         const QString &user = revoked.first().user;
         Block block{u"revoked"_s,
                     describeRevocations(revoked) + u' ' + restorationAdvice(user),
-                    {},
-                    {restorationRemedy(user)},
-                    describeRevocations(revoked) + u' ' +
-                        RevocationText::tr("Get your colleagues' changes, or remove that access here too.")};
+                    {describeRevocations(revoked) + u' ' +
+                         RevocationText::tr("Get your colleagues' changes, or remove that access here too."),
+                     {restorationRemedy(user)}}};
         if (aws::isRoleGrant(revoked.first())) {
             for (const model::AwsRuntime *runtime : aws::accountRuntimes(configuration))
                 block.items.append(aws::accountItem(configuration, runtime->name));

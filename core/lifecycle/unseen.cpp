@@ -70,10 +70,10 @@ public:
             tr("This configuration would undo changes that this checkout has not seen:\n%1\nPull the "
                "configuration that was applied. To overwrite those changes instead, run again with %2")
                 .arg(changes.join(u'\n'), words.join(u' ')),
-            m_conflicts.values(),
-            {gate::Remedy::runAgain(tr("Overwrite those changes"), arguments)},
-            tr("This would undo changes that you have not seen:\n%1\nGet your colleagues' changes first.")
-                .arg(changes.join(u'\n'))};
+            {tr("This would undo changes that you have not seen:\n%1\nGet your colleagues' changes first.")
+                 .arg(changes.join(u'\n')),
+             {gate::Remedy::runAgain(tr("Overwrite those changes"), arguments)}},
+            m_conflicts.values()};
     }
 
 private:

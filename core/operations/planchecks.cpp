@@ -70,18 +70,19 @@ gate::Block PlanChecks::duplicateBlock(const Untracked &existing, const CommandH
            "interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.")
             .arg(existing.id, existing.item.kind.chopped(1), existing.item.name, fix, address),
         address, gate::duplicateRule);
-    block.sentence = tr("%1 already has the tags of %2, probably from an interrupted apply. Allow a second "
-                        "one only if it belongs to something else.")
-                         .arg(existing.id, existing.item.name);
+    block.advice.sentence =
+        tr("%1 already has the tags of %2, probably from an interrupted apply. Allow a second "
+           "one only if it belongs to something else.")
+            .arg(existing.id, existing.item.name);
     // A second resource is rarely what anybody wants, so that choice comes last.
-    const QList<gate::Remedy> second = std::exchange(block.remedies, {});
-    block.remedies.append(
+    const QList<gate::Remedy> second = std::exchange(block.advice.remedies, {});
+    block.advice.remedies.append(
         isInstance ? gate::Remedy::runAgain(tr("Keep %1").arg(existing.id), {u"--adopt"_s, existing.id})
                    : gate::Remedy::command(tr("Keep %1").arg(existing.id), {u"state"_s, u"import"_s}));
     if (isInstance || isVolume)
-        block.remedies.append(
+        block.advice.remedies.append(
             gate::Remedy::runAgain(tr("Replace %1").arg(existing.id), {u"--discard"_s, existing.id}));
-    block.remedies += second;
+    block.advice.remedies += second;
     return block;
 }
 
@@ -109,12 +110,12 @@ QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::Remova
              tr("The plan deletes %1, which meta-state does not record for %2. Pull the latest commit. To "
                 "delete it, run `%3`.")
                  .arg(id, lifecycle::describeItem(item), configuration.hints.command(command)),
-             change.address,
+             {tr("The plan deletes %1, which is not what the meta-state records for %2. Get your colleagues' "
+                 "changes first.")
+                  .arg(id, item.name),
+              {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}}},
              {},
-             {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}},
-             tr("The plan deletes %1, which is not what the meta-state records for %2. Get your colleagues' "
-                "changes first.")
-                 .arg(id, item.name)});
+             change.address});
     }
     return blocks;
 }
@@ -186,12 +187,12 @@ QList<gate::Block> PlanChecks::startBlocks() const
                            tr("Instance '%1' has just stopped, and this plan would start it to change its "
                               "type from %2. Apply again, and it stays stopped.")
                                .arg(name, before["instance_type"_L1].toString()),
-                           change.address,
+                           {tr("Instance %1 has just stopped, and this plan would start it to change its "
+                               "type. Plan again, and it stays stopped.")
+                                .arg(name),
+                            {}},
                            {},
-                           {},
-                           tr("Instance %1 has just stopped, and this plan would start it to change its "
-                              "type. Plan again, and it stays stopped.")
-                               .arg(name)});
+                           change.address});
     }
     return blocks;
 }
@@ -226,9 +227,10 @@ QList<gate::Block> PlanChecks::homeBlocks() const
                 .arg(instance->name, home->storage, change.address, rule,
                      configuration.hints.command({u"replace"_s, instance->name, u"--cancel"_s})),
             change.address, rule));
-        blocks.last().sentence = tr("The homes of instance %1 are not on %2 yet, so the replacement would "
-                                    "lose them. Keep the instance, and apply first.")
-                                     .arg(instance->name, home->storage);
+        blocks.last().advice.sentence =
+            tr("The homes of instance %1 are not on %2 yet, so the replacement would "
+               "lose them. Keep the instance, and apply first.")
+                .arg(instance->name, home->storage);
     }
     return blocks;
 }
@@ -264,12 +266,12 @@ QList<gate::Block> PlanChecks::formatBlocks() const
                  tr("The volume of storage '%1' existed already, but this plan lets an instance format it. "
                     "Meta-state now has the volume, so apply again.")
                      .arg(name),
-                 change.address,
+                 {tr("The volume of %1 existed already, but this plan would let an instance format it. The "
+                     "volume is recorded now, so plan again.")
+                      .arg(name),
+                  {}},
                  {},
-                 {},
-                 tr("The volume of %1 existed already, but this plan would let an instance format it. The "
-                    "volume is recorded now, so plan again.")
-                     .arg(name)});
+                 change.address});
     }
     return blocks;
 }
@@ -365,11 +367,9 @@ QList<gate::Block> PlanChecks::restorationBlocks(const QStringList &restoredUser
                        tr("The plan gives back %1, which was revoked after the last apply.")
                                .arg(lifecycle::describeGrants(grants)) +
                            u' ' + lifecycle::restorationAdvice(user),
-                       {},
-                       {},
-                       {lifecycle::restorationRemedy(user)},
-                       tr("The plan gives back %1, which was revoked after the last apply.")
-                           .arg(lifecycle::describeGrants(grants))});
+                       {tr("The plan gives back %1, which was revoked after the last apply.")
+                            .arg(lifecycle::describeGrants(grants)),
+                        {lifecycle::restorationRemedy(user)}}});
     return blocks;
 }
 
@@ -448,9 +448,9 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
                               .arg(storage, instances);
             if (message.isEmpty())
                 continue;
-            blocks.append({u"attached"_s, message, {{aws::storagesKind, storage}}, {}});
+            blocks.append({u"attached"_s, message, {}, {{aws::storagesKind, storage}}});
             if (isSingleFile)
-                blocks.last().sentence =
+                blocks.last().advice.sentence =
                     !appliesInstancesFirst
                         ? withoutInstances.arg(storage, instances)
                         : PlanChecks::tr("Storage '%1' is still mounted on %2, which can change only once %3 "
@@ -473,9 +473,8 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
                                PlanChecks::tr(
                                    "Storage '%1' is still mounted on %2. Apply builder '%3' in the same run.")
                                    .arg(storage, name, other),
-                               {item.ref()},
-                               {},
-                               isSingleFile ? withoutInstances.arg(storage, name) : QString()});
+                               {isSingleFile ? withoutInstances.arg(storage, name) : QString(), {}},
+                               {item.ref()}});
         }
     };
     for (const aws::VolumeMove &move : aws::volumeMoves(configuration, meta))

@@ -384,11 +384,11 @@ private:
     {
         for (const lifecycle::Block &block :
              lifecycle::reviewIntent(m_configuration, m_meta, options).blocks) {
-            if (block.reason == "revoked"_L1 &&
+            if (block.id == "revoked"_L1 &&
                 block.items.value(0).kind != aws::accountsKind) // it concerns a person
                 continue;
             const bool isUnconfirmed =
-                block.reason == "missing"_L1 || block.reason == "rename"_L1 || block.reason == "removals"_L1;
+                block.id == "missing"_L1 || block.id == "rename"_L1 || block.id == "removals"_L1;
             for (const model::ItemRef &ref : block.items) {
                 const model::Storage *storage =
                     ref.kind == aws::storagesKind ? m_configuration.storage(ref.name) : nullptr;
@@ -404,7 +404,7 @@ private:
                                                    m_configuration.locate(ref)});
                 if (!isUnconfirmed || item->obstacle.isEmpty()) {
                     item->obstacle = block.message.simplified();
-                    item->advice = {block.sentence.simplified(), block.remedies};
+                    item->advice = {block.advice.sentence.simplified(), block.advice.remedies};
                     if (isUnconfirmed)
                         adviseOnRemoval(*item);
                     item->needsRemovalRequest = isUnconfirmed;

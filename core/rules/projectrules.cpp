@@ -17,7 +17,7 @@ void checkProjectChanges(const Subject &subject, Findings &findings)
     for (const lifecycle::ProjectChange &change :
          lifecycle::projectChanges(subject.configuration, subject.meta)) {
         Diagnostic &found = findings.add(change.item, change.key, change.block.message.simplified());
-        found.advice = {change.block.sentence, change.block.remedies};
+        found.advice = change.block.advice;
         found.arguments = {{u"key"_s, change.key}, {u"applied"_s, change.applied}};
     }
 }

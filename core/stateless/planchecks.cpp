@@ -204,13 +204,13 @@ void offerRemedies(gate::Block &block, const gate::Change &change, const gate::P
     const auto isNamed = [&change](const char *name) {
         return change.address.startsWith(change.type + u'.' + QLatin1StringView(name) + u'[');
     };
-    block.remedies = {{AllowDestroy, {u"--allow-destroy"_s, change.address}}};
+    block.advice.remedies = {{AllowDestroy, {u"--allow-destroy"_s, change.address}}};
     if (isNamed(undeclaredName) || isNamed(foreignName)) {
         const QString subject = isNamed(foreignName) ? change.address.section(u'"', 1, -2) : change.address;
-        block.remedies.append({Ignore, {u"--foreign"_s, subject}});
+        block.advice.remedies.append({Ignore, {u"--foreign"_s, subject}});
     } else if (const auto move = likelyMove(change, plan)) {
         block.arguments = {{u"from"_s, move->first}, {u"to"_s, move->second}};
-        block.remedies.append({Move});
+        block.advice.remedies.append({Move});
     }
 }
 
@@ -302,13 +302,15 @@ gate::Verdict gateEstate(gate::Plan plan, const gate::Whitelist &whitelist,
         if (!candidate.blocks)
             continue;
         verdict.notes.clear();
-        verdict.refuse(
-            {u"unowned"_s,
-             tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
-                 .arg(candidate.address, candidate.id),
-             candidate.address,
-             {{u"id"_s, candidate.id}},
-             {{gate::Remedy::Kind::Adopt, {u"--adopt"_s, candidate.address + u'=' + candidate.id}}}});
+        gate::Block block{
+            u"unowned"_s,
+            tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
+                .arg(candidate.address, candidate.id),
+            {{}, {{gate::Remedy::Kind::Adopt, {u"--adopt"_s, candidate.address + u'=' + candidate.id}}}},
+            {},
+            candidate.address};
+        block.arguments = {{u"id"_s, candidate.id}};
+        verdict.refuse(block);
     }
     return verdict;
 }

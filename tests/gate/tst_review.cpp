@@ -27,7 +27,7 @@ QList<gate::Remedy> remediesOf(const QString &address, const QString &type, cons
     change.address = address;
     change.type = type;
     change.actions = actions;
-    return gate::destroyBlock(change, {}).remedies;
+    return gate::destroyBlock(change, {}).advice.remedies;
 }
 
 } // namespace

@@ -100,7 +100,7 @@ private Q_SLOTS:
         const operations::PlanChecks dropping = checks(change("[\"update\"]", tagged, "{}"));
         QCOMPARE(dropping.policyTagBlocks().size(), 1);
         m_allowed.append(
-            gate::allowedChange(dropping.policyTagBlocks().first().remedies.first().arguments.last())
+            gate::allowedChange(dropping.policyTagBlocks().first().advice.remedies.first().arguments.last())
                 .value());
         QVERIFY(dropping.policyTagBlocks().isEmpty());
     }

@@ -165,12 +165,12 @@ private:
             !chance(3))
             store(lifecycle::movedFiles(m_meta, moves));
         for (const lifecycle::Block &block : lifecycle::reviewIntent(configuration, m_meta, options).blocks) {
-            if (block.reason == "removals"_L1 &&
+            if (block.id == "removals"_L1 &&
                 std::ranges::all_of(block.items, [this](const model::ItemRef &item) {
                     return m_removed.contains(m_identities[item.name]);
                 }))
                 options.allowRemovals = int(block.items.size());
-            ++m_seen[block.reason];
+            ++m_seen[block.id];
         }
         options.noMove = !lostFile && std::ranges::all_of(m_entries, [this](const ModelEntry &entry) {
             return m_applied.value(entry.identity, entry).name == entry.name;

@@ -86,13 +86,13 @@ private:
                 {*this, m_checkout->sightings, {{u"disks"_s, m_records}}});
         saveSightings(meta);
         lifecycle::IntentReview review = lifecycle::reviewIntent(m_configuration, meta, options);
-        review.blocks.removeIf([](const lifecycle::Block &block) { return block.reason == "removals"_L1; });
+        review.blocks.removeIf([](const lifecycle::Block &block) { return block.id == "removals"_L1; });
         for (const lifecycle::Block &block : std::as_const(review.blocks)) {
-            if (block.reason == "missing"_L1)
+            if (block.id == "missing"_L1)
                 noteUndecided(block.items.first().name);
         }
         if (!review.blocks.isEmpty() || attempt.declines)
-            return stop(review.blocks.value(0, {u"declined"_s}).reason);
+            return stop(review.blocks.value(0, {u"declined"_s, {}}).id);
         for (const lifecycle::RemovalDecision &removal : std::as_const(review.removals)) {
             m_log.append(u"delete %1 %2: %3"_s.arg(removal.item.name, removal.id, removal.reason));
             ++m_counts[u"deleted: "_s +

@@ -211,13 +211,13 @@ private:
         if (m_removed == Safeguard::UnseenEntries || m_overwrites)
             options.allowedChanges = {{u"module"_s, gate::overwriteRule, {}}};
         QList<lifecycle::Block> blocks = lifecycle::reviewIntent(*m_configuration, m_meta, options).blocks;
-        if (blocks.size() == 1 && blocks.first().reason == "removals"_L1)
+        if (blocks.size() == 1 && blocks.first().id == "removals"_L1)
             options.allowRemovals = int(blocks.takeFirst().items.size());
-        if (blocks.value(0).reason == "missing"_L1)
+        if (blocks.value(0).id == "missing"_L1)
             std::ranges::for_each(blocks.first().items,
                                   [this](const model::ItemRef &item) { noteUndecided(item.name); });
         if (!blocks.isEmpty())
-            return stop(u"intent: "_s + blocks.first().reason);
+            return stop(u"intent: "_s + blocks.first().id);
         const lifecycle::Emission emission = lifecycle::emitTree(*m_configuration, m_meta, options);
         for (const lifecycle::EmittedFile &file : emission.files) {
             if (file.path == "meta-state/pins.yaml"_L1)

@@ -47,7 +47,7 @@ QList<DecisionList::Row> blockedRows(const events::Gate &gate, const events::Est
     QList<DecisionList::Row> rows;
     for (const gate::Block &block : gate.blocks) {
         const QString label = labels.value(block.address, block.address);
-        for (const gate::Remedy &remedy : block.remedies) {
+        for (const gate::Remedy &remedy : block.advice.remedies) {
             if (remedy.kind == Remedy::AllowDestroy)
                 rows.append({{AllowDestroy, block.address, {}},
                              {FolderWindow::tr("Allow destroy"), label,

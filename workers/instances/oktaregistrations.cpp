@@ -181,10 +181,9 @@ std::optional<gate::Block> OktaRegistrations::checkName(const model::Instance &i
                   .arg(hostname, instance.name, servers.error().message);
     return gate::Block{u"claimed-hostname"_s,
                        m_inputs.session.conceal(message),
-                       address,
+                       {m_inputs.session.conceal(sentence), {}},
                        {},
-                       {},
-                       m_inputs.session.conceal(sentence)};
+                       address};
 }
 
 void OktaRegistrations::retire(bool isApplied)

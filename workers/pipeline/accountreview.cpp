@@ -138,7 +138,7 @@ StageResult AccountReview::requireReadiness()
     // That explains what the account lacks.
     if (const auto shutdown = lifecycle::shutdownBlock(*m_run.emitted, m_run.tree.meta);
         shutdown && !m_run.request.redeploy)
-        return m_run.blockFor(*shutdown);
+        return m_run.block(*shutdown);
     QStringList lines{tr("The account is not ready, so nothing was changed.")};
     QStringList sentences;
     for (const live::Shortfall &shortfall : std::as_const(m_blocking)) {
@@ -153,7 +153,7 @@ StageResult AccountReview::requireReadiness()
         remedies.append(Remedies::skipAccount());
     }
     m_blocking.clear();
-    return m_run.block({u"account"_s, lines.join(u'\n'), remedies, sentences.join(u'\n')});
+    return m_run.block({u"account"_s, lines.join(u'\n'), {sentences.join(u'\n'), remedies}});
 }
 
 // Unless it launches an instance, a run does not otherwise look for roles that are missing altogether.
@@ -484,7 +484,7 @@ void AccountReview::giveUp(Account &account, const Error &cause, bool isOnlyBudg
     m_holdsUpRun = true;
     m_run.block({u"account"_s,
                  tr("The account is not ready, so no instance or storage was changed.") + u'\n' + message,
-                 advice.remedies, advice.sentence});
+                 advice});
 }
 
 } // namespace csis::runs

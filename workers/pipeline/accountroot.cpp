@@ -140,7 +140,7 @@ QList<gate::Block> AccountRoot::unverifiedBlocks() const
         sentence + u' ' +
             tr("Fix the backend, or pass --allow-change %1=%2.").arg(aws::accountModule, gate::overwriteRule),
         aws::accountModule, gate::overwriteRule);
-    block.sentence = sentence;
+    block.advice.sentence = sentence;
     return {block};
 }
 
@@ -162,7 +162,7 @@ QList<gate::Block> AccountRoot::policyBlocks() const
                                 "not let them read the state, and then pass --allow-change %2=policy.")
                                  .arg(policies.join(u", "_s), address),
                              address, rule);
-    block.sentence =
+    block.advice.sentence =
         tr("Every user of the instances would get %1. Check that this does not let them read the state.")
             .arg(policies.join(u", "_s));
     return {block};

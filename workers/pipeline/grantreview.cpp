@@ -44,9 +44,8 @@ QList<lifecycle::Block> unprovenGrantBlocks(const RunContext &run, const Account
              {lifecycle::restorationRemedy(grant.user)}});
         blocks.append({u"revoked"_s,
                        cause + u' ' + run.conceal(lifecycle::restorationAdvice(grant.user)),
-                       {aws::accountItem(*run.emitted, survey.runtime().name)},
-                       advice.remedies,
-                       advice.sentence});
+                       advice,
+                       {aws::accountItem(*run.emitted, survey.runtime().name)}});
     }
     return blocks;
 }

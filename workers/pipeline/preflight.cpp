@@ -154,7 +154,7 @@ StageResult checkStoppedInstances(RunContext &context)
                                 .arg(instance.name),
                             {Remedies::start(instance.name)}};
         if (context.request.applies())
-            result = context.block({u"stopped"_s, reason, advice.remedies, advice.sentence});
+            result = context.block({u"stopped"_s, reason, advice});
         else
             context.warn(Notice::WouldBlock, reason, {.item = instance.ref(), .advice = advice});
     }

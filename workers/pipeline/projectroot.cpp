@@ -202,7 +202,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     for (gate::Block &block : blocks) {
         block.message = m_context.conceal(block.message);
         block.address = m_context.conceal(block.address);
-        block.sentence = m_context.conceal(block.sentence);
+        block.advice.sentence = m_context.conceal(block.advice.sentence);
     }
     if ((hasChanges() || !terms.isEmpty()) && !isWithinApproval())
         blocks += unreviewedBlocks(m_context, m_root, terms, m_gate, runFile(u".plan.json"_s));
@@ -400,8 +400,7 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
         m_gate.verdict = status() == Status::Refused ? gate::Outcome::Refused : gate::Outcome::NotEvaluated;
         m_gate.rule = u"side-effect"_s;
         m_gate.blocks = {{m_gate.rule, log.trimmed().section(u'\n', 1)}};
-        m_gate.blocks.first().sentence = outcome.advice.sentence;
-        m_gate.blocks.first().remedies = outcome.advice.remedies;
+        m_gate.blocks.first().advice = outcome.advice;
     }
     m_gate.unchanged = m_gate.unchanged && m_gate.passed() && m_gate.sideEffects.isEmpty();
 }

@@ -65,7 +65,7 @@ void RemovalReview::askForNames()
     const lifecycle::IntentReview review =
         lifecycle::reviewIntent(*m_run.emitted, m_run.tree.meta, m_run.options());
     if (std::ranges::any_of(review.blocks, [](const lifecycle::Block &block) {
-            return block.reason != "missing"_L1 && block.reason != "revoked"_L1;
+            return block.id != "missing"_L1 && block.id != "revoked"_L1;
         }))
         return;
     for (const auto &revoked :

@@ -69,7 +69,7 @@ StageResult restoreAllVolumes(RunContext &run)
     QStringList names;
     for (const lifecycle::Block &block :
          lifecycle::reviewIntent(*run.emitted, run.tree.meta, run.options()).blocks) {
-        if (block.reason == "snapshot"_L1 && run.covers(block.items.first()))
+        if (block.id == "snapshot"_L1 && run.covers(block.items.first()))
             names.append(block.items.first().name);
     }
     const QString prompt = tr("These volumes have a final snapshot: %1.\nType yes to restore them all, or "

@@ -175,7 +175,7 @@ StageResult checkBackends(RunContext &context)
         const Advice advice{sentence, {Remedy::runAgain(tr("Update meta-state"), {u"--sync"_s})}};
         context.isBehind = true;
         if (!context.request.isReadOnly)
-            return context.block({u"behind"_s, update.blocks.join(u'\n'), advice.remedies, sentence});
+            return context.block({u"behind"_s, update.blocks.join(u'\n'), advice});
         context.warn(Notice::WouldBlock, update.blocks.join(u'\n'), {.advice = advice});
     }
     if (context.request.isReadOnly) {
@@ -268,7 +268,7 @@ StageResult checkIntent(RunContext &context)
             result = context.blockOrWarn(block);
         else if (!context.request.bootstrap)
             context.warn(Notice::WouldBlock, block.message,
-                         {.item = block.items.value(0), .advice = {block.sentence, block.remedies}});
+                         {.item = block.items.value(0), .advice = block.advice});
     }
     context.removals = review.removals;
     if (result != StageResult::Done || !context.request.plans() || context.request.isShutdown)
@@ -341,10 +341,10 @@ QList<gate::Block> missingRoleBlocks(RunContext &context, const lifecycle::Root 
     if (changed != users.cend())
         return {{u"missing-role"_s,
                  message.arg(changed->address, role, process::mention(Remedies::prepareAccount())),
-                 changed->address,
+                 {tr("Backups or schedules need the role %1, which does not exist yet.").arg(role),
+                  {Remedies::prepareAccount()}},
                  {},
-                 {Remedies::prepareAccount()},
-                 tr("Backups or schedules need the role %1, which does not exist yet.").arg(role)}};
+                 changed->address}};
     inputs.session.warn(
         Notice::RoleMissing,
         message.arg(users.first().address, role, process::mention(Remedies::prepareAccount())),

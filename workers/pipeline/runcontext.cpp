@@ -67,8 +67,8 @@ lifecycle::RunOptions RunContext::options() const
 StageResult RunContext::blockOrWarn(const lifecycle::Block &why)
 {
     if (!request.isReadOnly)
-        return blockFor(why);
-    warn(Notice::WouldBlock, why.message, {.advice = {why.sentence, why.remedies}});
+        return block(why);
+    warn(Notice::WouldBlock, why.message, {.advice = why.advice});
     return StageResult::Done;
 }
 

@@ -67,10 +67,6 @@ struct RunContext : RunSession
     bool isBehind = false; ///< that is why the run was blocked; then no tracked file is changed, so that the
                            ///< user can pull
 
-    StageResult blockFor(const lifecycle::Block &why)
-    {
-        return block({why.reason, why.message, why.remedies, why.sentence});
-    }
     /// A run that only reads says what would block it.
     StageResult blockOrWarn(const lifecycle::Block &why);
     /// Whether the run includes the lifecycle of a storage or an instance. Every run includes the account,

@@ -153,7 +153,7 @@ private:
         }
         Result<QByteArray> json = m_request.planFile.isEmpty() ? planBytes(m_request.planJson) : shown();
         if (!json)
-            return ended(2, {{.rule = u"read"_s, .message = u"gate-plan: "_s + json.error().message, .sentence = json.error().advice.sentence}});
+            return ended(2, {{u"read"_s, u"gate-plan: "_s + json.error().message, {json.error().advice.sentence}}});
         if (!m_request.savePlanJson.isEmpty() && !keep(m_request.savePlanJson, *json))
             return ended(2, u"write"_s, tr("gate-plan: %1 cannot be written").arg(m_request.savePlanJson));
 
@@ -241,7 +241,7 @@ private:
     {
         const gate::Outcome outcome = exit == 3 ? gate::Outcome::Refused : gate::Outcome::NotEvaluated;
         m_record.verdict = gate::outcomeName(outcome);
-        m_record.rule = blocks.first().rule;
+        m_record.rule = blocks.first().id;
         return {exit, {}, gate::messagesOf(blocks), {}, {outcome, m_record.rule, blocks}};
     }
 

@@ -212,7 +212,7 @@ void RootRun::finishReview()
 {
     if (const QList<gate::Block> blocks = m_status == Status::Ok ? reviewPlan() : QList<gate::Block>(); !blocks.isEmpty()) {
         m_gate.verdict = gate::Outcome::Refused;
-        m_gate.rule = blocks.first().rule;
+        m_gate.rule = blocks.first().id;
         m_gate.blocks = blocks;
         setStatus(Status::Refused);
         for (const gate::Block &block : blocks)

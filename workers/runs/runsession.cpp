@@ -80,10 +80,10 @@ StageResult RunSession::report(const Error &cause)
     return fail(cause);
 }
 
-StageResult RunSession::block(const events::Blocked &reason)
+StageResult RunSession::block(const gate::Block &reason)
 {
     blocked = true;
-    events.send(reason);
+    events.send(events::Blocked{reason});
     console.say(reason.message);
     return fail(reason.message);
 }

@@ -68,7 +68,7 @@ struct RunSession : Channels
         return result ? StageResult::Done : report(result.error());
     }
     /// Reports that the run needs a decision from the user.
-    StageResult block(const events::Blocked &reason);
+    StageResult block(const gate::Block &reason);
     /// Waits for the user's answer. No earlier answer counts, even for the same plan.
     bool ask(const events::Ask &question) const;
     /// Shows `prompt`, and returns whether the user types `name`.

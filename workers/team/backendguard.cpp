@@ -122,8 +122,8 @@ Result<void> BackendGuard::acquire()
             return {};
         const Error error = concealed(taken.error());
         if (const std::optional<StateLock> lock = StateLock::in(error.message)) {
-            const events::Blocked locked = lockBlock(m_name, *lock);
-            return failureWith(u"state.locked"_s, locked.message, {locked.sentence, locked.remedies});
+            const gate::Block locked = lockBlock(m_name, *lock);
+            return failureWith(u"state.locked"_s, locked.message, locked.advice);
         }
         if (error.id != leaseIsHeld && error.id != "state.absent"_L1 && !m_isLeasePromised) {
             m_hasNoLease = true;

@@ -13,14 +13,14 @@ QString describeLock(const QString &root, const StateLock &lock)
     return tr("The state of %1 is locked (%2).").arg(root, lock.holder.isEmpty() ? lock.id : lock.holder);
 }
 
-events::Blocked lockBlock(const QString &root, const StateLock &lock)
+gate::Block lockBlock(const QString &root, const StateLock &lock)
 {
-    return {
-        u"locked"_s,
-        describeLock(root, lock) + u' ' +
-            tr("Wait for that run. If it was killed, run again with --release-lock %1.").arg(lock.id),
-        {gate::Remedy::runAgain(tr("That run was killed: release its lock"), {u"--release-lock"_s, lock.id})},
-        describeLock(tr("this project"), lock) + u' ' + tr("Wait for that run, unless it was killed.")};
+    return {u"locked"_s,
+            describeLock(root, lock) + u' ' +
+                tr("Wait for that run. If it was killed, run again with --release-lock %1.").arg(lock.id),
+            {describeLock(tr("this project"), lock) + u' ' + tr("Wait for that run, unless it was killed."),
+             {gate::Remedy::runAgain(tr("That run was killed: release its lock"),
+                                     {u"--release-lock"_s, lock.id})}}};
 }
 
 } // namespace csis::runs

@@ -10,6 +10,6 @@ namespace csis::runs {
 QString describeLock(const QString &root, const StateLock &lock);
 
 /// Names a lock that is in the way, and offers to release it.
-events::Blocked lockBlock(const QString &root, const StateLock &lock);
+gate::Block lockBlock(const QString &root, const StateLock &lock);
 
 } // namespace csis::runs

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/remedy.h"
+
+#include <QMap>
+
+namespace csis {
+
+/// What an error, a problem, a note and a block have in common.
+struct Message
+{
+    QString id;      ///< stable, such as "storage.single-attach"
+    QString message; ///< what is wrong and what to do
+    Advice advice = {};
+    /// Values that code needs, by name. The message is only for people, so never parse it.
+    QMap<QString, QString> arguments = {};
+    /// Scripts match the wording of `message`, so pipes and JSON keep it. People get `advice.sentence`.
+    bool isReleased = false;
+
+    /// What a terminal shows.
+    QString forPeople() const { return isReleased ? advice.sentenceOr(message) : message; }
+    /// Replaces what people read. Scripts get it too, unless the wording is released.
+    void reword(const QString &text) { (isReleased ? advice.sentence : message) = text; }
+
+    friend bool operator==(const Message &, const Message &) = default;
+};
+
+} // namespace csis
