@@ -513,6 +513,10 @@ void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
     // The result of a run that tried nothing is the same for every row.
     if (row.state == Done || (m_review.status == Review::Status::Blocked && m_review.gates.isEmpty()))
         return;
+    // A note explains why the account is left as it is.
+    if (row.item.kind == aws::accountsKind &&
+        std::ranges::contains(m_review.notices, row.item, &events::Note::item))
+        return;
     const Advice advice =
         RowText::advice(row.state == NotApplied ? subject.pending : m_left.value(row.item, subject.pending));
     row.advice = advice.sentence;

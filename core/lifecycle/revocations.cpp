@@ -169,22 +169,31 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
 
 QString describeGrants(const aws::Grants &grants)
 {
-    QStringList phrases;
+    // Each phrase has its form for one name and for several.
+    QMap<std::pair<QString, QString>, QStringList> namesByPhrase;
     for (const meta::Grant &grant : grants) {
         const bool losesLogin = std::ranges::any_of(grants, [&](const meta::Grant &other) {
             return other.user == grant.user && other.what == aws::loginGrant &&
                    (other.instance.isEmpty() || other.instance == grant.instance);
         });
-        phrases.append((grant.what == "access.read"_L1    ? RevocationText::tr("read access to %1")
-                        : grant.what == "access.write"_L1 ? RevocationText::tr("write access to %1")
-                        : aws::isRoleGrant(grant)         ? RevocationText::tr("the policy %1")
-                        : losesLogin                      ? RevocationText::tr("the login of %1")
-                        : grant.what == aws::sudoGrant    ? RevocationText::tr("sudo for %1")
-                                                          : RevocationText::tr("a key of %1"))
-                           .arg(grant.user));
+        const auto same = [](const QString &text) { return std::pair(text, text); };
+        namesByPhrase[grant.what == "access.read"_L1    ? same(RevocationText::tr("read access to %1"))
+                      : grant.what == "access.write"_L1 ? same(RevocationText::tr("write access to %1"))
+                      : aws::isRoleGrant(grant)         ? std::pair(RevocationText::tr("the policy %1"),
+                                                                    RevocationText::tr("the policies %1"))
+                      : losesLogin                      ? std::pair(RevocationText::tr("the login of %1"),
+                                                                    RevocationText::tr("the logins of %1"))
+                      : grant.what == aws::sudoGrant
+                          ? same(RevocationText::tr("sudo for %1"))
+                          : std::pair(RevocationText::tr("a key of %1"), RevocationText::tr("keys of %1"))]
+            .append(grant.user);
     }
-    phrases.removeDuplicates();
-    return phrases.join(u", "_s);
+    QStringList phrases;
+    for (auto [phrase, names] : namesByPhrase.asKeyValueRange()) {
+        names.removeDuplicates();
+        phrases.append((names.size() == 1 ? phrase.first : phrase.second).arg(names.join(u", "_s)));
+    }
+    return phrases.join(u"; "_s);
 }
 
 QString describeRevocations(const QList<meta::Revocation> &revocations)

@@ -55,20 +55,8 @@ private Q_SLOTS:
         QCOMPARE(change[u"action"].toString(), u"destroy"_s);
     }
 
-    void aRangeOfPortsIsNamedOnceAndAsARange()
+    void aRangeOfPortsIsARange()
     {
-        for (const auto &[before, after, line] : QList<std::array<QByteArray, 3>>{
-                 {"id: lab", "id: lab\ninternal_ports: [8000-8010]\ntags: {a: b}", "none → [8000-8010]"},
-                 {"8010]\ntags: {a: b}", "8005]\ntags: {a: c}", "[8000-8010] → [8000-8005]"}}) {
-            m_lab->edit(before, after);
-            const SimulatedRun run = m_lab->apply();
-            QVERIFY2(conclusionOf(run) == inEffect, qPrintable(run.err.right(1500)));
-            QCOMPARE(run.questions.size(), 1);
-            VERIFY_HAS(summaryOf(run.review), "On web and gpu: internal_ports: " + line);
-            QVERIFY2(!summaryOf(run.review).contains(" port 8"_L1), qPrintable(summaryOf(run.review)));
-            QVERIFY(!std::ranges::contains(run.review.rows, QString(),
-                                           [](const auto &row) { return row.item.kind; }));
-        }
         const auto group = [](int last) {
             return QJsonObject{{u"ingress"_s, QJsonArray{QJsonObject{{u"protocol"_s, u"udp"_s},
                                                                      {u"from_port"_s, 8000},

@@ -54,7 +54,7 @@ class WholeProject(Lab):
     def tags(self):
         web = self.instances()["web"]
         (group,) = [one["GroupId"] for one in web["SecurityGroups"] if one["GroupName"].startswith("csis-instances")]
-        self.ec2.authorize_security_group_ingress(GroupId=group, IpProtocol="tcp", FromPort=8888, ToPort=8888, CidrIp="0.0.0.0/0")
+        self.ec2.authorize_security_group_ingress(GroupId=group, IpProtocol="tcp", FromPort=8888, ToPort=8890, CidrIp="0.0.0.0/0")
         with self.editing() as project:
             project["tags"] = {"CostCenter": "4713"}
             project["internal_ports"] = [5432]
@@ -63,7 +63,7 @@ class WholeProject(Lab):
             project["instances"][0]["storages"].append("more")
         self.assertEqual(self.pending()["account"], ["budget_email", "monthly_budget", "tags.CostCenter"])
         summary = on_terminal(self, "apply", answers=["yes"]).partition("Type yes")[0]
-        self.assertIn("closes port 8888", summary)
+        self.assertIn("closes port 8888-8890", summary)
         self.assertRegex(summary, r"internal_ports: none → \[5432\], which gives the project's other instances\s+wider\s+access")
         rules = self.ec2.describe_security_groups(GroupIds=[group])["SecurityGroups"][0]["IpPermissions"]
         sources = {one["FromPort"]: [pair["GroupId"] for pair in one["UserIdGroupPairs"]] for one in rules}
@@ -73,6 +73,13 @@ class WholeProject(Lab):
         volumes = self.ec2.describe_volumes()["Volumes"]
         self.assertEqual([{"Key": "CostCenter", "Value": "4713"} in one["Tags"] for one in volumes], [True] * 4)
         self.assertEqual(len(self.aws("budgets").describe_budgets(AccountId="123456789012")["Budgets"]), 1)
+
+        with self.editing() as project:
+            project["tags"] = {"CostCenter": "4714"}
+            project["internal_ports"] = ["5432-5440"]
+        screen = on_terminal(self, "apply", answers=["yes"])
+        self.assertEqual(screen.count("internal_ports: [5432] → [5432-5440]"), 1, screen)
+        self.assertNotRegex(screen, "(opens|closes) port|Shared resources")
         self.assertEqual(self.changes(roots=3), [])
         self.commit()
 

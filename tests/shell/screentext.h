@@ -58,12 +58,13 @@ inline QStringList repeatedSentences(const QStringList &texts)
     constexpr qsizetype fewestWords = 5;
     static const QRegularExpression end(QStringLiteral(R"([.;](?: |$)| · )"));
     static const QRegularExpression number(QStringLiteral(R"(\d+)"));
+    static const QRegularExpression word(QStringLiteral(R"((?<!\w)\w)"));
     QSet<QString> seen;
     QStringList repeated;
     for (const QString &text : texts) {
         for (const QString &sentence : text.split(end)) {
             const QString shape = sentence.simplified().remove(number);
-            if (shape.count(u' ') + 1 >= fewestWords && seen.contains(shape))
+            if (shape.count(word) >= fewestWords && seen.contains(shape))
                 repeated.append(sentence);
             seen.insert(shape);
         }

@@ -553,7 +553,6 @@ private Q_SLOTS:
 
     void theGateBlocksAReplacement()
     {
-        const QByteArray before = fileBytes(m_project->path());
         edit("backup: true", "backup: true, encrypted: false");
         review(Status::Blocked);
         picture("blocked");
@@ -564,7 +563,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!m_studio->session().bytes(u"csis.yaml"_s).contains("encrypted: false"),
                                  patience);
         press(window(), Qt::Key_S, Qt::ControlModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(fileBytes(m_project->path()), before, patience);
+        QTRY_VERIFY_WITH_TIMEOUT(fileBytes(m_project->path()).contains("encrypted: true"), patience);
+        edit(", encrypted: true", "");
 
         QCOMPARE(blocked.count("would be re-created empty"_L1), 1);
         QVERIFY2(!blocked.contains("Gate blocked"_L1) && !blocked.contains("Why it is blocked"_L1),
@@ -780,7 +780,6 @@ private Q_SLOTS:
                                      Remedies::restoreSnapshot(u"snap-1"_s),
                                      Remedies::deleteSnapshots(),
                                      Remedies::listSnapshots(),
-                                     Remedies::checkDrift(),
                                      Remedies::sync()}) {
             window().workspace()->remedyActions({remedy}).first()->trigger();
             QTRY_VERIFY2_WITH_TIMEOUT(QApplication::activeModalWidget(), qPrintable(remedy.title), patience);

@@ -25,6 +25,7 @@ CommandField AdvancedOptions::fieldFor(const desk::CommandDeclaration::Option &o
          {tr("Find the instances by their tags, so that the entries survive a replacement"), {}}},
         {u"--prefix"_s, {tr("Prefix of the host names"), tr("optional")}},
         {u"--profile"_s, {tr("AWS profile"), tr("the project's profile")}},
+        {u"--metrics"_s, {tr("Show only the permission to read running hours"), {}}},
         {u"--release-lock"_s, {tr("Lock of a killed run to release"), tr("its ID")}},
         {u"--restore-access"_s, {tr("Withdrawn access to grant again"), tr("a location or a policy")}},
         {u"--roles"_s, {tr("Show the roles that an administrator must create"), {}}},

@@ -181,7 +181,7 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
                                       tr("Show the policy"), {member})}};
     all[u"ssh-config"_s].withheld = {u"--member"_s, u"--export"_s};
     all[u"member-kit"_s].withheld = {u"--user"_s, u"--out"_s, u"--os"_s, u"--portable"_s};
-    all[u"member-policy"_s].withheld = {u"--bootstrap"_s, u"--roles"_s};
+    all[u"member-policy"_s].withheld = {u"--bootstrap"_s, u"--metrics"_s, u"--roles"_s};
     all[u"member-policy"_s].outputName = u"member-policy.json"_s;
     return all;
 }

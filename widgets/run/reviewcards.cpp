@@ -135,6 +135,16 @@ QToolButton *foldingButton(const QString &text, const QString &name, bool isOpen
     return button;
 }
 
+bool isSaidByRows(const events::Note &note, const desk::Review &review)
+{
+    using enum events::Notice;
+    const bool isSettled = review.status > desk::Review::Status::Applying ||
+                           std::ranges::contains(review.commonChanges, review::CommonChange::Topic::Access,
+                                                 &review::CommonChange::topic);
+    return note.isDetail || events::isOfKind(note, PendingInside) ||
+           (events::isOfKind(note, WillRevoke) && isSettled);
+}
+
 // Without rows, the details are all that there is.
 bool hasDetailsToggle(const desk::Review &review)
 {
@@ -352,7 +362,7 @@ void ReviewCards::addNotes(QLayout *layout)
     for (const events::Note &note : std::as_const(m_review.notices)) {
         if (note.isFinal && m_review.asksToDelete())
             losses.append(note);
-        else if (showsDetails() || !(note.isDetail || events::isOfKind(note, events::Notice::PendingInside)))
+        else if (showsDetails() || !isSaidByRows(note, m_review))
             others[note.meaning].append(note);
     }
     add(tr("Deleted without a copy"), look::Role::Destroy, losses);

@@ -57,11 +57,14 @@ QString rowHtml(const desk::ChangeRow &row)
     QStringList lines{u"<b>%1</b>"_s.arg(row.title.toHtmlEscaped())};
     if (const QString description = desk::ReviewText::description(row); !description.isEmpty())
         lines.first() += u": "_s + description.toHtmlEscaped();
+    bool isConditional = false;
     for (const review::ChangeLine &line : row.lines) {
         if (line.weight == Routine || row.state == RowState::Done)
             lines.append(withCodeSpans(line.text));
         else if (isOff)
-            lines.append(withCodeSpans(SummaryCard::tr("If it were applied: %1").arg(line.text)));
+            lines.append(withCodeSpans(std::exchange(isConditional, true)
+                                           ? line.text
+                                           : SummaryCard::tr("If it were applied: %1").arg(line.text)));
         else
             lines.append(u"<b>%1</b>"_s.arg(
                 inColor(line.text, line.weight == Loss ? look::Role::Destroy : look::Role::Text)));

@@ -282,6 +282,7 @@ QList<AccessLoss> AccessRevoker::deliver(QList<AccessLoss> losses, bool awaitsAg
         return all;
     });
     QList<AccessLoss> starting;
+    QMap<std::pair<QString, QString>, QStringList> revoked; // the instances, by result and grants
     for (auto &&[loss, result] : std::views::zip(losses, results)) {
         if (result.state == Starting)
             starting.append(loss);
@@ -293,8 +294,12 @@ QList<AccessLoss> AccessRevoker::deliver(QList<AccessLoss> losses, bool awaitsAg
                              : result.state == Simulated
                                  ? tr("Revoked on %1 (simulated): %2.")
                                  : tr("%1 is stopped. It revokes this when it starts: %2.");
-        m_run.note(Notice::Revoked, text.arg(loss.instance, lifecycle::describeGrants(loss.grants)),
-                   {.item = {u"instances"_s, loss.instance}});
+        // A stopped instance has a sentence of its own.
+        if (const QString grants = lifecycle::describeGrants(loss.grants); result.state == AtNextStart)
+            m_run.note(Notice::Revoked, text.arg(loss.instance, grants),
+                       {.item = {u"instances"_s, loss.instance}});
+        else
+            revoked[{text, grants}].append(loss.instance);
         if (result.state == AtNextStart || m_run.isBehind)
             continue;
         // The rest of the change, such as the member's tag, stays pending until the instance is applied.
@@ -307,6 +312,10 @@ QList<AccessLoss> AccessRevoker::deliver(QList<AccessLoss> losses, bool awaitsAg
             !recorded)
             m_run.warn(Notice::NotRecorded, recorded.error().message);
     }
+    for (const auto &[what, instances] : revoked.asKeyValueRange())
+        m_run.note(Notice::Revoked, what.first.arg(instances.join(u", "_s), what.second),
+                   {.item = instances.size() == 1 ? model::ItemRef{u"instances"_s, instances.first()}
+                                                  : model::ItemRef()});
     return starting;
 }
 
