@@ -27,7 +27,7 @@ QString commandOfRemedy(const Remedy &remedy, const QStringList &arguments)
 
 QStringList reasonsOfBlock(const desk::RunBlock &block)
 {
-    if (!block.step.isEmpty())
+    if (block.isFailure() && !block.step.isEmpty())
         return {block.title};
     QStringList reasons = block.reasons;
     for (qsizetype i = 0; i < block.rules.size(); ++i)

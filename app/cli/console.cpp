@@ -3,6 +3,7 @@
 #include "app/cli/console.h"
 #include "app/cli/jsonoutput.h"
 #include "app/cli/streams.h"
+#include "workers/process/hints.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -31,28 +32,29 @@ void print(const QString &text)
 
 void printLine(const QString &line)
 {
-    write(stdout, line.toUtf8() + '\n');
+    write(stdout, process::filled(line).toUtf8() + '\n');
 }
 
 void printJson(const QJsonObject &object)
 {
-    write(stdout, QJsonDocument(object).toJson());
+    write(stdout, process::filledJson(QJsonDocument(object).toJson(), QJsonDocument::Indented));
 }
 
 void printJson(const QJsonArray &array)
 {
-    write(stdout, QJsonDocument(array).toJson());
+    write(stdout, process::filledJson(QJsonDocument(array).toJson(), QJsonDocument::Indented));
 }
 
 void complain(const QString &line)
 {
-    JsonOutput::instance().remember(line.toUtf8() + '\n');
-    write(stderr, line.toUtf8() + '\n');
+    const QByteArray bytes = process::filled(line).toUtf8() + '\n';
+    JsonOutput::instance().remember(bytes);
+    write(stderr, bytes);
 }
 
 void complainRaw(const QString &text)
 {
-    write(stderr, text.toUtf8());
+    write(stderr, process::filled(text).toUtf8());
 }
 
 QString tr(const char *text)

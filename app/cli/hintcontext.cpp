@@ -10,6 +10,8 @@
 namespace csis::cli {
 namespace {
 
+using process::CommandHints;
+
 static_assert(unsigned(Globals::RootDir) == CommandHints::RootDir &&
               unsigned(Globals::Target) == CommandHints::Target &&
               unsigned(Globals::Overlay) == CommandHints::Overlay);

@@ -46,9 +46,9 @@ void printProblem(const Diagnostic &problem, const QString &project)
         return;
     }
     complain(runs::diagnosticLine(problem));
-    const bool addsSentence = hasPlainMessage(problem) && !runs::wantsPlainMessages();
+    // A released message names no command.
     complain(u"    [%1]"_s.arg(problem.id) +
-             (addsSentence ? QString(u' ' + printable(withPlainMessage(problem).message)) : QString()));
+             (problem.isReleased ? printable(offering({{}, problem.advice.remedies})) : QString()));
 }
 
 } // namespace csis::cli

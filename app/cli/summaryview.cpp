@@ -54,7 +54,8 @@ QStringList SummaryView::linesOf(desk::ChangeRow row, const desk::Review &review
     row.lines.removeIf([&](const review::ChangeLine &line) { return isShown(line.text); });
     QStringList advice{row.advice};
     for (const desk::Remedy &remedy : std::as_const(row.remedies)) {
-        if (remedy.kind == Remedy::Kind::Command)
+        if (remedy.kind == Remedy::Kind::Command && !remedy.arguments.isEmpty() &&
+            !row.advice.contains(mention(remedy)))
             advice.append(u"%1: `%2`"_s.arg(remedy.title, process::hints().command(remedy.arguments)));
     }
     // A block follows the summary, with its own advice.
@@ -98,8 +99,8 @@ void SummaryView::showNews(const desk::Review &review)
     if (isFirst) {
         lines += review.commonTexts();
         for (const events::Note &note : review.notices) {
-            if (!m_view.hasSaid(note.text) && !note.isDetail)
-                lines.append(tr("Note: %1").arg(note.text));
+            if (!m_view.hasSaid(note.message) && !note.isDetail)
+                lines.append(tr("Note: %1").arg(note.message));
         }
         desk::Review priced = review;
         if (review.cost && review.cost->monthly == 0)

@@ -108,8 +108,8 @@ void TerminalReview::take(const events::Ask &question)
         // Nothing is planned yet, so the notes stand in for the summary.
         const QList<events::Note> notes = review().notices;
         for (const events::Note &note : notes) {
-            if (note.isDetail && !m_view.hasSaid(note.text))
-                m_view.message(note.text);
+            if (note.isDetail && !m_view.hasSaid(note.message))
+                m_view.message(note.message);
         }
         if (question.id == events::Ask::shutdown)
             m_summary.omitDeletions();
@@ -171,8 +171,8 @@ void TerminalReview::take(const events::RunFinished &finished)
     }
     const bool isLimited = events::meaningOf(now.notices) != events::Note::Meaning::Nothing;
     if (now.remaining || (isLimited && now.leavesChanges() && m_builder.started().options.applies())) {
-        const QStringList lines = review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()),
-                                                                 now.notices, now.hints);
+        const QStringList lines =
+            review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices);
         m_view.message(lines.join(u"\n  "_s), lines.size() == 1 ? Color::Green : Color::Yellow);
     }
     // Every block has ended with its own advice.
@@ -229,9 +229,9 @@ void TerminalReview::showNextStep(const QStringList &apply)
     });
     const bool isUndone = events::meaningOf(now.notices) == events::Note::Meaning::NotDone;
     if (!options.plans())
-        m_view.message(tr("The files are generated. To see what would change: %1")
-                           .arg(process::mention(Remedies::plan())),
-                       Color::Bold);
+        m_view.message(
+            tr("The files are generated. To see what would change: %1").arg(mention(Remedies::plan())),
+            Color::Bold);
     else if (options.stopsAtGate() && hasChanges())
         m_view.message(
             tr("The gate allows what is planned. To apply it: %1").arg(process::hints().command(apply)),

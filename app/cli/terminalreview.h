@@ -59,7 +59,7 @@ private:
     bool m_isShown;
     TerminalView m_view{m_isLive};
     SummaryView m_summary{m_view, m_isLive};
-    desk::ReviewBuilder m_builder{process::hints()};
+    desk::ReviewBuilder m_builder;
     events::Account m_account;
     QHash<QString, events::Step> m_steps;
     QSet<QString> m_passed;    ///< the root modules whose changes have passed the gate, and have not begun

@@ -5,6 +5,7 @@
 #include "app/cli/console.h"
 #include "app/cli/problemtext.h"
 #include "core/base/printable.h"
+#include "workers/process/hints.h"
 
 #include <QRegularExpression>
 
@@ -58,7 +59,7 @@ void TerminalView::message(const QString &text, Color color)
 {
     const QMutexLocker lock(&m_messagesMutex);
     m_messages.append(text);
-    const QString plain = printable(text);
+    const QString plain = printable(process::filled(text));
     complain((m_redraws ? QString(clearLine) : QString()) +
              (m_colors && color != Color::None
                   ? u"\x1b[%1m%2\x1b[0m"_s.arg(QString::number(int(color)), plain)

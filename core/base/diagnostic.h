@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/remedy.h"
+#include "core/base/message.h"
 
 #include <QList>
 #include <QMap>
@@ -77,16 +77,17 @@ struct Related {
 enum class Severity { Error, Warning, Info };
 
 /// One finding, shown in panel, gutter, underline, command line and JSON alike.
-struct Diagnostic {
-    QString id; ///< stable and dotted: "storage.single-attach"
+struct Diagnostic : Message {
     Severity severity = Severity::Error;
-    QString message; ///< what is wrong and what to do
     Location where;
     QList<Related> related;
     QList<Fix> fixes;
-    /// Values that code needs, by name. The message is only for people, so never parse it.
-    QMap<QString, QString> arguments = {};
-    Advice advice = {};
+
+    Diagnostic() = default;
+    Diagnostic(QString name, Severity level, QString text, Location location = {}, QList<Related> others = {}, QList<Fix> edits = {},
+               QMap<QString, QString> values = {})
+        : Message{std::move(name), std::move(text), {}, std::move(values)}, severity(level), where(std::move(location)),
+          related(std::move(others)), fixes(std::move(edits)) {}
 
     friend bool operator==(const Diagnostic &, const Diagnostic &) = default;
 };

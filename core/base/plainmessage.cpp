@@ -7,25 +7,15 @@
 using namespace Qt::StringLiterals;
 
 namespace csis {
-namespace {
-
-constexpr auto plainArgument = "plain"_L1;
-
-} // namespace
-
-void setPlainMessage(Diagnostic &problem, const QString &sentence)
+void setPlainMessage(Message &problem, const QString &sentence)
 {
-    problem.arguments.insert(plainArgument, sentence);
-}
-
-bool hasPlainMessage(const Diagnostic &problem)
-{
-    return problem.arguments.contains(plainArgument);
+    problem.isReleased = true;
+    problem.reword(sentence);
 }
 
 Diagnostic withPlainMessage(Diagnostic problem)
 {
-    problem.message = problem.arguments.value(plainArgument, problem.message);
+    problem.message = problem.forPeople();
     return problem;
 }
 

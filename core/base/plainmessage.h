@@ -16,9 +16,8 @@ inline constexpr QLatin1StringView startedByStudio("studio");
 /// Studio sets this to its language, such as "de", so that the commands it starts use it too.
 inline constexpr const char *languageVariable = "CSIS_LANGUAGE";
 
-/// Adds the sentence for people. Call it after setting the problem's `arguments`.
-void setPlainMessage(Diagnostic &problem, const QString &sentence);
-bool hasPlainMessage(const Diagnostic &problem);
+/// Keeps a message that a specification quotes for scripts, and adds the sentence for people.
+void setPlainMessage(Message &problem, const QString &sentence);
 /// The problem with its plain sentence, if it has one, as its message.
 Diagnostic withPlainMessage(Diagnostic problem);
 

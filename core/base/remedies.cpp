@@ -273,6 +273,7 @@ Advice concealedAdvice(Advice advice, const std::function<QString(const QString 
 QString withoutCodeMarks(QString sentence)
 {
     static const QRegularExpression code(u"`([^`]+)`"_s);
+    sentence = forStudio(sentence);
     return sentence.contains(u'`') ? sentence.replace(code, u"“\\1”"_s) : sentence;
 }
 

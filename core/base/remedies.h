@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/placeholders.h"
 #include "core/base/result.h"
 
 #include <functional>
@@ -102,7 +103,8 @@ bool lacksCredentials(const Error &error);
 Advice adviceOf(const Error &error);
 /// Hides decrypted values with `conceal`. A remedy that has one is dropped, because it could not work.
 Advice concealedAdvice(Advice advice, const std::function<QString(const QString &)> &conceal);
-/// Replaces the backticks around code by quotation marks, for a view that has only plain text.
+/// Fills in a message for Studio, with quotation marks in place of backticks, for a view that has only plain
+/// text.
 QString withoutCodeMarks(QString sentence);
 
 } // namespace csis

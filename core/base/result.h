@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/remedy.h"
+#include "core/base/message.h"
 
 #include <QString>
 
@@ -11,11 +11,12 @@
 namespace csis {
 
 /// What went wrong and what to do about it. `id` is stable and dotted ("files.unreadable"); `message` is a sentence.
-struct Error {
-    QString id;
-    QString message;
-    QString code = {}; ///< the error code of the service that rejected a request, such as "NoSuchBucket"
-    Advice advice = {};
+struct Error : Message {
+    QString code; ///< the error code of the service that rejected a request, such as "NoSuchBucket"
+
+    Error() = default;
+    Error(QString name, QString text, QString serviceCode = {}, Advice help = {})
+        : Message{std::move(name), std::move(text), std::move(help)}, code(std::move(serviceCode)) {}
 };
 
 template<class T> using Result = std::expected<T, Error>;

@@ -131,7 +131,7 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
                                 "`network: default`, `is_default: true` and the default `availability_zone`.").arg(runtime.name),
                         runtime.placeOf(node.find(u"network").isMissing() ? node : node.find(u"network")));
             if (state.isSingleFile && !isReservedWord(net.network))
-                setPlainMessage(state.diagnostics.last(), Say::tr("`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`."));
+                state.diagnostics.last().reword(Say::tr("`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`."));
         }
     }
     if (net.additionalSecurityGroups.size() > 5) {
@@ -141,7 +141,7 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
                         .arg(net.additionalSecurityGroups.size()),
                     state.isSingleFile ? runtime.placeOf(node.find(u"addl_security_groups")) : placeOf(u"addl_security_groups"));
         if (state.isSingleFile)
-            setPlainMessage(state.diagnostics.last(), Say::tr("`security_groups` can have five entries at most."));
+            state.diagnostics.last().reword(Say::tr("`security_groups` can have five entries at most."));
     }
     if (net.internalPorts.size() > model::mostInternalPorts) {
         state.error(u"schema.value"_s,

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/base/diagnostic.h"
 #include "core/config/modulefeatures.h"
 #include "core/model/awsruntime.h"
@@ -62,7 +62,6 @@ struct Configuration {
     int defaultsVersion = 0; ///< of a single-file project; otherwise 0
     QStringList overlays;   ///< as given
     QStringList undeclared; ///< kind:name
-    CommandHints hints;     ///< for messages about this project
     /// What was encrypted in the tree; null when nothing was. This configuration holds the plaintext.
     std::shared_ptr<const secrets::Opened> opened;
     /// What of it is open in `sealed` too.

@@ -213,7 +213,6 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
         one.configuration.overlays = options.overlays;
         one.configuration.defaultsVersion = single ? defaultsVersionOf(one.file(model::singleFile).document.root) : 0;
         one.configuration.undeclared = options.undeclare;
-        one.configuration.hints = options.hints;
         one.configuration.opened = opened;
         one.configuration.modificationFiles = tree.modificationFiles;
         one.configuration.modules = tree.modules;

@@ -20,7 +20,6 @@ struct LoadOptions {
     Clock::Instant started;
     /// Opens encrypted values. Without one they stay as they are, and nothing can be said of them.
     secrets::Opener *opener = nullptr;
-    CommandHints hints = {};
 };
 
 /// What a load gives. `configuration` is there whenever anything could be read at all, so that a broken tree still

@@ -139,7 +139,7 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
                      "default");
         if (kind == "images"_L1 && value.startsWith("ami-"_L1))
             advice += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
-                       + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(m_state.options.hints.mention(Remedies::separateFiles())) : QString());
+                       + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(mention(Remedies::separateFiles())) : QString());
         message += advice;
         plain = Say::tr("'%1': `%2` names '%3', which is not declared (declared: %4)").arg(item.name, field, value, declared) + advice;
     }

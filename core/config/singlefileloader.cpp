@@ -86,7 +86,7 @@ void reportForeignKey(LoadState &state, const yaml::Node &written, const yaml::N
         state.error(u"project.implied"_s,
                     Say::tr("A single-file project cannot declare `%1`. Remove it, run `%2`, and declare "
                             "it in the files that this creates.")
-                        .arg(key.text(), state.options.hints.mention(Remedies::separateFiles())),
+                        .arg(key.text(), mention(Remedies::separateFiles())),
                     where);
         state.diagnostics.last().advice.remedies = {Remedies::separateFiles()};
         return;

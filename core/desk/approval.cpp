@@ -191,8 +191,8 @@ QStringList Approval::news(const events::Ask &question, const Review &now) const
     }
     const QStringList warnings = m_shown.warnings();
     for (const events::Note &note : now.notices) {
-        if (!warnings.contains(note.text))
-            lines.append(note.advice.sentenceOr(note.text));
+        if (!warnings.contains(note.message))
+            lines.append(note.advice.sentenceOr(note.message));
     }
     return lines;
 }

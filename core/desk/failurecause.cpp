@@ -61,11 +61,10 @@ QString causeAndNextStep(const QString &message, const QString &next)
 
 } // namespace
 
-QString FailureCause::ResourceError::text(const QString &item, const CommandHints &hints) const
+QString FailureCause::ResourceError::text(const QString &item) const
 {
     // The provider begins an error with what it was doing.
-    return causeAndNextStep(message,
-                            live::adviceAfter(message, item, hints, !message.startsWith("creating"_L1)));
+    return causeAndNextStep(message, live::adviceAfter(message, item, !message.startsWith("creating"_L1)));
 }
 
 Advice FailureCause::ResourceError::advice(const QString &item) const
@@ -102,7 +101,7 @@ QStringList FailureCause::summariesIn(const QString &output)
 }
 
 QList<RunBlock> FailureCause::explain(const RunBlock &failure, const QString &errorOutput,
-                                      const GateReview &names, const CommandHints &hints)
+                                      const GateReview &names)
 {
     QList<RunBlock> blocks;
     for (const ResourceError &error : errorsIn(errorOutput)) {
@@ -116,7 +115,7 @@ QList<RunBlock> FailureCause::explain(const RunBlock &failure, const QString &er
         block.heading = block.title = field ? tr("%1 failed because of “%2” (%3)")
                                                   .arg(ReviewText::item(item), field->label(), field->name)
                                             : tr("%1 failed").arg(ReviewText::item(item));
-        block.advice.append(error.text(item.name, hints));
+        block.advice.append(error.text(item.name));
         block.remedies.append({{gate::Remedy::Kind::EditItem, {}, tr("Edit %1").arg(item.name)},
                                item,
                                {},

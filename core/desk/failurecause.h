@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/desk/gatereview.h"
 
 namespace csis::desk {
@@ -20,7 +20,7 @@ public:
         QString message; ///< as the provider gives it
 
         /// AWS's own words, and the ways on if they are known.
-        QString text(const QString &item, const CommandHints &hints) const;
+        QString text(const QString &item) const;
         /// The same for Studio.
         Advice advice(const QString &item) const;
     };
@@ -30,7 +30,7 @@ public:
     static QStringList summariesIn(const QString &output);
     /// The block of a failed step, once for each instance or storage whose resource `errorOutput` names.
     static QList<RunBlock> explain(const RunBlock &failure, const QString &errorOutput,
-                                   const GateReview &names, const CommandHints &hints = {});
+                                   const GateReview &names);
 };
 
 } // namespace csis::desk

@@ -193,7 +193,7 @@ QStringList GateText::findings(const Review &review)
         // It names the request or the commit.
         for (const events::Note &note : review.notices) {
             if (note.item == item.item && !item.blocked && events::isOfKind(note, events::Notice::Removal))
-                lines.append(note.text);
+                lines.append(note.message);
         }
     }
     lines.removeDuplicates();

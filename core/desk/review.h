@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/aws/portrules.h"
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/cost/plancost.h"
 #include "core/events/notices.h"
 #include "core/model/item.h"
@@ -192,8 +192,7 @@ struct Review
     std::optional<events::Ask> nameQuestion = {};    ///< the run waits for a typed name
     std::optional<events::Remaining> remaining = {}; ///< once an apply has compared again
 
-    bool isUntouched = false; ///< the run certainly changed nothing
-    CommandHints hints = {};
+    bool isUntouched = false;   ///< the run certainly changed nothing
     bool isSingleFile = false;  ///< its user has never seen the names of its root modules
     QList<ChangeRow> rows = {}; ///< of a project or of `bootstrap`; their order never changes during a run
     /// Shared resources that only follow from `rows`. Only JSON lists them.
@@ -213,7 +212,7 @@ struct Review
     {
         QStringList texts;
         for (const events::Note &note : notices)
-            texts.append(note.text);
+            texts.append(note.message);
         return texts;
     }
 

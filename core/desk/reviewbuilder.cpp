@@ -85,10 +85,10 @@ void ReviewBuilder::take(const Diagnostic &diagnostic)
         m_validationErrors.append(diagnostic);
     else if (diagnostic.severity == Severity::Warning && m_started.kind == events::RunKind::Project &&
              !rules::isPendingChange(diagnostic)) // the rows have those
-        take(events::makeNote(events::Notice::Validation, diagnostic.message,
-                              {.arguments = {{u"rule"_s, diagnostic.id}},
-                               .advice = {diagnostic.advice.sentenceOr(withPlainMessage(diagnostic).message),
-                                          diagnostic.advice.remedies}}));
+        take(events::makeNote(
+            events::Notice::Validation, diagnostic.message,
+            {.arguments = {{u"rule"_s, diagnostic.id}},
+             .advice = {diagnostic.advice.sentenceOr(diagnostic.message), diagnostic.advice.remedies}}));
 }
 
 void ReviewBuilder::take(const events::TargetChecked &target)
@@ -153,7 +153,7 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     block.step = step.id;
     if (m_started.kind == events::RunKind::Project || m_started.kind == events::RunKind::Bootstrap)
         block.heading = failureHeading(step);
-    m_failures += FailureCause::explain(block, withoutColours(output), m_gates, m_hints);
+    m_failures += FailureCause::explain(block, withoutColours(output), m_gates);
 }
 
 // A bake has one review for all its builds, each of which is a side effect with a step of its own.
@@ -216,7 +216,7 @@ void ReviewBuilder::take(const events::Ask &ask)
 
 void ReviewBuilder::take(const events::Note &note)
 {
-    if (!std::ranges::contains(m_notices, note.text, &events::Note::text))
+    if (!std::ranges::contains(m_notices, note.message, &events::Note::message))
         m_notices.append(note);
 }
 
@@ -470,9 +470,8 @@ void ReviewBuilder::addFailures(Review &review) const
     for (const RunBlock &failure : m_failures) {
         const events::Step step = m_steps.value(failure.step);
         const std::optional<events::Gate> gate = m_roots.value(step.root).gate;
-        // A gate that cannot evaluate the plan also fails its step. Studio shows that once, with the log.
-        const bool isOfGate =
-            m_hints.isForStudio && step.kind == events::StepKind::Gate && gate && !gate->passed();
+        // A gate that cannot evaluate the plan also fails its step. That is shown once, with the log.
+        const bool isOfGate = step.kind == events::StepKind::Gate && gate && !gate->passed();
         const auto shown =
             isOfGate ? std::ranges::find(review.blocks, gate->root, &RunBlock::root) : review.blocks.end();
         if (shown == review.blocks.end())
@@ -489,7 +488,7 @@ void ReviewBuilder::addErrors(Review &review) const
         for (const Diagnostic &error : m_validationErrors) {
             block.reasons.append(error.message);
             block.rules.append(error.id);
-            addAdvice(block, withPlainMessage(error).message, error.advice);
+            addAdvice(block, error.forPeople(), error.advice);
         }
     }
     if (review.status == Review::Status::Failed && review.blocks.isEmpty())
@@ -512,7 +511,6 @@ Review ReviewBuilder::build() const
                   // An unattended apply can revoke access even though it is blocked.
                   .isUntouched = !m_hasApproval && (m_started.options.asks() || !m_started.options.applies()),
                   .isSingleFile = m_isSingleFile};
-    review.hints = m_hints;
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         addRoot(review, root);
         if (root.asked)

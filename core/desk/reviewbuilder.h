@@ -13,9 +13,6 @@ class ReviewBuilder
 {
     Q_DECLARE_TR_FUNCTIONS(csis::desk::ReviewBuilder)
 public:
-    ReviewBuilder() = default;
-    explicit ReviewBuilder(CommandHints hints) : m_hints(std::move(hints)) {}
-
     /// Returns true if the event may have changed the review.
     bool addEvent(const events::Event &event);
     void setPlanDetails(const QString &root, const PlanDetails &details);
@@ -66,7 +63,6 @@ private:
     QStringList rootNotes() const;
     Review::Status statusOf(const Review &review) const;
 
-    CommandHints m_hints{.isForStudio = true};
     QString m_run;
     QString m_time; ///< of the first event
     events::RunStarted m_started;

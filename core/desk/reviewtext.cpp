@@ -19,10 +19,10 @@ namespace csis::desk {
 
 namespace {
 
-QString markdownText(QString text)
+QString markdownText(const QString &text)
 {
     static const QRegularExpression special(uR"(([\\`*_\[\]<>|#~&@$]))"_s);
-    return text.replace(special, uR"(\\1)"_s).simplified();
+    return forTerminal(text).replace(special, uR"(\\1)"_s).simplified();
 }
 
 QString markdownBlock(const QString &text, const QString &language)
@@ -30,7 +30,7 @@ QString markdownBlock(const QString &text, const QString &language)
     QString fence = u"```"_s;
     while (text.contains(fence))
         fence += fence;
-    return fence + language + u'\n' + text + u'\n' + fence;
+    return fence + language + u'\n' + forTerminal(text) + u'\n' + fence;
 }
 
 QString markdownList(const QStringList &entries)
@@ -93,10 +93,8 @@ bool isOnlyUnchecked(const Review &review)
 // A review is shared, so its commands name the run's target and no directory.
 QString commandText(const Review &review, const QStringList &arguments)
 {
-    QString line = u"cs-image-system"_s;
-    for (const QString &argument : arguments)
-        line += u' ' + shellQuote(argument);
-    return review.sandbox ? QString(line + u" --target sandbox"_s) : line;
+    return plainCommandLine(review.sandbox ? arguments + QStringList{u"--target"_s, u"sandbox"_s}
+                                           : arguments);
 }
 
 QStringList remedyLines(const Review &review, const QList<Remedy> &remedies)
@@ -243,7 +241,7 @@ QString ReviewText::explanation(const Review &review)
         return tr("Nothing was applied.");
     case Applied:
         if (review.remaining && !review.leavesChanges())
-            return review::ChangeText::conclusion(*review.remaining, {}, review.hints).first();
+            return review::ChangeText::conclusion(*review.remaining, {}).first();
         return std::ranges::all_of(review.items, &ItemChanges::applied)
                    ? QString()
                    : tr("Only some of the changes were applied.");
@@ -425,7 +423,9 @@ QString ReviewText::markdown(const Review &review)
     QStringList parts{u"# "_s + tr("Run review: %1").arg(headline(review)), explanation(review),
                       totals.join(u" · "_s), markdownList(facts + review.notes)};
     for (const RunBlock &block : review.blocks) {
-        const QStringList advice = block.advice + remedyLines(review, block.remedies);
+        QStringList advice = block.advice + remedyLines(review, block.remedies);
+        for (QString &sentence : advice)
+            sentence = forTerminal(sentence, std::bind_front(commandText, std::cref(review)));
         parts << u"## "_s + markdownText(block.title) << markdownBlock(block.reasons.join(u'\n'), u"text"_s)
               << markdownList(advice);
     }

@@ -67,7 +67,7 @@ Result<QString> markdownWithin(Review review, qsizetype maxBytes)
         if (text.toUtf8().size() <= maxBytes)
             break;
         review.notices = notices;
-        review.notices.prepend({shorten(review)});
+        review.notices.prepend({{{}, shorten(review)}});
         text = ReviewText::markdown(review);
     }
     const qsizetype size = text.toUtf8().size();

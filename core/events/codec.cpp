@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/events/codec.h"
 
+#include "core/base/placeholders.h"
+#include "core/base/plainmessage.h"
 #include "core/events/fields.h"
 #include "core/events/olderformats.h"
 
@@ -106,6 +108,30 @@ void afterRead(const QJsonObject &object, SideEffect &effect)
     upgrade(effect);
 }
 
+void afterWrite(const Advice &advice, QJsonObject &object)
+{
+    if (hasPlaceholders(advice.sentence))
+        object["sentence"_L1] = forStudio(advice.sentence);
+}
+
+// A released message has its sentence for people among the arguments.
+void afterWrite(const Diagnostic &problem, QJsonObject &object)
+{
+    if (problem.forPeople() == problem.message)
+        return;
+    QJsonObject arguments = object["arguments"_L1].toObject();
+    arguments["plain"_L1] = problem.forPeople();
+    object["arguments"_L1] = arguments;
+    if (problem.advice.remedies.isEmpty())
+        object.remove("advice"_L1);
+}
+
+void afterRead(const QJsonObject &, Diagnostic &problem)
+{
+    if (problem.advice.sentence.isEmpty() && problem.arguments.contains(u"plain"_s))
+        setPlainMessage(problem, problem.arguments.take(u"plain"_s));
+}
+
 // A block has the fields of its advice as its own.
 void afterWrite(const gate::Block &block, QJsonObject &object)
 {
@@ -175,8 +201,20 @@ template<class T> bool isEmptyValue(const T &value)
         return false;
 }
 
-template<class T> QJsonObject writeObject(const T &value)
+// A reader without a terminal gets the sentence without its commands, whoever has started the run.
+template<class T> QJsonObject writeObject(T value)
 {
+    if constexpr (requires { value.advice; }) {
+        QString text;
+        if constexpr (requires { value.obstacle; })
+            text = value.obstacle;
+        else if constexpr (requires { value.reason; })
+            text = value.reason;
+        else
+            text = value.message;
+        if (value.advice.sentence.isEmpty() && hasPlaceholders(text))
+            value.advice.sentence = forStudio(text);
+    }
     QJsonObject object;
     const auto add = [&](const auto &field) {
         if (!field.omitsEmpty || !isEmptyValue(value.*field.member))

@@ -48,21 +48,17 @@ struct Blocked : gate::Block
 {
 };
 
-/// Something that the user should know about the run.
-struct Note
+/// Something that the user should know about the run. Its ID is empty in run folders up to format 5.
+struct Note : Message
 {
     /// What it means for the result. A run is a full success only if all its notes mean nothing.
     enum class Meaning { Nothing, NotChecked, NotDone };
 
-    QString text;
     bool isResult = false; ///< it tells what has happened, not what will
     bool isFinal = false;  ///< it announces a loss of which no copy is kept
     bool isDetail = false; ///< the summary says the same in short
-    QString id = {};       ///< empty in run folders up to format 5
     Meaning meaning = Meaning::Nothing;
     model::ItemRef item = {};
-    QMap<QString, QString> arguments = {};
-    Advice advice = {};
 };
 
 /// One step of a run. The steps of a root module share a parent, which has no command.

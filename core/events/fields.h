@@ -185,7 +185,7 @@ CSIS_FIELDS(RunStarted, always("kind", &T::kind), always("lifecycles", &T::lifec
 CSIS_FIELDS(TargetChecked, always("kind", &T::kind), always("description", &T::description),
             always("accounts", &T::accounts));
 CSIS_FIELDS(Blocked, always("reason", &T::id), always("message", &T::message));
-CSIS_FIELDS(Note, always("text", &T::text), ifSet("result", &T::isResult), ifSet("final", &T::isFinal),
+CSIS_FIELDS(Note, always("text", &T::message), ifSet("result", &T::isResult), ifSet("final", &T::isFinal),
             ifSet("detail", &T::isDetail), ifSet("id", &T::id), always("meaning", &T::meaning),
             ifSet("arguments", &T::arguments), ifSet("advice", &T::advice));
 CSIS_FIELDS(Step, always("id", &T::id), always("title", &T::title), always("kind", &T::kind),

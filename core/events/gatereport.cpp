@@ -6,7 +6,7 @@
 
 namespace csis::events {
 
-GateReport reportOf(const gate::Verdict &verdict, const CommandHints &hints)
+GateReport reportOf(const gate::Verdict &verdict)
 {
     const gate::Plan &plan = verdict.plan;
     GateReport report{.verdict = verdict.outcome,
@@ -16,8 +16,8 @@ GateReport reportOf(const gate::Verdict &verdict, const CommandHints &hints)
                       .notes = verdict.notes,
                       .fingerprint = plan.fingerprint};
     for (const gate::Change &change : plan.changes)
-        report.changes.append({change, gate::explain(change, hints),
-                               plan.facts ? std::optional(change.lossClass()) : std::nullopt});
+        report.changes.append(
+            {change, gate::explain(change), plan.facts ? std::optional(change.lossClass()) : std::nullopt});
     if (plan.facts) {
         report.drift = {plan.facts->drifted, plan.facts->vanished};
         report.checks = plan.facts->failedChecks;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/gate/record.h"
 
 namespace csis::events {
@@ -52,6 +52,6 @@ struct GateReport
     bool passed() const { return verdict == gate::Outcome::Passed; }
 };
 
-GateReport reportOf(const gate::Verdict &verdict, const CommandHints &hints = {});
+GateReport reportOf(const gate::Verdict &verdict);
 
 } // namespace csis::events

@@ -166,13 +166,10 @@ QString withFacts(const QString &form, const NoticeFacts &facts)
 Note makeNote(Notice kind, const QString &text, const NoticeFacts &facts)
 {
     const NoticeRow &row = noticeRows.at(std::size_t(kind));
-    Note note{.text = text,
-              .isResult = row.isResult,
-              .id = QLatin1StringView(row.id),
-              .meaning = row.meaning,
-              .item = facts.item,
-              .arguments = facts.arguments,
-              .advice = facts.advice};
+    Note note{{QLatin1StringView(row.id), text, facts.advice, facts.arguments}};
+    note.isResult = row.isResult;
+    note.meaning = row.meaning;
+    note.item = facts.item;
     if (row.sentence && note.advice.sentence.isEmpty())
         note.advice.sentence =
             withFacts(QCoreApplication::translate("csis::events::Notice", row.sentence), facts);

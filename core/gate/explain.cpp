@@ -36,7 +36,7 @@ QString attachmentWords(const QString &instance, const QString &address)
            "instance '%1'."_s.arg(instance, key);
 }
 
-QString destroyWords(const Change &change, const CommandHints &hints)
+QString destroyWords(const Change &change)
 {
     const QString storage = labelBehind(change.address, "module.storage_"_L1);
     const QString instance = labelBehind(change.address, "module.instance_"_L1);
@@ -45,7 +45,7 @@ QString destroyWords(const Change &change, const CommandHints &hints)
     const QString label = storage + instance;
     const QString name = label.contains(u'_') ? u"NAME"_s : label;
     const QString kind = storage.isEmpty() ? u"instance"_s : u"storage"_s;
-    const QString remove = hints.command({u"remove"_s, kind, name});
+    const QString remove = mentionCommand({u"remove"_s, kind, name});
     if (!storage.isEmpty() && change.replaces()) {
         return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
             + u"declare a second storage, copy the data, and then remove storage '%1' with `%2`."_s.arg(storage, remove);
@@ -58,17 +58,17 @@ QString destroyWords(const Change &change, const CommandHints &hints)
     if (!storage.isEmpty())
         return u"To keep storage '%1' and its data, restore its entry. If you renamed it, use `%2` or list "
                "the old name under `moved_from`. `state: archived` keeps an EBS volume as a snapshot. To delete the storage, "
-               "run `%3` or set `state: destroyed`."_s.arg(storage, hints.command({u"rename"_s, u"storage"_s, name, u"NEW"_s}), remove);
+               "run `%3` or set `state: destroyed`."_s.arg(storage, mentionCommand({u"rename"_s, u"storage"_s, name, u"NEW"_s}), remove);
     if (!instance.isEmpty() && change.type == "aws_volume_attachment"_L1)
         return attachmentWords(instance, change.address);
     if (!instance.isEmpty() && change.replaces()) {
         return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
             + u"request the replacement of instance '%1' with `%2`, `upgrade instance` or `image_policy: follow`."_s
-                .arg(instance, hints.command({u"replace"_s, name}));
+                .arg(instance, mentionCommand({u"replace"_s, name}));
     }
     if (!instance.isEmpty())
         return u"To keep instance '%1', revert the change. If you renamed it, use `%2` or `moved_from`. To"
-               " terminate it, run `%3`."_s.arg(instance, hints.command({u"rename"_s, u"instance"_s, name, u"NEW"_s}), remove);
+               " terminate it, run `%3`."_s.arg(instance, mentionCommand({u"rename"_s, u"instance"_s, name, u"NEW"_s}), remove);
     if (change.address == "aws_security_group.csis_instances"_L1)
         return u"This security group can only be destroyed with the last instance of its root module."_s;
     return u"Nothing in the configuration requests this destroy. Revert the change to keep the resource, or pass "
@@ -77,12 +77,12 @@ QString destroyWords(const Change &change, const CommandHints &hints)
 
 } // namespace
 
-QString explain(const Change &change, const CommandHints &hints)
+QString explain(const Change &change)
 {
     QStringList words;
     // No --allow-change would unblock it.
     if (change.sanction == Sanction::Refused)
-        return destroyWords(change, hints);
+        return destroyWords(change);
     for (const Loss &loss : change.losses) {
         if (loss.lossClass >= LossClass::Exposure && loss.sanctionedBy.isEmpty()) {
             words.append(u"Risk of %1: %2. Revert the change, or run again with `--allow-change '%3=%4'`."_s
@@ -92,11 +92,11 @@ QString explain(const Change &change, const CommandHints &hints)
     return words.join(u' ');
 }
 
-QStringList explain(const Verdict &verdict, const CommandHints &hints)
+QStringList explain(const Verdict &verdict)
 {
     QStringList lines;
     for (const Change &change : verdict.plan.changes) {
-        if (const QString words = explain(change, hints); !words.isEmpty())
+        if (const QString words = explain(change); !words.isEmpty())
             lines.append(u"%1: %2"_s.arg(change.address, words));
     }
     return lines;

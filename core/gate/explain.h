@@ -2,15 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/gate/judge.h"
 
 namespace csis::gate {
 
 /// What would sanction a refused change, in words; empty for one that is not refused.
-QString explain(const Change &change, const CommandHints &hints = {});
+QString explain(const Change &change);
 
 /// The same for every refused change of a verdict, a line each with its address.
-QStringList explain(const Verdict &verdict, const CommandHints &hints = {});
+QStringList explain(const Verdict &verdict);
 
 } // namespace csis::gate

@@ -19,7 +19,7 @@ namespace {
 class Guard
 {
 public:
-    Guard(Verdict &verdict, const Guards &guards, const CommandHints &hints) : m_verdict(verdict), m_guards(guards), m_hints(hints) {}
+    Guard(Verdict &verdict, const Guards &guards) : m_verdict(verdict), m_guards(guards) {}
 
     void judge(const std::optional<Result<PlanState>> &state)
     {
@@ -124,7 +124,7 @@ private:
         if (state && *state && (*state)->revision > m_guards.revision) {
             m_verdict.refuse({u"behind"_s, u"CHECKOUT BEHIND: another checkout has applied this root module since "
                                            "its files were generated; pull or run `%1`, and plan again"_s
-                                        .arg(m_hints.mention(Remedies::sync()))});
+                                        .arg(mention(Remedies::sync()))});
             return true;
         }
         bool blocks = false;
@@ -161,7 +161,7 @@ private:
             notEvaluated(u"serial and lineage of the state: %1"_s.arg(state->error().message));
         } else if (m_isStateless != (m_guards.lineage == projectedLineage)) {
             lost(u"the root module was switched to or from stateless mode; move it with --migrate-state (in the sandbox, run `%1`)"_s
-                 .arg(m_hints.mention(Remedies::resetSandbox())));
+                 .arg(mention(Remedies::resetSandbox())));
         } else if ((*state)->isAbsent()) {
             lost(u"the plan was made without a state, but meta-state records %1 object(s) of lineage %2 at serial %3; restore the"
                    " state in the backend and plan again"_s.arg(m_guards.addresses).arg(m_guards.lineage).arg(m_guards.serial));
@@ -227,7 +227,6 @@ private:
 
     Verdict &m_verdict;
     const Guards &m_guards;
-    const CommandHints &m_hints;
     QStringList m_shown;
     qsizetype m_recreated = 0;
     bool m_isStateless = false;
@@ -235,12 +234,12 @@ private:
 
 } // namespace
 
-void applyGuards(Verdict &verdict, const Guards &guards, const std::optional<Result<PlanState>> &state, const CommandHints &hints)
+void applyGuards(Verdict &verdict, const Guards &guards, const std::optional<Result<PlanState>> &state)
 {
     // A plan that was read for no guards has nothing that they could judge, and that is no pass.
     if (!verdict.plan.facts)
         verdict.plan.facts.emplace().notEvaluated.append(u"the plan was loaded without the details that the guards need"_s);
-    Guard(verdict, guards, hints).judge(state);
+    Guard(verdict, guards).judge(state);
 }
 
 } // namespace csis::gate

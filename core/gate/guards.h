@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/gate/judge.h"
 #include "core/gate/planfile.h"
 
@@ -55,6 +55,6 @@ Result<GuardSanction> allowedChange(const QString &text);
 
 /// Judges what only the guards judge, on top of a verdict about a plan that was read for guards. `state` is that of the
 /// plan file; nothing when the plan came as JSON; an error when the file could not be read.
-void applyGuards(Verdict &verdict, const Guards &guards, const std::optional<Result<PlanState>> &state, const CommandHints &hints = {});
+void applyGuards(Verdict &verdict, const Guards &guards, const std::optional<Result<PlanState>> &state);
 
 } // namespace csis::gate

@@ -131,9 +131,8 @@ public:
 private:
     QString shownAddress(const QString &address) const
     {
-        if (!m_configuration.hints.isForStudio)
-            return address;
-        return address.startsWith("module."_L1) ? address.section(u'_', 1) : tr("a shared resource");
+        return byReader(address, address.startsWith("module."_L1) ? address.section(u'_', 1)
+                                                                  : tr("a shared resource"));
     }
 
     QString describe(const QString &address, const SharedRecords::Change &change) const

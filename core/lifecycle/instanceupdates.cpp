@@ -493,7 +493,7 @@ QString InstanceUpdates::uidConflict(const aws::InstanceView &view, const Instan
             if (isRenamed && !isRunning && !known.hasReconciler)
                 return tr("Instance '%1' is stopped, and cannot rename '%2' by itself before it has the "
                           "reconciler. Run `%3`, and apply again.")
-                    .arg(view.name, former, m_scope.configuration.hints.mention(Remedies::start(view.name)));
+                    .arg(view.name, former, mention(Remedies::start(view.name)));
             // Version 0.3 recorded the uid only in a digest, together with the group and the shell.
             if (!isRenamed && login.name != former && !login.uid.isEmpty() &&
                 wanted[login.name].settings == account.settings)
@@ -543,7 +543,7 @@ InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, Inst
     return known;
 }
 
-QString InstanceUpdates::describe(const PendingUpdate &update, const CommandHints &hints)
+QString InstanceUpdates::describe(const PendingUpdate &update)
 {
     QStringList sentences;
     if (!update.revoked.isEmpty())
@@ -553,7 +553,7 @@ QString InstanceUpdates::describe(const PendingUpdate &update, const CommandHint
     sentences.append(update.isLive ? tr("An apply does this while the instance is running.")
                                    : tr("An apply does this only with `config.live_updates: true` and "
                                         "`session_mechanism: ssm`. Set them, or run `%1`.")
-                                         .arg(hints.mention(Remedies::replace(update.instance))));
+                                         .arg(mention(Remedies::replace(update.instance))));
     return sentences.join(u' ');
 }
 

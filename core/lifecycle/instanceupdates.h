@@ -4,7 +4,7 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/base/accesschange.h"
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/base/settingchange.h"
 #include "core/meta/resources.h"
 
@@ -69,7 +69,7 @@ public:
     meta::InstanceContents afterApply(const aws::InstanceView &view, meta::InstanceContents known,
                                       bool isComplete, bool isStopped);
 
-    static QString describe(const PendingUpdate &update, const CommandHints &hints);
+    static QString describe(const PendingUpdate &update);
 
     /// Says why an update would lock out a user who takes over the uid of a removed one. Empty if none does.
     QString uidConflict(const aws::InstanceView &view, const meta::InstanceContents &known,

@@ -160,7 +160,7 @@ private:
                 "apply with --restore-volumes for all such volumes. To create the volume without that"
                 " data, apply with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module,
-                      m_configuration.hints.mention(Remedies::undelete(u"storages"_s, item.name))),
+                      mention(Remedies::undelete(u"storages"_s, item.name))),
              {tr("Storage %1 was deleted, and its data is in snapshot %2.")
                   .arg(item.name, record.snapshot.id),
               {gate::Remedy::runAgain(tr("Create it without the data"),
@@ -314,7 +314,7 @@ private:
     {
         QString message = cause;
         for (const gate::Remedy &one : commands)
-            message += u"\n  %1: %2"_s.arg(one.title, m_configuration.hints.mention(one));
+            message += u"\n  %1: %2"_s.arg(one.title, mention(one));
         m_review.blocks.append({reason, message, {cause, commands}, {item}});
     }
 
@@ -566,7 +566,7 @@ Result<void> canRestore(const config::Configuration &configuration, const meta::
             const Remedy move = Remedies::move(name, storage.availabilityZone);
             return obstacle(
                 IntentReviewer::tr("Storage '%2' would leave the zone without instance '%1'. Run `%3`.")
-                    .arg(name, storage.name, configuration.hints.mention(move)),
+                    .arg(name, storage.name, mention(move)),
                 {IntentReviewer::tr(
                      "Storage '%2' would leave the zone without instance '%1'. Move the instance too.")
                      .arg(name, storage.name),

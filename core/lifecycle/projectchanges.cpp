@@ -43,8 +43,8 @@ public:
             tr("The resources in meta-state belong to project '%1', but `id` is now '%2'.\n"
                "  If this is a copy that should get resources of its own, run `%3`.\n"
                "  If you renamed the project, run `%4`.\n  Otherwise set `id` back to %1.")
-                .arg(id, m_configuration.forEmission().settings.id, m_configuration.hints.command(separate),
-                     m_configuration.hints.command(rename));
+                .arg(id, m_configuration.forEmission().settings.id, mentionCommand(separate),
+                     mentionCommand(rename));
         add(root, {terraform::settingsRef(),
                    u"id"_s,
                    id,
@@ -69,7 +69,7 @@ public:
                                    "region. Set `region` back to %1. To move, copy the directory, run "
                                    "`cs-image-system project new ID` in the copy and apply it in the new "
                                    "region. Then copy your data, and run `%2` here.")
-                                    .arg(region, m_configuration.hints.mention(Remedies::deleteEverything()));
+                                    .arg(region, mention(Remedies::deleteEverything()));
         add(root, {runtime->ref(),
                    u"region"_s,
                    region,

@@ -10,13 +10,13 @@ namespace csis::lifecycle {
 
 QString shownName(const config::Configuration &configuration, const QString &root)
 {
-    if (!configuration.hints.isForStudio || !config::isSingleFile(configuration))
+    if (!config::isSingleFile(configuration))
         return root;
     const QString &project = configuration.forEmission().settings.id;
     if (configuration.builder(config::BuilderClass::Instance, root))
-        return QCoreApplication::translate("csis::lifecycle", "%1 (instances)").arg(project);
+        return byReader(root, QCoreApplication::translate("csis::lifecycle", "%1 (instances)").arg(project));
     if (configuration.builder(config::BuilderClass::Storage, root))
-        return QCoreApplication::translate("csis::lifecycle", "%1 (storages)").arg(project);
+        return byReader(root, QCoreApplication::translate("csis::lifecycle", "%1 (storages)").arg(project));
     return root;
 }
 

@@ -9,10 +9,10 @@ using namespace Qt::StringLiterals;
 
 namespace csis::live {
 
-QString Obstacle::message(const CommandHints &hints) const
+QString Obstacle::message() const
 {
     const auto withFix = [&](const QString &cause, const QString &inConsole, const QString &command) {
-        return cause + u' ' + (hints.isForStudio ? inConsole : tr("Run `%1`.").arg(command));
+        return cause + u' ' + byReader(tr("Run `%1`.").arg(command), inConsole);
     };
     switch (kind) {
     case Kind::DnsResolution:
@@ -37,8 +37,7 @@ QString Obstacle::message(const CommandHints &hints) const
     return tr("Every user of an instance with role %1 can read all secrets in Parameter Store, through "
               "%2. Run `%3` in the checkout that created the role, or replace that policy with "
               "AmazonSSMManagedEC2InstanceDefaultPolicy.")
-        .arg(resource, detail.section(u'/', -1),
-             hints.withoutPaths(hints.mention(Remedies::prepareAccount())));
+        .arg(resource, detail.section(u'/', -1), mention(Remedies::prepareAccount()));
 }
 
 } // namespace csis::live

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 
 #include <QString>
 
@@ -18,7 +18,7 @@ struct Obstacle
     QString detail;   ///< the endpoint's service, or the ARN of the role's policy
 
     /// The cause and the fix.
-    QString message(const CommandHints &hints) const;
+    QString message() const;
 };
 
 } // namespace csis::live

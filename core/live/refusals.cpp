@@ -47,19 +47,19 @@ Advice remediesAfter(const QString &error, const QString &instance)
         {Remedies::move(instance)}};
 }
 
-QString adviceAfter(const QString &error, const QString &instance, const CommandHints &hints, bool isLaunched)
+QString adviceAfter(const QString &error, const QString &instance, bool isLaunched)
 {
     if (error.contains("InsufficientInstanceCapacity"_L1) && !isLaunched)
         return RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few "
                                "minutes, apply another `machine_type`, or run `%1`. Its storages are kept.")
-            .arg(hints.mention(Remedies::move(instance)));
+            .arg(mention(Remedies::move(instance)));
     if (error.contains("InsufficientInstanceCapacity"_L1))
         return RefusalText::
             tr("AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` "
                "keeps trying), apply another `machine_type`, or run `%2`. A small type is enough to reach "
                "the files. Its storages are kept.")
-                .arg(hints.command({u"start"_s, instance, u"--wait"_s, u"30m"_s}),
-                     hints.mention(Remedies::move(instance)));
+                .arg(mentionCommand({u"start"_s, instance, u"--wait"_s, u"30m"_s}),
+                     mention(Remedies::move(instance)));
     if (error.contains("not eligible for Free Tier"_L1) || error.contains("FreeTierRestrictionError"_L1))
         return RefusalText::tr(
             "The account is on AWS's Free plan, which allows only a few small types. Choose such a "
@@ -70,11 +70,11 @@ QString adviceAfter(const QString &error, const QString &instance, const Command
                u' ' + freePlanQuotaAdvice();
     if (hasSessionEnded(error))
         return RefusalText::tr("Your AWS session has ended. Run `%1`, and then try again.")
-            .arg(hints.mention(Remedies::signIn()));
+            .arg(mention(Remedies::signIn()));
     if (error.contains("BucketAlreadyOwnedByYou"_L1))
         return RefusalText::tr("If an interrupted apply created the bucket, run `%1`, and then apply again. "
                                "Otherwise, choose another `bucket_name`.")
-            .arg(hints.mention(keepBucket()));
+            .arg(mention(keepBucket()));
     if (error.contains("IncorrectModificationState"_L1))
         return RefusalText::tr("AWS is still optimizing the volume after its last change, which can take "
                                "hours. Try again later.");

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/base/remedy.h"
 
 #include <QString>
@@ -11,8 +11,7 @@ namespace csis::live {
 
 /// The ways on after one of AWS's common refusals. `error` is AWS's or its provider's text. Empty for any
 /// other.
-QString adviceAfter(const QString &error, const QString &instance, const CommandHints &hints,
-                    bool isLaunched = true);
+QString adviceAfter(const QString &error, const QString &instance, bool isLaunched = true);
 /// The same for Studio.
 Advice remediesAfter(const QString &error, const QString &instance);
 

@@ -116,8 +116,7 @@ private:
     QHash<const void *, QHash<QString, const yaml::Entry *>> m_entries; ///< of the mappings that were looked into
 };
 
-Examined examine(const QString &path, const QString &name, const QByteArray &bytes, const QMap<QString, QString> &texts,
-                 const CommandHints &hints)
+Examined examine(const QString &path, const QString &name, const QByteArray &bytes, const QMap<QString, QString> &texts)
 {
     const auto only = [](const QString &id, const Location &where, const QString &message) {
         return Examined{std::nullopt, {Diagnostic{id, Severity::Error, message, where, {}, {}}}};
@@ -125,7 +124,7 @@ Examined examine(const QString &path, const QString &name, const QByteArray &byt
     if (bytes.startsWith("<<<<<<< ") || bytes.contains("\n<<<<<<< "))
         return only(u"meta.syntax"_s, Places(path, bytes).broken(),
                     Meta::tr("meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `%2`")
-                             .arg(path, hints.mention(Remedies::sync())));
+                             .arg(path, mention(Remedies::sync())));
     const Result<yaml::Record> record = yaml::readRecord(bytes);
     if (!record)
         return only(u"meta.syntax"_s, Places(path, bytes).broken(),
@@ -191,7 +190,7 @@ Read withFiles(const MetaState &state, const QMap<QString, QByteArray> &files, c
     return result;
 }
 
-Read read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &texts, const CommandHints &hints)
+Read read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &texts)
 {
     Read result;
     for (auto it = files.lowerBound(QString(folder)); it != files.constEnd() && it.key().startsWith(folder); ++it) {
@@ -200,7 +199,7 @@ Read read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &
             result.state.aliasPool = it.value();
         if (!name.endsWith(".yaml"_L1) || name.contains(u'/'))
             continue;
-        Examined examined = examine(it.key(), name, it.value(), texts, hints);
+        Examined examined = examine(it.key(), name, it.value(), texts);
         if (!examined.diagnostics.isEmpty())
             result.state.untouchable.insert(name, examined.diagnostics.first().message);
         result.diagnostics += examined.diagnostics;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/base/diagnostic.h"
 #include "core/yaml/record.h"
 
@@ -142,7 +142,7 @@ struct Read {
 
 /// Reads the records from the files of a tree (keys "meta-state/…"); absent files are empty records. `texts` are the
 /// plaintexts of markers (secrets::Opened): a number, truth value or choice that stands encrypted is read as what it is.
-Read read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &texts = {}, const CommandHints &hints = {});
+Read read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &texts = {});
 
 /// The bytes of one record file. Keys of `before`, the file's record as read, that the state does not hold are kept.
 QByteArray encodeStorageState(const QMap<QString, StorageRecord> &state, const yaml::Record &before = {});

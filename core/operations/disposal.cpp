@@ -127,7 +127,7 @@ Result<DisposalPlan> named(const config::Configuration &configuration, const met
             return notDisposed(tr("build '%1' is released; release another build of '%2' first").arg(id, build->series));
         if (const QString child = pinnedChild(configuration, meta, id, builds); !child.isEmpty())
             return notDisposed(tr("image '%2' is pinned to build '%1'; run `%3` first")
-                                  .arg(id, child, configuration.hints.mention(Remedies::upgradeParent(child))));
+                                  .arg(id, child, mention(Remedies::upgradeParent(child))));
         const QStringList own = usersOf(meta, id);
         if (!own.isEmpty()) {
             users += own;

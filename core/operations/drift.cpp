@@ -36,9 +36,9 @@ QJsonObject tagsObject(const live::AwsTags &tags)
     return object;
 }
 
-QJsonObject driftObject(const Drift &one, const CommandHints &hints)
+QJsonObject driftObject(const Drift &one)
 {
-    QJsonObject object{{u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"drift"_s, one.drift}, {u"detail"_s, hints.withoutPaths(one.detail)}, {u"hard"_s, one.hard}};
+    QJsonObject object{{u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"drift"_s, one.drift}, {u"detail"_s, one.detail}, {u"hard"_s, one.hard}};
     if (!one.snapshot.isEmpty())
         object.insert(u"snapshot"_s, one.snapshot);
     return object;
@@ -187,7 +187,7 @@ private:
                 const QString snapshot = m_reality.newestSnapshots.value(name);
                 if (isWanted && !snapshot.isEmpty())
                     detail += u"; `%2` restores it from its newest snapshot, %1"_s
-                              .arg(snapshot, m_configuration.hints.command({u"undelete"_s, u"storage"_s, name}));
+                              .arg(snapshot, mentionCommand({u"undelete"_s, u"storage"_s, name}));
                 m_report.drift.append({u"storage"_s, name, missing, detail, isWanted, snapshot});
             }
             told.insert(name, entry);
@@ -285,7 +285,7 @@ private:
             } else if (!*answer) {
                 add(u"instance"_s, name, missing, u"recorded as launched but not found in the account"_s
                     + (isToBeReplaced(name) ? QString() : u"; `%1` launches it again with its storages, and `%2` removes it"_s
-                                        .arg(m_configuration.hints.command({u"replace"_s, name}), m_configuration.hints.command({u"remove"_s, u"instance"_s, name}))), !isToBeReplaced(name));
+                                        .arg(mentionCommand({u"replace"_s, name}), mentionCommand({u"remove"_s, u"instance"_s, name}))), !isToBeReplaced(name));
             } else {
                 told.insert(name, QJsonObject{{u"instance_id"_s, (*answer)->id}, {u"provider_hostname"_s, (*answer)->hostname}});
                 compareInstance(name, **answer);
@@ -361,10 +361,10 @@ QByteArray StateReport::encode() const
 {
     QJsonArray reasons;
     for (const QString &reason : unavailable)
-        reasons.append(hints.withoutPaths(reason));
+        reasons.append(reason);
     QJsonArray list;
     for (const Drift &one : drift)
-        list.append(driftObject(one, hints));
+        list.append(driftObject(one));
     QJsonObject summary;
     for (const QString &one : classes)
         summary.insert(one, count(one));
@@ -404,7 +404,6 @@ QStringList StateReport::lines() const
 StateReport compareState(const config::Configuration &configuration, const meta::MetaState &meta, const Reality &reality, const QString &run)
 {
     StateReport report = Comparison(configuration, meta, reality).take(run);
-    report.hints = configuration.hints;
     const auto allFailed = [](const auto &answers) { return std::ranges::none_of(answers, [](const auto &one) { return one.has_value(); }); };
     report.hasNoAnswer = !report.unavailable.isEmpty() && allFailed(reality.images) && allFailed(reality.storages) && allFailed(reality.instances);
     return report;

@@ -33,7 +33,6 @@ struct StateReport {
     QMap<model::ItemRef, ValuesInAws> valuesInAws = {};
     QStringList unrecorded = {}; ///< the details of the resources that no entry and no record has
     bool hasNoAnswer = false; ///< every request failed
-    CommandHints hints = {};
     QList<Untracked> unrecordedResources = {}; ///< whether or not an entry has their name
 
     bool isHard() const;

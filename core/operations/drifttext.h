@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/operations/drift.h"
 
 #include <QCoreApplication>
@@ -14,12 +14,13 @@ class DriftText
 {
     Q_DECLARE_TR_FUNCTIONS(csis::operations::DriftText)
 public:
-    static QStringList whole(const StateReport &report);
+    /// The Overview shows what the notes say, so it needs none.
+    static QStringList whole(const StateReport &report, bool hasNotes = true);
     /// Leaves out what stops the run, because its validation reports that.
     static QStringList duringRun(const StateReport &report);
 
 private:
-    static QString sentence(const Drift &drift, const CommandHints &hints);
+    static QString sentence(const Drift &drift);
 };
 
 } // namespace csis::operations

@@ -51,7 +51,7 @@ QList<model::ItemRef> PlanChecks::createdItems() const
     return created;
 }
 
-gate::Block PlanChecks::duplicateBlock(const Untracked &existing, const CommandHints &hints)
+gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
 {
     const QString address = aws::moduleAddress(existing.item);
     const bool isInstance = existing.item.kind == aws::instancesKind;
@@ -62,8 +62,8 @@ gate::Block PlanChecks::duplicateBlock(const Untracked &existing, const CommandH
                          .arg(existing.id)
         : isVolume ? tr("To replace it after a snapshot, run again with --discard %1. If it holds data, "
                         "run `%2` to keep it.")
-                         .arg(existing.id, hints.command({u"state"_s, u"import"_s}))
-                   : tr("Run `%1` to keep it.").arg(hints.command({u"state"_s, u"import"_s}));
+                         .arg(existing.id, mentionCommand({u"state"_s, u"import"_s}))
+                   : tr("Run `%1` to keep it.").arg(mentionCommand({u"state"_s, u"import"_s}));
     gate::Block block = gate::allowableBlock(
         gate::duplicateRule,
         tr("DUPLICATE: %1 already has the tags of %2 '%3' but is in no state, probably after an "
@@ -109,7 +109,7 @@ QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::Remova
             {u"other-resource"_s,
              tr("The plan deletes %1, which meta-state does not record for %2. Pull the latest commit. To "
                 "delete it, run `%3`.")
-                 .arg(id, lifecycle::describeItem(item), configuration.hints.command(command)),
+                 .arg(id, lifecycle::describeItem(item), mentionCommand(command)),
              {tr("The plan deletes %1, which is not what the meta-state records for %2. Get your colleagues' "
                  "changes first.")
                   .arg(id, item.name),
@@ -225,7 +225,7 @@ QList<gate::Block> PlanChecks::homeBlocks() const
             tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. "
                "Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.")
                 .arg(instance->name, home->storage, change.address, rule,
-                     configuration.hints.command({u"replace"_s, instance->name, u"--cancel"_s})),
+                     mentionCommand({u"replace"_s, instance->name, u"--cancel"_s})),
             change.address, rule));
         blocks.last().advice.sentence =
             tr("The homes of instance %1 are not on %2 yet, so the replacement would "
@@ -302,7 +302,7 @@ QList<events::Note> PlanChecks::backupNotes() const
                 tr("warning: the backup policy of storage '%1' is in error, so it takes and deletes no "
                    "snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you "
                    "delete them.")
-                    .arg(storage, configuration.hints.command({u"status"_s, u"--all"_s})),
+                    .arg(storage, mentionCommand({u"status"_s, u"--all"_s})),
                 {.item = {aws::storagesKind, storage}}));
         const auto keptDays = [](const QJsonValue &policy) {
             return policy["policy_details"_L1][0]["schedule"_L1][0]["retain_rule"_L1][0]["interval"_L1]
@@ -314,8 +314,8 @@ QList<events::Note> PlanChecks::backupNotes() const
                 tr("The higher `keep_days` of storage '%1' applies only to new snapshots. `%2` shows when"
                    " the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use "
                    "`%3`.")
-                    .arg(storage, configuration.hints.mention(Remedies::listSnapshots()),
-                         configuration.hints.mention(Remedies::restoreSnapshot(u"ID"_s))),
+                    .arg(storage, mention(Remedies::listSnapshots()),
+                         mention(Remedies::restoreSnapshot(u"ID"_s))),
                 {.item = {aws::storagesKind, storage}}));
     }
     return notes;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/events/events.h"
 #include "core/gate/detailedplan.h"
 #include "core/gate/guards.h"
@@ -23,7 +23,7 @@ struct PlanChecks
 
     /// The items that the plan creates, and that must not exist in AWS already.
     QList<model::ItemRef> createdItems() const;
-    static gate::Block duplicateBlock(const Untracked &existing, const CommandHints &hints);
+    static gate::Block duplicateBlock(const Untracked &existing);
     /// Blocks a plan that drops a removal policy which a resource's tag has and meta-state lacks.
     QList<gate::Block> policyTagBlocks() const;
     /// Blocks the deletion of a resource that has an item's address, but is not the one that was decided on.

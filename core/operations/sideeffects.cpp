@@ -164,8 +164,7 @@ private:
             change.after["snapshot_id"_L1] != storage->snapshotId)
             return unsafe(tr("The plan replaces %1, but not as storage '%2' requests. Run `%3`, and then "
                              "`%4` again.")
-                              .arg(volume, m_item, m_configuration.hints.mention(Remedies::sync()),
-                                   m_configuration.hints.mention(Remedies::rollBack())),
+                              .arg(volume, m_item, mention(Remedies::sync()), mention(Remedies::rollBack())),
                           {{}, {Remedies::sync(), Remedies::rollBack()}});
         const Result<QStringList> snapshots = m_lookups.snapshotsNamed({});
         if (!snapshots)
@@ -174,8 +173,7 @@ private:
             return unsafe(
                 tr("Storage '%1' is not replaced, because snapshot %2 does not exist. Choose one from "
                    "`%3`.")
-                    .arg(m_item, storage->snapshotId,
-                         m_configuration.hints.mention(Remedies::listSnapshots(m_item))),
+                    .arg(m_item, storage->snapshotId, mention(Remedies::listSnapshots(m_item))),
                 {{}, {Remedies::listSnapshots(m_item)}});
         const QString holder = lifecycle::instancesMounting(m_meta, m_item).value(0);
         if (aws::changesZone(*storage, m_meta) && !holder.isEmpty()) {
@@ -289,7 +287,7 @@ private:
         return unsafe(
             tr("Instance '%1' is not replaced, because AMI %2 is not available and no new instance could "
                "be launched. Give its image an available AMI, then run `%3`.")
-                .arg(m_item, ami, m_configuration.hints.mention(Remedies::upgradeImage(m_item))),
+                .arg(m_item, ami, mention(Remedies::upgradeImage(m_item))),
             {{}, {Remedies::upgradeImage(m_item)}});
     }
 

@@ -129,7 +129,7 @@ void UserAddition::addTo(config::ProjectEdit &edit, const QString &file, const Q
 
 QString UserAddition::explain(const Diagnostic &problem, const config::Configuration &edited) const
 {
-    const QString message = withPlainMessage(problem).message;
+    const QString message = problem.forPeople();
     const model::Item *item = edited.itemAt(problem.where.file, problem.where.range.begin.line);
     const auto user =
         std::ranges::find(m_users, item && item->kind == "users"_L1 ? item->name : QString(), &NewUser::name);

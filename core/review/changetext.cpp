@@ -158,22 +158,21 @@ QStringList ChangeText::creationPhrases(const PendingItem &item)
     return phrases;
 }
 
-QString ChangeText::advice(const PendingItem &item, const CommandHints &hints)
+QString ChangeText::advice(const PendingItem &item)
 {
     QStringList sentences{item.obstacle};
     for (const SettingChange &change : item.settings)
         sentences.append(change.obstacle);
-    return joinedSentences(sentences << waiting(item, hints));
+    return joinedSentences(sentences << waiting(item));
 }
 
-QString ChangeText::waiting(const PendingItem &item, const CommandHints &hints)
+QString ChangeText::waiting(const PendingItem &item)
 {
     const QString cause = whyWaiting(item);
     return cause.isEmpty()
                ? cause
                : joinedSentences(
-                     {cause,
-                      tr("To finish, run `%1` and apply.").arg(hints.mention(Remedies::start(item.name)))});
+                     {cause, tr("To finish, run `%1` and apply.").arg(mention(Remedies::start(item.name)))});
 }
 
 QString ChangeText::whyWaiting(const PendingItem &item)
@@ -191,7 +190,7 @@ QString ChangeText::whyWaiting(const PendingItem &item)
                             : tr("Starting it changes nothing inside it.")});
 }
 
-QString ChangeText::describe(const PendingItem &item, const CommandHints &hints)
+QString ChangeText::describe(const PendingItem &item)
 {
     const QString fate = fateOf(item);
     const QString details = item.action == PendingItem::Action::Create && item.kind != aws::accountsKind
@@ -200,10 +199,9 @@ QString ChangeText::describe(const PendingItem &item, const CommandHints &hints)
     if (fate.isEmpty())
         return joinedSentences(
             {details.isEmpty() ? name(item.ref()) + u':' : u"%1 – %2."_s.arg(name(item.ref()), details),
-             advice(item, hints)});
+             advice(item)});
     return joinedSentences({fate.arg(name(item.ref())),
-                            details.isEmpty() ? details : tr("Changes: %1.").arg(details),
-                            advice(item, hints)});
+                            details.isEmpty() ? details : tr("Changes: %1.").arg(details), advice(item)});
 }
 
 QString ChangeText::unknown(const QStringList &names)
@@ -213,8 +211,7 @@ QString ChangeText::unknown(const QStringList &names)
         .arg(ChangeText::names(names));
 }
 
-QStringList ChangeText::conclusion(const events::Remaining &remaining, const QList<events::Note> &notes,
-                                   const CommandHints &hints)
+QStringList ChangeText::conclusion(const events::Remaining &remaining, const QList<events::Note> &notes)
 {
     using enum events::Note::Meaning;
     const events::Note::Meaning meaning = events::meaningOf(notes);
@@ -223,12 +220,12 @@ QStringList ChangeText::conclusion(const events::Remaining &remaining, const QLi
     QStringList lines{remaining.items.isEmpty() && meaning != NotDone ? tr("Not everything was checked:")
                                                                       : tr("Not everything is in effect:")};
     for (const PendingItem &item : remaining.items)
-        lines.append(describe(item, hints));
+        lines.append(describe(item));
     if (!remaining.unchecked.isEmpty())
         lines.append(unknown(remaining.unchecked));
     for (const events::Note &note : notes) {
         if (note.meaning != Nothing)
-            lines.append(note.text);
+            lines.append(note.message);
     }
     lines.removeDuplicates();
     return lines;

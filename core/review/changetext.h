@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/events/events.h"
 
 #include <QCoreApplication>
@@ -28,18 +28,17 @@ public:
     /// The main settings of a new item.
     static QStringList creationPhrases(const events::PendingItem &item);
     /// Why an apply does not do all of it, and the next step, in sentences. Empty if an apply does.
-    static QString advice(const events::PendingItem &item, const CommandHints &hints);
+    static QString advice(const events::PendingItem &item);
     /// The part of it that is about a stopped instance.
-    static QString waiting(const events::PendingItem &item, const CommandHints &hints);
+    static QString waiting(const events::PendingItem &item);
     /// The same without the next step.
     static QString whyWaiting(const events::PendingItem &item);
     /// All of that in sentences.
-    static QString describe(const events::PendingItem &item, const CommandHints &hints);
+    static QString describe(const events::PendingItem &item);
     /// A sentence on the items that cannot be compared fully.
     static QString unknown(const QStringList &names);
     /// The conclusion of an apply, and then a line for each item that is left and each note that limits it.
-    static QStringList conclusion(const events::Remaining &remaining, const QList<events::Note> &notes,
-                                  const CommandHints &hints);
+    static QStringList conclusion(const events::Remaining &remaining, const QList<events::Note> &notes);
     /// The first few of many.
     static QString names(const QStringList &all);
     /// The same within a sentence, as in "a, b and c".

@@ -52,7 +52,7 @@ void describeCreation(events::PendingItem &item, const config::Configuration &co
     }
 }
 
-void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress, const CommandHints &hints)
+void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress)
 {
     const QString module = aws::moduleAddress(item.ref());
     if (const QStringList advice = progress.refusals.value(module); !advice.isEmpty()) {
@@ -71,13 +71,13 @@ void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress, co
         item.advice = {ChangeText::tr("This run did not include that.")};
     } else if (!item.updates.isEmpty() && !item.waitsForStart()) {
         item.obstacle = ChangeText::tr("The instance has not confirmed that. Check `%1`, and apply again.")
-                            .arg(hints.command({u"status"_s, item.name}));
+                            .arg(mentionCommand({u"status"_s, item.name}));
         item.advice = {ChangeText::tr("The instance has not confirmed that. Check it, and apply again."),
                        {Remedies::bootMessages(item.name)}};
     } else {
         item.obstacle = ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
                                        "check the project's modules with `%1`.")
-                            .arg(hints.command({u"upgrade-modules"_s}));
+                            .arg(mentionCommand({u"upgrade-modules"_s}));
         item.advice = {ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
                                       "upgrade the project's modules."),
                        {Remedies::upgradeModules()}};
@@ -126,14 +126,14 @@ events::Forecast forecastOf(const PendingChanges &pending, const config::Configu
 }
 
 events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaState &meta,
-                              const ApplyProgress &progress, const CommandHints &hints)
+                              const ApplyProgress &progress)
 {
     const QStringList &roots = progress.roots;
     events::Remaining remaining;
     for (const events::PendingItem &found : pending.items) {
         events::PendingItem &item = remaining.items.emplace_back(found);
         if (isApplicable(item))
-            explainWhyLeft(item, progress, hints);
+            explainWhyLeft(item, progress);
     }
     for (const model::ItemRef &item : pending.unknown) {
         if (!roots.contains(lifecycle::recordedRoot(meta, item)) && !pending.find(item))

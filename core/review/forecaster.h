@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/commandhint.h"
+#include "core/base/placeholders.h"
 #include "core/cost/prices.h"
 #include "core/review/pendingchanges.h"
 
@@ -26,6 +26,6 @@ struct ApplyProgress
 
 /// All of them after an apply, each with a reason and a next step.
 events::Remaining remainingOf(const PendingChanges &pending, const meta::MetaState &meta,
-                              const ApplyProgress &progress, const CommandHints &hints);
+                              const ApplyProgress &progress);
 
 } // namespace csis::review

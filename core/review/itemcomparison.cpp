@@ -27,8 +27,7 @@ ItemComparison::ItemComparison(const config::Configuration &configuration, const
     if (!pending.formerName.isEmpty())
         add({u"name"_s, pending.formerName, pending.name});
     // A project in one file writes the kind of storage under `type`, and never a builder's name.
-    const bool namesKind = configuration.hints.isForStudio && configuration.defaultsVersion > 0 &&
-                           pending.kind == aws::storagesKind;
+    const bool namesKind = configuration.defaultsVersion > 0 && pending.kind == aws::storagesKind;
     if (const QString &root = m_recorded.record().root; !root.isEmpty() && root != pending.root)
         add({u"type"_s, namesKind ? meta.storageState.value(pending.name).facts.value(u"type"_s) : root,
              namesKind ? pending.type : pending.root,
@@ -77,7 +76,7 @@ QString ItemComparison::replacementAdvice() const
         return tr("AWS cannot change that, and the gate blocks creating the storage again empty. Undo the "
                   "edit, or declare a new storage and copy the data.");
     return tr("That takes a new instance. Undo the edit, or run `%1` and apply.")
-        .arg(m_configuration.hints.mention(Remedies::replace(m_pending.name)));
+        .arg(mention(Remedies::replace(m_pending.name)));
 }
 
 template<typename Call>

@@ -168,7 +168,7 @@ private:
              {},
              isTaken ? QString()
                      : tr("An instance keeps its AMI. To launch it from the new one, run `%1` and apply.")
-                           .arg(configuration.hints.mention(Remedies::upgradeImage(m_view.name))),
+                           .arg(mention(Remedies::upgradeImage(m_view.name))),
              false,
              {},
              isTaken ? Advice()

@@ -291,7 +291,7 @@ private:
         else
             obstacle = tr("An apply does this only with `config.live_updates: true` and `session_mechanism: "
                           "ssm`. Set them, or run `%1`.")
-                           .arg(m_configuration.hints.mention(Remedies::replace(view.name)));
+                           .arg(mention(Remedies::replace(view.name)));
         if (!obstacle.isEmpty())
             advice = {tr("An apply does this only with `config.live_updates: true` and `session_mechanism: "
                          "ssm`. Set them, or replace the instance."),
@@ -374,9 +374,8 @@ private:
                 : tr("If you renamed it, add `moved_from: [%1]` to the new entry.").arg(item.name) + u' ';
         const Remedy remove = Remedies::remove(item.kind, item.name);
         const Remedy undelete = Remedies::undelete(item.kind, item.name);
-        item.obstacle =
-            rename + tr("To delete it, run `%1`. To get its entry back, run `%2`.")
-                         .arg(m_configuration.hints.mention(remove), m_configuration.hints.mention(undelete));
+        item.obstacle = rename + tr("To delete it, run `%1`. To get its entry back, run `%2`.")
+                                     .arg(mention(remove), mention(undelete));
         item.advice = {rename + tr("Confirm its deletion, or bring its entry back."), {remove, undelete}};
     }
 
@@ -456,12 +455,12 @@ const Pending *PendingChanges::find(const model::ItemRef &item) const
     return found == items.end() ? nullptr : &*found;
 }
 
-QStringList PendingChanges::insideNotes(const CommandHints &hints) const
+QStringList PendingChanges::insideNotes() const
 {
     QStringList notes;
     for (const Pending &item : items) {
         if (!item.inside.isEmpty())
-            notes.append(lifecycle::InstanceUpdates::describe(item.inside, hints));
+            notes.append(lifecycle::InstanceUpdates::describe(item.inside));
     }
     return notes;
 }

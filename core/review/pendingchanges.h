@@ -31,7 +31,7 @@ struct PendingChanges
 
     const Pending *find(const model::ItemRef &item) const;
     /// A note for each instance that has something pending inside it.
-    QStringList insideNotes(const CommandHints &hints) const;
+    QStringList insideNotes() const;
 };
 
 /// What the caller knows beyond the project's files.

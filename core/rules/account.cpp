@@ -82,10 +82,7 @@ void judgeIdentity(const Subject &subject, Findings &findings)
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
         if (runtime.accountId.isEmpty() || !facts.identity || facts.identity->account == runtime.accountId)
             return;
-        Diagnostic &found = findings.add(runtime.ref(), u"account_id"_s,
-                         u"runtime '%1' declares account %2, but its credentials are those of account %3: correct `account_id:`, or sign in to the "
-                         "account that is meant"_s.arg(runtime.name, runtime.accountId, facts.identity->account));
-        setPlainMessage(found, RuleText::tr("`account_id` is %1, but you are signed in to account %2. Correct it, or sign in to the right account.")
+        Diagnostic &found = findings.add(runtime.ref(), u"account_id"_s, RuleText::tr("`account_id` is %1, but you are signed in to account %2. Correct it, or sign in to the right account.")
                                    .arg(runtime.accountId, facts.identity->account));
         found.advice.remedies = {Remedies::signIn(runtime.credentials.profileName)};
     });
@@ -105,9 +102,7 @@ void judgeDefaultVpc(const Subject &subject, Findings &findings)
 {
     eachNetwork(subject, [&](const model::AwsRuntime &runtime, const model::AwsNetworking &networking, const AccountFacts &facts) {
         if (isReservedWord(networking.network) && facts.vpcs && networkOf(networking, facts).isEmpty())
-            setPlainMessage(findings.add(runtime.ref(), u"networking.network"_s,
-                                         u"The AWS account has no default VPC in %1, which the networking configuration for AWS cloud builder %2 asks for: name a "
-                                         "VPC as `network:`"_s.arg(runtime.region, runtime.name)),
+            findings.add(runtime.ref(), u"networking.network"_s,
                             RuleText::tr("The account has no default VPC in %1. Name a VPC as `network`, with one of its subnets.").arg(runtime.region));
     });
 }
@@ -223,7 +218,7 @@ void checkDns(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
         for (const live::Obstacle &obstacle : facts.networkObstacles.value_or(QList<live::Obstacle>())) {
-            Diagnostic &added = findings.add(runtime.ref(), u"networking.network"_s, obstacle.message(subject.configuration.hints));
+            Diagnostic &added = findings.add(runtime.ref(), u"networking.network"_s, obstacle.message());
             if (obstacle.kind == live::Obstacle::Kind::PrivateDns)
                 added.severity = Severity::Warning;
         }
@@ -234,7 +229,7 @@ void checkRoles(const Subject &subject, Findings &findings)
 {
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
         for (const live::Obstacle &obstacle : facts.roleObstacles.value_or(QList<live::Obstacle>()))
-            findings.add(runtime.ref(), u"session_instance_profile"_s, obstacle.message(subject.configuration.hints))
+            findings.add(runtime.ref(), u"session_instance_profile"_s, obstacle.message())
                 .advice.remedies = {Remedies::prepareAccount()};
     });
 }
@@ -259,11 +254,7 @@ void judgeAnswers(const Subject &subject, Findings &findings)
     eachRuntime(subject, [&](const model::AwsRuntime &runtime, const AccountFacts *answered) {
         const bool network = runtime.networking.has_value();
         if (!answered) {
-            Diagnostic &found = findings.add(runtime.ref(), u"name"_s,
-                         u"runtime '%1': not checked -- it is new, or its region or profile changed since the account was queried; check "
-                         "again"_s.arg(
-                             runtime.name));
-            setPlainMessage(found, RuleText::tr("The account was not checked with this region and profile. Check it again."));
+            Diagnostic &found = findings.add(runtime.ref(), u"name"_s, RuleText::tr("The account was not checked with this region and profile. Check it again."));
             found.advice.remedies = {Remedies::checkAccount()};
             return;
         }
@@ -291,10 +282,8 @@ void judgeAnswers(const Subject &subject, Findings &findings)
         tell(facts.networkObstacles, RuleText::tr("DNS settings"));
         tell(facts.roleObstacles, RuleText::tr("instance roles"));
         for (const auto &[reason, what] : std::as_const(reasons)) {
-            Diagnostic &found = findings.add(runtime.ref(), network ? u"networking"_s : u"name"_s,
-                         u"runtime '%1': %2 not checked -- the account could not be queried: %3"_s.arg(runtime.name, what.join(u", "_s), reason.message));
             const QString sentence = RuleText::tr("The account could not be queried, so this was not checked: %1. Cause: %2");
-            setPlainMessage(found, sentence.arg(what.join(u", "_s), reason.message));
+            Diagnostic &found = findings.add(runtime.ref(), network ? u"networking"_s : u"name"_s, sentence.arg(what.join(u", "_s), reason.message));
             found.advice = adviceOf(reason);
             if (!found.advice.sentence.isEmpty())
                 found.advice.sentence = sentence.arg(what.join(u", "_s), found.advice.sentence);
@@ -311,9 +300,8 @@ void tellAge(const Subject &subject, Findings &findings)
             return;
         const QString age = live::ageText(subject.account->now - facts.asked);
         Diagnostic &found = findings.add(runtime.ref(), u"name"_s,
-                                         u"runtime '%1': account facts %2 (account %3, %4)"_s.arg(runtime.name, age, facts.identity->account, facts.region));
+                                         RuleText::tr("Answers of account %1 in %2: %3.").arg(facts.identity->account, facts.region, age));
         found.arguments = {{u"runtime"_s, runtime.name}};
-        setPlainMessage(found, RuleText::tr("Answers of account %1 in %2: %3.").arg(facts.identity->account, facts.region, age));
     });
 }
 

@@ -297,7 +297,7 @@ QString basicScriptWarning(const Subject &subject, const aws::InstanceView &view
 {
     QString fix = waysToShorten(subject, view);
     if (!canCompress)
-        fix = RuleText::tr("run `%1`").arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
+        fix = RuleText::tr("run `%1`").arg(mention(Remedies::upgradeModules()));
     QString limits;
     if (kind != aws::BasicScript::Complete)
         limits = RuleText::tr("; it hides the image's files at a mount point, does not make new files "
@@ -346,11 +346,10 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
             const qsizetype size = script.compressedSize();
             if (size <= aws::maxUserDataSize && canCompress)
                 continue;
-            const QString fix =
-                size <= aws::maxUserDataSize
-                    ? RuleText::tr("run `%1`, so that it can be compressed")
-                          .arg(subject.configuration.hints.mention(Remedies::upgradeModules()))
-                    : waysToShorten(subject, view);
+            const QString fix = size <= aws::maxUserDataSize
+                                    ? RuleText::tr("run `%1`, so that it can be compressed")
+                                          .arg(mention(Remedies::upgradeModules()))
+                                    : waysToShorten(subject, view);
             Diagnostic &problem = findings.add(
                 instance->ref(), u"userdata"_s,
                 RuleText::tr(

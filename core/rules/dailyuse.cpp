@@ -146,7 +146,7 @@ void checkAdminKeys(const Subject &subject, Findings &findings)
             user.ref(), u"admin"_s,
             version == 1 ? RuleText::tr("user '%1': `admin` has no effect with `defaults: 1`, where everyone "
                                         "has sudo; run `%2`")
-                               .arg(user.name, subject.configuration.hints.mention(upgrade))
+                               .arg(user.name, mention(upgrade))
                          : RuleText::tr("user '%1': `admin` has no effect in a project with separate files; "
                                         "list administrators under a group's `admins`")
                                .arg(user.name));
@@ -214,11 +214,11 @@ void checkGpuDrivers(const Subject &subject, Findings &findings)
         if (!view.firstBoot || !lacksGpuDriver(view.firstBoot->image) ||
             (build && aws::originOf(*build) != "stock"_L1))
             return;
-        const QString fix = configuration.defaultsVersion >= 2 ? RuleText::tr("set `image: gpu`")
-                            : configuration.defaultsVersion == 1
-                                ? RuleText::tr("run `%1` and set `image: gpu`")
-                                      .arg(subject.configuration.hints.mention(Remedies::upgradeDefaults()))
-                                : RuleText::tr("use `stock_image: {distribution: gpu}`");
+        const QString fix =
+            configuration.defaultsVersion >= 2 ? RuleText::tr("set `image: gpu`")
+            : configuration.defaultsVersion == 1
+                ? RuleText::tr("run `%1` and set `image: gpu`").arg(mention(Remedies::upgradeDefaults()))
+                : RuleText::tr("use `stock_image: {distribution: gpu}`");
         Diagnostic &found =
             findings.add(view.ref(), u"machine_type"_s,
                          RuleText::tr("instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4")

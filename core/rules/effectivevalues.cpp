@@ -95,7 +95,7 @@ EffectiveValue EffectiveValues::of(const yaml::Path &within, const schema::Field
     // A state backend is chosen along a chain: the builder's, its runtime's, and then the default.
     if (isReference && field.defaultText == "default"_L1 && field.name != "state_configuration"_L1) {
         // `explain` keeps the name that it has always printed.
-        const bool usesAlias = m_configuration.defaultsVersion > 0 && m_configuration.hints.isForStudio;
+        const bool usesAlias = m_configuration.defaultsVersion > 0 && usesAliases;
         if (const model::Builder *builder = m_configuration.defaultBuilder(field.refersTo))
             return {usesAlias ? builder->aliases.value(0, builder->name) : builder->name,
                     tr("The project's default"), m_configuration.locate(builder->ref(), u"is_default"_s)};

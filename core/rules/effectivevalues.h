@@ -30,6 +30,8 @@ public:
     EffectiveValues(const config::Configuration &configuration, const meta::MetaState &meta,
                     const model::ItemRef &item);
 
+    bool usesAliases = false; ///< a default builder is named as csis.yaml would name it
+
     /// A combination of schema::Traits.
     unsigned traits() const;
     /// `within` leads from the item to the mapping that has the field.

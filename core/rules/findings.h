@@ -24,6 +24,8 @@ public:
     /// Gives the problem that was added last a plain message, if the project is a csis.yaml. Its author never
     /// sees the builders and runtimes that the problem's own message names.
     void rewordForSingleFile(const QString &sentence);
+    /// The same, but scripts keep the message, because a specification quotes it.
+    void explainForSingleFile(const QString &sentence);
 
     /// Another claimant of a finding.
     Related claimant(const model::ItemRef &item, const QString &key, const QString &message) const;

@@ -31,10 +31,10 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
                         .opened = !opened || opened->unopened.isEmpty()};
     QList<Silenced> silenced = silence(found, texts, documents, looked);
     config::dropConsequences(found);
-    // A script may look for any rule, so only Studio gets fewer.
-    if (isSingleFile && (subject.isForStudio || subject.configuration.hints.isForStudio))
+    // A script may look for any rule in JSON.
+    if (isSingleFile && subject.isForStudio)
         dropRepeatedProblems(found, written);
-    if (subject.configuration.hints.isForStudio)
+    if (subject.isForStudio)
         dropConsequencesOfUnknownKeys(found, documents);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {
         return std::tie(a.where.file, a.where.range.begin.offset) < std::tie(b.where.file, b.where.range.begin.offset);

@@ -146,7 +146,7 @@ void judgeImages(const Subject &subject, Findings &findings)
         if (written.isScalar() && !written.isNull()) { // else the loader has said so
             findings.add(instance.ref(), u"image"_s,
                          RuleText::tr("Instance '%1' cannot be finalized without an image specified.").arg(instance.name));
-            findings.rewordForSingleFile(RuleText::tr("`image` needs a name, such as linux."));
+            findings.explainForSingleFile(RuleText::tr("`image` needs a name, such as linux."));
         }
     }
 }

@@ -59,9 +59,7 @@ void checkAmisExist(const Subject &subject, Findings &findings)
                                    : Remedies::upgradeParent(image);
         findings
             .add(source.item, u"image"_s,
-                 cause + u' ' +
-                     RuleText::tr("To use the current AMI, run `%1`.")
-                         .arg(subject.configuration.hints.mention(upgrade)))
+                 cause + u' ' + RuleText::tr("To use the current AMI, run `%1`.").arg(mention(upgrade)))
             .advice = {cause, {upgrade}};
     }
 }

@@ -178,9 +178,9 @@ void checkEmptyKeys(const Subject &subject, Findings &findings)
                 u"`%1` is empty, so it is %2, and not the implied %3. Write a value, or remove the key."_s
                     .arg(field->name, now, usual));
             found.where = {model::singleFile, entry.key.range()};
-            setPlainMessage(found, RuleText::tr("`%1` is empty, so its default may not apply. "
-                                                "Write a value, or remove the key to get %2.")
-                                       .arg(field->name, usual));
+            found.reword(RuleText::tr("`%1` is empty, so its default may not apply. "
+                                      "Write a value, or remove the key to get %2.")
+                             .arg(field->name, usual));
         }
     };
     check(u"config"_s, written.find(u"config"), model::configMapKind());

@@ -11,15 +11,15 @@ using namespace Qt::StringLiterals;
 
 namespace csis::rules {
 
-QString missingItemMessage(const model::ItemRef &item, const QString &snapshot, const CommandHints &hints)
+QString missingItemMessage(const model::ItemRef &item, const QString &snapshot)
 {
     if (item.kind == aws::instancesKind)
         return QCoreApplication::translate(
                    "csis::rules",
                    "Instance '%1' was not found in this account and region. If it was terminated, `%2` "
                    "launches it again with its storages, and `%3` removes it. Then apply.")
-            .arg(item.name, hints.mention(Remedies::replace(item.name)),
-                 hints.mention(Remedies::remove(u"instances"_s, item.name)));
+            .arg(item.name, mention(Remedies::replace(item.name)),
+                 mention(Remedies::remove(u"instances"_s, item.name)));
     if (item.kind != aws::storagesKind)
         return {};
     const QString recreate = aws::moduleAddress(item) + u"=recreate"_s;
@@ -29,35 +29,29 @@ QString missingItemMessage(const model::ItemRef &item, const QString &snapshot, 
     if (!snapshot.isEmpty())
         sentences.append(
             QCoreApplication::translate("csis::rules", "`%1` restores it from its newest snapshot, %2.")
-                .arg(hints.mention(Remedies::undelete(u"storages"_s, item.name)), snapshot));
+                .arg(mention(Remedies::undelete(u"storages"_s, item.name)), snapshot));
     sentences.append(
         QCoreApplication::translate(
             "csis::rules", "If you do not need its data, `%1` creates an empty one, and `%2` removes it.")
-            .arg(hints.mention(
+            .arg(mention(
                      Remedy::command(QCoreApplication::translate("csis::rules", "Create it without the data"),
                                      {u"apply"_s, u"--allow-change"_s, recreate})),
-                 hints.mention(Remedies::remove(u"storages"_s, item.name))));
+                 mention(Remedies::remove(u"storages"_s, item.name))));
     return sentences.join(u' ');
 }
 
-Advice missingItemAdvice(const model::ItemRef &item, const QString &snapshot)
+QList<Remedy> missingItemRemedies(const model::ItemRef &item, const QString &snapshot)
 {
     const Remedy remove = Remedies::remove(item.kind, item.name);
     if (item.kind == aws::instancesKind)
-        return {QCoreApplication::translate(
-                    "csis::rules", "Instance '%1' was not found in this account and region. If it was "
-                                   "terminated, replace it, which keeps its storages, or delete it.")
-                    .arg(item.name),
-                {Remedies::replace(item.name), remove}};
-    Advice advice{
-        QCoreApplication::translate("csis::rules", "Storage '%1' was not found in this account and region.")
-            .arg(item.name),
-        {Remedy::runAgain(QCoreApplication::translate("csis::rules", "Create it without the data"),
-                          {u"--allow-change"_s, aws::moduleAddress(item) + u"=recreate"_s}),
-         remove}};
+        return {Remedies::replace(item.name), remove};
+    QList<Remedy> remedies{
+        Remedy::runAgain(QCoreApplication::translate("csis::rules", "Create it without the data"),
+                         {u"--allow-change"_s, aws::moduleAddress(item) + u"=recreate"_s}),
+        remove};
     if (!snapshot.isEmpty())
-        advice.remedies.prepend(Remedies::undelete(item.kind, item.name));
-    return advice;
+        remedies.prepend(Remedies::undelete(item.kind, item.name));
+    return remedies;
 }
 
 } // namespace csis::rules

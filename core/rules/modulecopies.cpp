@@ -36,8 +36,8 @@ void warnOfOldModules(Diagnostic &problem, const QString &sentence)
 
 // Without `otherFix`, newer modules help.
 template<typename Call>
-void reportEmitted(const Subject &subject, Findings &findings, QStringView noun,
-                   const QList<aws::Setting<Call>> &rows, const Call &call, QStringView otherFix = {})
+void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Setting<Call>> &rows,
+                   const Call &call, QStringView otherFix = {})
 {
     QStringList keys;
     for (const aws::Setting<Call> &row : rows) {
@@ -46,9 +46,8 @@ void reportEmitted(const Subject &subject, Findings &findings, QStringView noun,
     }
     const Remedy upgrade = Remedies::upgradeModules();
     for (const QString &key : std::as_const(keys)) {
-        const QString fix = otherFix.isEmpty()
-                                ? RuleText::tr("run `%1`").arg(subject.configuration.hints.mention(upgrade))
-                                : otherFix.toString();
+        const QString fix =
+            otherFix.isEmpty() ? RuleText::tr("run `%1`").arg(mention(upgrade)) : otherFix.toString();
         Diagnostic &problem =
             findings.add(call.item.ref(), key,
                          RuleText::tr("%1 '%2': the project's modules do not support `%3`; %4")
@@ -73,7 +72,7 @@ void checkRootVolumeTags(const Subject &subject, Findings &findings)
             continue;
         const QString message =
             u"the project's modules are from an earlier version, so its tags do not stay on root volumes; run `%1`, which replaces nothing"_s
-                .arg(subject.configuration.hints.mention(Remedies::upgradeModules()));
+                .arg(mention(Remedies::upgradeModules()));
         warnOfOldModules(findings.add(runtime->ref(), u"default_tags"_s, message),
                          RuleText::tr("The project's modules are from an earlier version, so its tags "
                                       "do not stay on root volumes. Upgrading them replaces nothing."));
@@ -100,11 +99,11 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
                 continue;
             if (aws::isPythonEfsModule(subject.moduleVariables.value(u"aws_storage_"_s + traits.capability)))
                 reportEmitted(
-                    subject, findings, RuleText::tr("storage"), rows, {root, view},
+                    findings, RuleText::tr("storage"), rows, {root, view},
                     RuleText::tr("remove the key, because the Python program's EFS module cannot be upgraded "
                                  "while it is in use"));
             else
-                reportEmitted(subject, findings, RuleText::tr("storage"), rows, {root, view});
+                reportEmitted(findings, RuleText::tr("storage"), rows, {root, view});
         }
     }
     checkRootVolumeTags(subject, findings);
@@ -115,8 +114,7 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
         RuleText::tr(
             "the project's modules are from an earlier version and create unencrypted root volumes; run `%1`,"
             " which replaces nothing, and then `%2` to check the instance roles")
-            .arg(subject.configuration.hints.mention(Remedies::upgradeModules()),
-                 subject.configuration.hints.mention(Remedies::checkAccount()));
+            .arg(mention(Remedies::upgradeModules()), mention(Remedies::checkAccount()));
     // Encryption has no variable. The module got it together with this one.
     if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
         warnOfOldModules(findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted),
@@ -130,7 +128,7 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
         aws::InstanceViews views(scope, *runtime);
         for (const model::Instance *instance : owner.instances) {
             const aws::InstanceView view = views.of(*instance);
-            reportEmitted(subject, findings, RuleText::tr("instance"), rows, {root, view});
+            reportEmitted(findings, RuleText::tr("instance"), rows, {root, view});
             if (view.isLive && view.firstBoot && !view.publishesAccounts)
                 warnOfOldModules(
                     findings.add(
@@ -138,7 +136,7 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
                         RuleText::tr("instance '%1': the project's modules cannot publish its accounts, so "
                                      "they are not managed while it is stopped, and a removed user keeps "
                                      "access until an apply reaches it; run `%2`")
-                            .arg(view.name, subject.configuration.hints.mention(Remedies::upgradeModules()))),
+                            .arg(view.name, mention(Remedies::upgradeModules()))),
                     RuleText::tr("The project's modules cannot publish the accounts of %1, so a "
                                  "removed user keeps access while it is stopped. Upgrade the modules.")
                         .arg(view.name));

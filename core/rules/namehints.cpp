@@ -54,8 +54,9 @@ void explainZoneName(Diagnostic &problem, const config::Configuration &project, 
         !lifecycle::isPublicValue(project, zone.text()))
         return;
     const QString letter = lastLetter.match(zone.text().toLower()).captured(1);
-    setPlainMessage(
-        problem,
+    problem.isReleased = false; // the name is the cause, whichever rule has noticed it
+    problem.advice.sentence.clear();
+    problem.reword(
         letter.isEmpty()
             ? RuleText::tr("'%1' is not a zone of %2. Write a name such as %2a or %2b.")
                   .arg(zone.text(), region)

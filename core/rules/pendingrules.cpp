@@ -58,15 +58,11 @@ void checkImmutable(const Subject &subject, Findings &findings)
                     .arg(item.name, launch.launchedRun.isEmpty() ? launch.run : launch.launchedRun,
                          parameters) +
                 advice);
-        setPlainMessage(
-            found,
-            u"Instance '%1' is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `%3`"_s
-                    .arg(item.name, edits.isEmpty() ? parameters : edits,
-                         subject.configuration.hints.mention(Remedies::replace(item.name))) +
-                advice + u'.');
+        found.isReleased = true;
         found.advice = {ChangeText::tr("Instance '%1' is already launched, so these settings cannot change: "
-                                       "%2. Undo the edit, or replace the instance")
-                                .arg(item.name, edits.isEmpty() ? parameters : edits) +
+                                       "%2. Undo the edit, or replace the instance with `%3`")
+                                .arg(item.name, edits.isEmpty() ? parameters : edits,
+                                     mention(Remedies::replace(item.name))) +
                             advice + u'.',
                         {Remedies::replace(item.name)}};
     }
@@ -103,11 +99,11 @@ void checkInside(const Subject &subject, Findings &findings)
                     .arguments = {{u"instance"_s, item.name}};
             continue;
         }
-        QString message = lifecycle::InstanceUpdates::describe(item.inside, subject.configuration.hints);
+        QString message = lifecycle::InstanceUpdates::describe(item.inside);
         if (const QString edits = settingsText(item, std::mem_fn(&SettingChange::isInside)); !edits.isEmpty())
             message += u' ' + ChangeText::tr("Changes: %1.").arg(edits);
         if (item.waitsForStart())
-            message += u' ' + ChangeText::waiting(item, subject.configuration.hints);
+            message += u' ' + ChangeText::waiting(item);
         Diagnostic &found = findings.add(item.ref(), u"name"_s, message);
         found.arguments = {{u"instance"_s, item.name}};
         // Otherwise the message names no command.
@@ -165,8 +161,7 @@ void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
             continue;
         if (!areBlocked && review::consequenceOf(item) < Consequence::LostProtection)
             continue;
-        Diagnostic &found =
-            findings.add(item.ref(), u"name"_s, ChangeText::describe(item, subject.configuration.hints));
+        Diagnostic &found = findings.add(item.ref(), u"name"_s, ChangeText::describe(item));
         if (!item.settings.isEmpty())
             found.where = std::ranges::max(item.settings, {}, &SettingChange::consequence).location;
         else if (whole.location.file.isEmpty())

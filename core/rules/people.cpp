@@ -94,7 +94,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
         } else if (!unread) { // else the loader has said what is wrong with it
             findings.add(person.ref(), subject.configuration.defaultsVersion > 0 ? key : QString(),
                          RuleText::tr("%1 %2: no side supplies its id (the configuration); declare one (`%3:`)").arg(kind, person.name, key));
-            findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
+            findings.explainForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         }
     }
     for (auto it = byNumber.cbegin(); it != byNumber.cend(); ++it) {
@@ -108,7 +108,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
                                          (key == "gid"_L1 ? RuleText::tr("groups %1 all have id %2 -- a machine could not tell them apart")
                                                           : RuleText::tr("users %1 all have id %2 -- a machine could not tell them apart"))
                                              .arg(names.join(u", "_s)).arg(it.key()));
-        findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
+        findings.explainForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         for (const Person *person : *it) {
             if (person != it->last())
                 found.related.append(findings.claimant(person->ref(), key, RuleText::tr("%1 %2 has it too").arg(kind, person->name)));

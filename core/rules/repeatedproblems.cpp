@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/repeatedproblems.h"
 
-#include "core/base/plainmessage.h"
 #include "core/model/singlefile.h"
 #include "core/yaml/edits.h"
 
@@ -24,7 +23,7 @@ int rankOf(const Diagnostic &problem)
 bool hides(const Diagnostic &cause, const Diagnostic &other)
 {
     // A missing key is reported at the first one that is there.
-    if (cause.id == "schema.missing-key"_L1 && !hasPlainMessage(cause))
+    if (cause.id == "schema.missing-key"_L1 && !cause.isReleased)
         return false;
     return cause.id == "placement.zones"_L1 ? other.id == "placement.zone-name"_L1
                                             : rankOf(cause) != 2 && rankOf(cause) < rankOf(other);
@@ -33,9 +32,10 @@ bool hides(const Diagnostic &cause, const Diagnostic &other)
 // The project's tags are read once more as those of the implied runtime.
 bool repeats(const Diagnostic &problem, const Diagnostic &earlier)
 {
-    return (problem.id == earlier.id || hasPlainMessage(problem)) && problem.severity == earlier.severity &&
-           problem.where == earlier.where && problem.arguments == earlier.arguments &&
-           (problem.id.startsWith("schema."_L1) || hasPlainMessage(problem));
+    return problem.severity == earlier.severity && problem.where == earlier.where &&
+           (problem.forPeople() == earlier.forPeople() ||
+            (problem.id == earlier.id && problem.id.startsWith("schema."_L1) &&
+             problem.arguments == earlier.arguments));
 }
 
 } // namespace

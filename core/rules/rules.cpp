@@ -41,10 +41,16 @@ Diagnostic &Findings::add(const QString &message)
     return m_out.last();
 }
 
+void Findings::explainForSingleFile(const QString &sentence)
+{
+    m_out.last().isReleased = true;
+    rewordForSingleFile(sentence);
+}
+
 void Findings::rewordForSingleFile(const QString &sentence)
 {
     if (m_subject.configuration.defaultsVersion > 0)
-        setPlainMessage(m_out.last(), sentence);
+        m_out.last().reword(sentence);
 }
 
 Related Findings::claimant(const model::ItemRef &item, const QString &key, const QString &message) const

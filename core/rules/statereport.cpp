@@ -62,9 +62,9 @@ void judgeReport(const Subject &subject, Findings &findings)
             continue;
         }
         Diagnostic &problem = findings.add(item, u"name"_s, message);
-        if (const QString plain = missingItemMessage({kind + u's', name}, entry[u"snapshot"_s].toString(), subject.configuration.hints); !plain.isEmpty()) {
+        if (const QString plain = missingItemMessage({kind + u's', name}, entry[u"snapshot"_s].toString()); !plain.isEmpty()) {
             setPlainMessage(problem, plain);
-            problem.advice = missingItemAdvice({kind + u's', name}, entry[u"snapshot"_s].toString());
+            problem.advice.remedies = missingItemRemedies({kind + u's', name}, entry[u"snapshot"_s].toString());
         }
         problem.advice.remedies.append(Remedies::checkDrift());
     }

@@ -233,11 +233,9 @@ void judgeMoves(const Subject &subject, Findings &findings)
         found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
         setPlainMessage(found, RuleText::tr("The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
                                "state, run `%5`. If this is a copy of another project, run `%6` instead.")
-                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, subject.configuration.hints.command(QStringList{u"apply"_s} + options),
-                                        subject.configuration.hints.mention(Remedies::newProject())));
-        found.advice = {RuleText::tr("The project's state is not where it is now configured, so a plan would create "
-                                                                   "everything again. Migrate the state with the quick fix, unless this is a copy of another project."),
-                        {Remedies::newProject()}};
+                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, mention(Remedy::command(RuleText::tr("Migrate state"), QStringList{u"apply"_s} + options)),
+                                        mention(Remedies::newProject())));
+        found.advice.remedies = {Remedies::newProject()};
     }
 }
 
@@ -352,7 +350,7 @@ void judgeBackendsOff(const Subject &subject, Findings &findings)
                 RuleText::tr("config.use_state_backends is false, but the root '%1' reads %2 through terraform remote state, which the flag "
                 "turns off; set use_state_backends: true (with a declared state backend) or remove what it reads")
                     .arg(builder->name, names.join(u", "_s)));
-            findings.rewordForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
+            findings.explainForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
             if (subject.configuration.defaultsVersion > 0)
                 continue;
             for (auto it = reads.producers.begin(); it != reads.producers.end(); ++it) {

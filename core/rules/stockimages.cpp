@@ -40,10 +40,9 @@ void checkImageSources(const Subject &subject, Findings &findings)
                      RuleText::tr("image '%1' has no AMI on runtime '%2'; %3")
                          .arg(image.name, runtime,
                               subject.configuration.settings.config.bakeImages
-                                  ? RuleText::tr("run `%1`")
-                                        .arg(subject.configuration.hints.mention(Remedies::bake()))
+                                  ? RuleText::tr("run `%1`").arg(mention(Remedies::bake()))
                                   : RuleText::tr("add `stock_image:`, run `%1`, or set `bake_images: true`")
-                                        .arg(subject.configuration.hints.mention(Remedies::registerImage()))))
+                                        .arg(mention(Remedies::registerImage()))))
                 .advice = {{},
                            {subject.configuration.settings.config.bakeImages ? Remedies::bake()
                                                                              : Remedies::registerImage()}};
@@ -75,8 +74,7 @@ void checkBakes(const Subject &subject, Findings &findings)
                 .add(series.image->ref(), u"modifications"_s,
                      RuleText::tr("image '%1' is not baked on runtime '%2', so its instances boot the stock "
                                   "image without these modifications; run `%3`")
-                         .arg(series.image->name, series.runtime->name,
-                              subject.configuration.hints.mention(Remedies::bake())))
+                         .arg(series.image->name, series.runtime->name, mention(Remedies::bake())))
                 .advice = {{}, {Remedies::bake()}};
     }
 }

@@ -31,13 +31,12 @@ VerdictPtr withAges(const VerdictPtr &verdict, const live::AccountLook &account)
         const auto same = std::ranges::find_if(verdict->diagnostics, [&](const Diagnostic &old) {
             return old.id == one.id && old.arguments.value(u"runtime"_s) == one.arguments.value(u"runtime"_s);
         });
-        if (same == verdict->diagnostics.cend() || same->arguments == one.arguments)
+        if (same == verdict->diagnostics.cend() || same->message == one.message)
             continue; // silenced, or as old as before
         if (!aged)
             aged = std::make_shared<Verdict>(*verdict);
         Diagnostic &shown = aged->diagnostics[same - verdict->diagnostics.cbegin()];
-        shown.arguments = one.arguments;
-        shown = withPlainMessage(shown);
+        shown.message = one.message;
     }
     return aged;
 }
@@ -49,14 +48,14 @@ struct Judge::Memory {
     QMap<QString, QString> texts; ///< by marker, that they were read with
     std::optional<meta::Read> records; ///< of recordFiles
 
-    const meta::Read &read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &opened, const CommandHints &hints)
+    const meta::Read &read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &opened)
     {
         const QString folder = u"meta-state/"_s;
         QMap<QString, QByteArray> now;
         for (auto it = files.lowerBound(folder); it != files.cend() && it.key().startsWith(folder); ++it)
             now.insert(now.cend(), it.key(), it.value());
         if (!records || now != recordFiles || opened != texts) {
-            records = meta::read(now, opened, hints);
+            records = meta::read(now, opened);
             texts = opened;
             recordFiles = now;
         }
@@ -75,7 +74,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
     verdict.digest = verdict.loaded.configuration->digest;
     verdict.diagnostics = verdict.loaded.diagnostics;
     const auto &opened = verdict.loaded.configuration->opened;
-    const meta::Read &records = m_memory->read(tree.files, opened ? opened->texts : QMap<QString, QString>(), options.hints);
+    const meta::Read &records = m_memory->read(tree.files, opened ? opened->texts : QMap<QString, QString>());
     verdict.meta = records.state;
     verdict.diagnostics += records.diagnostics;
 
@@ -112,7 +111,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
         const auto first = std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity);
         verdict.stopped = first == verdict.diagnostics.cend()
                               ? QCoreApplication::translate("csis::rules", "The tree could not be read.")
-                              : QCoreApplication::translate("csis::rules", "Stopped by %1: %2").arg(first->id, withPlainMessage(*first).message);
+                              : QCoreApplication::translate("csis::rules", "Stopped by %1: %2").arg(first->id, first->forPeople());
     }
     return verdict;
 }

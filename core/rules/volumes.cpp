@@ -131,8 +131,7 @@ void checkVolumes(const Subject &subject, Findings &findings)
                 findings
                     .add(storage->ref(), u"snapshot_id"_s,
                          RuleText::tr("storage '%1': '%2' is not a snapshot ID; `%3` shows them")
-                             .arg(storage->name, storage->snapshotId,
-                                  subject.configuration.hints.mention(Remedies::listSnapshots())))
+                             .arg(storage->name, storage->snapshotId, mention(Remedies::listSnapshots())))
                     .advice = {RuleText::tr("%1 is not the ID of a snapshot.").arg(storage->snapshotId),
                                {Remedies::listSnapshots()}};
             if (!storage->replacesVolume.isEmpty() &&
@@ -141,7 +140,7 @@ void checkVolumes(const Subject &subject, Findings &findings)
                     .add(storage->ref(), u"replaces_volume"_s,
                          RuleText::tr("storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; "
                                       "remove it, or let `%2` write both")
-                             .arg(storage->name, subject.configuration.hints.mention(Remedies::rollBack())))
+                             .arg(storage->name, mention(Remedies::rollBack())))
                     .advice = {RuleText::tr("`replaces_volume` needs a volume ID and `snapshot_id`. "
                                             "Remove it, or roll %1 back in the Overview, which writes both.")
                                    .arg(storage->name),
@@ -152,8 +151,7 @@ void checkVolumes(const Subject &subject, Findings &findings)
                 findings
                     .add(storage->ref(), u"volume_type"_s,
                          RuleText::tr("storage '%1': the project's modules do not support %2; run `%3`")
-                             .arg(storage->name, volume.type,
-                                  subject.configuration.hints.mention(Remedies::upgradeModules())))
+                             .arg(storage->name, volume.type, mention(Remedies::upgradeModules())))
                     .advice = {
                     RuleText::tr("The project's modules do not support %1. Upgrade them.").arg(volume.type),
                     {Remedies::upgradeModules()}};
@@ -220,8 +218,7 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
                 .add(storage->ref(), u"snapshot_id"_s,
                      RuleText::tr("storage '%1' exists already, so `snapshot_id` has no effect; `%2` "
                                   "restores it as another storage, and --in-place as this one")
-                         .arg(name, subject.configuration.hints.mention(
-                                        Remedies::restoreSnapshot(storage->snapshotId))))
+                         .arg(name, mention(Remedies::restoreSnapshot(storage->snapshotId))))
                 .advice = {RuleText::tr("Storage %1 exists already, so `snapshot_id` has no effect. "
                                         "Restore the snapshot as a new storage, or roll this one back.")
                                .arg(name),

@@ -238,7 +238,7 @@ std::optional<QString> Binder::textOf(const yaml::Node &node, const Field &field
                 if (field.type == FieldType::Choice && !field.choices.contains(node.text()))
                     ifQuoted = notAChoice(subject(), pathTo(field), node.text(), field);
                 if (!ifQuoted.isEmpty()) {
-                    reword(ifQuoted);
+                    m_out.last().reword(ifQuoted);
                     m_out.last().fixes.clear();
                 }
                 return std::nullopt;

@@ -15,7 +15,7 @@ namespace csis::terraform {
 
 Diagnostic diagnosticOf(const Conflict &conflict, const config::Configuration &configuration)
 {
-    Diagnostic diagnostic{.id = conflict.id, .message = conflict.message};
+    Diagnostic diagnostic{conflict.id, Severity::Error, conflict.message};
     for (const Source &source : conflict.sources) {
         const Location where = configuration.locate(source.item, source.key);
         if (where.file.isEmpty() || where == diagnostic.where)

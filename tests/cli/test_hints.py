@@ -34,7 +34,7 @@ class Declarations(ProjectTest):
         return self.cli("commands", *(f"--check={word}" for word in words), code=None).text
 
     def test_every_hint_is_a_valid_command(self):
-        call = r"(?:hints(?:\(\))?\s*\.|Remedy::)command\([^{};?]*\{([^{};]+)\}"
+        call = r"(?:hints\(\)\s*(?:\.portable\(\))?\.c|Remedy::c|mentionC)ommand\([^{};?]*\{([^{};]+)\}"
         hints = set()
         for _, text in sources():
             lists = re.findall(call, text)

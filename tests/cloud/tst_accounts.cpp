@@ -101,8 +101,7 @@ private Q_SLOTS:
         row("the VPC of the subnet", other, {}, "default");
         other.subnets.clear();
         row("no default VPC", other,
-            {u"account.default-vpc: The AWS account has no default VPC in us-east-2, which the networking configuration for AWS cloud builder aws-main "
-             "asks for: name a VPC as `network:`"_s},
+            {u"account.default-vpc: The account has no default VPC in us-east-2. Name a VPC as `network`, with one of its subnets."_s},
             "default");
         other = good;
         other.subnets = {{"subnet-a", "vpc-1", "us-east-2a"}, {"subnet-b", "vpc-default", "us-east-2b"}};
@@ -132,8 +131,8 @@ private Q_SLOTS:
         other = good;
         other.account = "999999999999";
         row("another account", other,
-            {u"account.identity: runtime 'aws-main' declares account 123456789012, but its credentials are those of account 999999999999: correct "
-             "`account_id:`, or sign in to the account that is meant"_s});
+            {u"account.identity: `account_id` is 123456789012, but you are signed in to account 999999999999. Correct it, or sign in to the "
+             "right account."_s});
     }
 
     void refuted()
@@ -149,7 +148,7 @@ private Q_SLOTS:
         QCOMPARE(texts(found, Severity::Error), errors);
         QCOMPARE(texts(found, Severity::Warning), QStringList());
         QCOMPARE(texts(found, Severity::Info),
-                 QStringList{u"account.age: runtime 'aws-main': account facts just asked (account %1, us-east-2)"_s.arg(QString::fromLatin1(account.account))});
+                 QStringList{u"account.age: Answers of account %1 in us-east-2: just asked."_s.arg(QString::fromLatin1(account.account))});
     }
 
     // Each question may fail by itself; what it was about is then not judged, and nothing of it is taken for absent.
@@ -178,7 +177,7 @@ private Q_SLOTS:
         const QList<Diagnostic> found = rules::judgeAccount(configuration, look);
         QCOMPARE(texts(found, Severity::Error), QStringList());
         QCOMPARE(texts(found, Severity::Warning),
-                 QStringList{u"account.unavailable: runtime 'aws-main': %1 not checked -- the account could not be queried: %2: UnauthorizedOperation: not allowed"_s.arg(
+                 QStringList{u"account.unavailable: The account could not be queried, so this was not checked: %1. Cause: %2: UnauthorizedOperation: not allowed"_s.arg(
                      what, QString::fromLatin1(action))});
         QVERIFY2(QDir(folder.path()).isEmpty(), "an answer that is not whole was kept");
     }
@@ -207,8 +206,8 @@ private Q_SLOTS:
         environment.insert(u"CSIS_AWS_DIR"_s, folder.path());
         const live::AccountLook look = cloud::lookAtAccounts(configuration, environment, options(folder.path()));
         QCOMPARE(texts(rules::judgeAccount(configuration, look), Severity::Warning),
-                 QStringList{u"account.unavailable: runtime 'aws-main': identity, VPC, subnets, security groups, availability zones not checked -- the "
-                        "account could not be queried: profile 'nobody' is not in the AWS configuration"_s});
+                 QStringList{u"account.unavailable: The account could not be queried, so this was not checked: "
+                        "identity, VPC, subnets, security groups, availability zones. Cause: profile 'nobody' is not in the AWS configuration"_s});
         QVERIFY(service.requests().isEmpty());
     }
 
@@ -226,7 +225,7 @@ private Q_SLOTS:
         QVERIFY(ask(1'000'000).contains(u"just asked"_s));
         const qsizetype first = service.requests().size();
         QCOMPARE(first, 5);
-        QVERIFY(ask(1'000'000 + 185).contains(u"account facts 3 min old"_s));
+        QVERIFY(ask(1'000'000 + 185).contains(u": 3 min old"_s));
         QCOMPARE(service.requests().size(), first);
         QVERIFY(ask(1'000'000 + 190, true).contains(u"just asked"_s));
         QCOMPARE(service.requests().size(), 2 * first);
@@ -267,8 +266,7 @@ private Q_SLOTS:
         // Edited since: what was answered is of something else.
         one->region = u"eu-west-1"_s;
         const QStringList warnings = texts(rules::judgeAccount(configuration, look), Severity::Warning);
-        QCOMPARE(warnings, QStringList{u"account.unavailable: runtime 'aws-main': not checked -- it is new, or its region or profile changed since the account "
-                        "was queried; check again"_s});
+        QCOMPARE(warnings, QStringList{u"account.unavailable: The account was not checked with this region and profile. Check it again."_s});
     }
 
     // It may be open again tomorrow: the tree is not wrong.
@@ -337,8 +335,8 @@ private Q_SLOTS:
         const config::Configuration configuration = tree(sealed);
         const live::AccountLook look = cloud::lookAtAccounts(configuration, at(service.url()), options(folder.path()));
         QCOMPARE(texts(rules::judgeAccount(configuration, look), Severity::Warning),
-                 QStringList{u"account.unavailable: runtime 'aws-main': identity, VPC, subnets, security groups, availability zones not checked -- the "
-                        "account could not be queried: cannot decrypt `access_key_id`; set CSIS_CONFIG_IDENTITY to a matching age identity"_s});
+                 QStringList{u"account.unavailable: The account could not be queried, so this was not checked: "
+                        "identity, VPC, subnets, security groups, availability zones. Cause: cannot decrypt `access_key_id`; set CSIS_CONFIG_IDENTITY to a matching age identity"_s});
         QVERIFY(service.requests().isEmpty());
         QVERIFY(QDir(folder.path()).isEmpty());
     }

@@ -80,7 +80,7 @@ private Q_SLOTS:
         Printed printed = call({u"validate"_s, u"--account"_s}, there);
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
         QVERIFY(printed.out.contains(u"Validation successful."_s));
-        QVERIFY2(printed.err.contains(u"runtime 'aws-ohio': account facts just asked (account 123456789012, us-east-2)"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"Answers of account 123456789012 in us-east-2: just asked."_s), qPrintable(printed.err));
         const qsizetype asked = service.requests().size();
         printed = call({u"validate"_s, u"--account"_s}, there);
         QCOMPARE(printed.exit, 0);
@@ -93,7 +93,7 @@ private Q_SLOTS:
         printed = call({u"validate"_s}, there);
         QCOMPARE(printed.exit, 0);
         QCOMPARE(service.requests().size(), 2 * asked);
-        QVERIFY(!printed.all().contains(u"account facts"_s) && !printed.all().contains(u"not checked"_s));
+        QVERIFY(!printed.all().contains(u"Answers of account"_s) && !printed.all().contains(u"not checked"_s));
     }
 
     void arefutedFactIsAnErrorAtItsLine()
@@ -127,7 +127,7 @@ private Q_SLOTS:
         aws(config);
         const Printed printed = call({u"validate"_s, u"--account"_s});
         QVERIFY2(printed.exit == 1, qPrintable(printed.all()));
-        QVERIFY2(printed.err.contains(u"runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not checked -- the account could not be queried: "_s),
+        QVERIFY2(printed.err.contains(u"this was not checked: identity, VPC, subnets, security groups, availability zones. Cause:  "_s),
                  qPrintable(printed.err));
         QVERIFY2(printed.err.contains(reason), qPrintable(printed.err));
         QVERIFY(!printed.all().contains(u"not found in AWS account"_s) && !printed.all().contains(u"quick-secret"_s));
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(looked.exit, 2);
         QVERIFY2(looked.out.contains(u"session: aws-ohio (aws, profile quickstart): UNREADABLE -- "_s + why), qPrintable(looked.out));
         const Printed judged = call({u"validate"_s, u"--account"_s});
-        QVERIFY2(judged.err.contains(u" not checked -- the account could not be queried: "_s + why), qPrintable(judged.err));
+        QVERIFY2(judged.err.contains(u". Cause: "_s + why), qPrintable(judged.err));
         const Printed refused = call({u"run"_s, u"storage"_s, u"--no-dry-run"_s});
         QCOMPARE(refused.exit, 1);
         QVERIFY2(!QFile::exists(m_tree + u"/generated"_s), "the run began");

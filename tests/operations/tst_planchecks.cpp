@@ -36,7 +36,7 @@ class PlanChecksTest : public QObject
                                      "aws_dlm_lifecycle_policy"))
             .backupNotes()
             .value(0)
-            .text;
+            .message;
     }
 
     test::EmittedTree m_tree = test::emitSource(test::treeFrom(test::treeFolder(u"quickstart"_s)).value());

@@ -19,14 +19,15 @@ inline QString summaryOf(const desk::Review &review)
     QStringList lines;
     for (const desk::ChangeRow &row : review.rows)
         lines.append(desk::ReviewText::line(row));
-    return (lines + review.commonTexts()).join(u'\n');
+    return forTerminal((lines + review.commonTexts()).join(u'\n'));
 }
 
 /// How an apply ended, or else all that it printed.
 inline QString conclusionOf(const SimulatedRun &run)
 {
-    return run.review.remaining ? review::ChangeText::conclusion(*run.review.remaining, {}, {}).join(u'\n')
-                                : run.err;
+    return run.review.remaining
+               ? forTerminal(review::ChangeText::conclusion(*run.review.remaining, {}).join(u'\n'))
+               : run.err;
 }
 
 inline const QString inEffect = QStringLiteral("Everything is in effect.");

@@ -204,7 +204,7 @@ private:
         if (field.effect == Effect::Documentation || field.effect == Effect::None)
             m_found.faults.append(m_edit + u"it is declared descriptive, but changes something"_s);
         if (changes.isEmpty())
-            return u"blocked: "_s + review::ChangeText::describe(after.pending.items.first(), {});
+            return u"blocked: "_s + review::ChangeText::describe(after.pending.items.first());
         // A key of a builder, a group or the settings is listed as the key of the item that it decides.
         const auto own = std::ranges::find_if(
             changes, [&](const SettingChange &one) { return one.key.split(u'.').contains(field.name); });

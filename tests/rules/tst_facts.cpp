@@ -31,7 +31,7 @@ QString place(const Location &where)
 QString listed(const Diagnostic &one, const QString &reason = {})
 {
     const QString word = reason.isEmpty() ? severityName(one.severity) : u"silenced"_s;
-    QString text = reason.isEmpty() ? one.message : reason;
+    QString text = reason.isEmpty() ? forTerminal(one.message) : reason;
     QString line = u"%1 %2 %3 %4"_s.arg(word, one.id, place(one.where), text);
     for (const Related &other : one.related)
         line += u" <- %1 %2"_s.arg(place(other.where), other.message);

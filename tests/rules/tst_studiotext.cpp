@@ -75,7 +75,6 @@ QString faultsOf(const rules::Verdict &verdict)
 rules::Verdict validated(const QMap<QString, QByteArray> &files, const rules::Outside &outside = {},
                          config::LoadOptions options = {})
 {
-    options.hints.isForStudio = true;
     lifecycle::RunOptions run;
     run.lifecycles = lifecycle::allLifecycles();
     return rules::Judge().judge({u"/tree"_s, files, {}}, options, run, outside);

@@ -580,8 +580,10 @@ private Q_SLOTS:
         };
         QList<Diagnostic> problems;
         for (const QString &name : {u"results"_s, u"scratch"_s})
-            problems.append(
-                {.arguments = {{u"name"_s, name}}, .advice = {{}, {removal(name), Remedies::sync()}}});
+            problems
+                .emplace_back(QString(), Severity::Error, QString(), Location(), QList<Related>(),
+                              QList<Fix>(), QMap<QString, QString>{{u"name"_s, name}})
+                .advice = {{}, {removal(name), Remedies::sync()}};
         shell::QuickFixes fixes(workspace);
         fixes.setVerdict(workspace->verdict());
         FixSource::Cures offered;

@@ -121,7 +121,7 @@ class NoticesTest : public QObject
         for (const events::Note &note : review.notices) {
             if (!events::isOfKind(note, kind))
                 continue;
-            const QString sentence = withoutCodeMarks(note.advice.sentenceOr(note.text));
+            const QString sentence = withoutCodeMarks(note.advice.sentenceOr(note.message));
             const QString fault = m_isSingleFile ? faultOfScreenText(sentence) : terminalWordsIn(sentence);
             CHECK_TEXT(fault.isEmpty() && !sentence.contains(unfinished),
                        qPrintable(fault + u": "_s + sentence));

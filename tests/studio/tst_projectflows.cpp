@@ -94,7 +94,7 @@ class TestProjectFlows : public QObject
         const auto note = std::ranges::find_if(
             notices, [kind](const events::Note &one) { return events::isOfKind(one, kind); });
         QVERIFY(note != notices.end());
-        QCOMPARE(terminalWordsIn(withoutCodeMarks(note->advice.sentenceOr(note->text))), QString());
+        QCOMPARE(terminalWordsIn(withoutCodeMarks(note->advice.sentenceOr(note->message))), QString());
     }
 
     void simulateTheCloud()

@@ -53,7 +53,8 @@ FormContent itemContent(const rules::VerdictPtr &verdict, const model::Item &ite
     const config::Configuration &configuration = *verdict->loaded.configuration;
     if (!configuration.forEmission().item(item.ref())) // its name is encrypted
         return content;
-    const rules::EffectiveValues values(configuration, verdict->meta, item.ref());
+    rules::EffectiveValues values(configuration, verdict->meta, item.ref());
+    values.usesAliases = true;
     content.traits = values.traits();
     content.effective = [values, depth = content.path.size()](const yaml::Path &path,
                                                               const schema::Field &field) {

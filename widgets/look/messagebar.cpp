@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/look/messagebar.h"
 
+#include "core/base/placeholders.h"
 #include "widgets/look/icons.h"
 
 #include <QAccessible>
@@ -69,7 +70,7 @@ MessageBar::MessageBar(QWidget *parent) : QFrame(parent)
 void MessageBar::showMessage(Kind kind, const QString &text, const QList<QAction *> &actions, bool dismissible)
 {
     m_kind = kind;
-    m_text->setText(text);
+    m_text->setText(forStudio(text));
     for (QToolButton *button : std::as_const(m_buttons)) {
         button->hide();
         button->deleteLater(); // its click may be what shows this message

@@ -31,7 +31,7 @@ namespace {
 
 QString escapedLines(const QString &text)
 {
-    return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
+    return forStudio(text).toHtmlEscaped().replace(u'\n', u"<br>"_s);
 }
 
 QString tinted(const QString &text, look::Role role)
@@ -341,7 +341,7 @@ void ReviewCards::addNotes(QLayout *layout)
         QStringList sentences;
         QList<desk::Remedy> remedies;
         for (const events::Note &note : notes) {
-            sentences.append(note.advice.sentenceOr(note.text));
+            sentences.append(note.advice.sentenceOr(note.message));
             for (const Remedy &remedy : note.advice.remedies) {
                 if (!remedies.contains(desk::Remedy{remedy}))
                     remedies.append({remedy});

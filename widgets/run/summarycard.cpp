@@ -109,7 +109,7 @@ QString costInWords(const cost::Difference &change)
 QString withCodeSpans(const QString &text)
 {
     static const QRegularExpression code(u"`([^`]+)`"_s);
-    return text.toHtmlEscaped().replace(u'\n', u"<br>"_s).replace(code, u"<code>\\1</code>"_s);
+    return forStudio(text).toHtmlEscaped().replace(u'\n', u"<br>"_s).replace(code, u"<code>\\1</code>"_s);
 }
 
 QWidget *remedyButtons(const QList<desk::Remedy> &remedies,

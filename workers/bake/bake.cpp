@@ -412,11 +412,10 @@ private:
             if (m_amis.contains(status.key()))
                 behind += status.instancesBehind;
         }
-        const QString next =
-            behind.isEmpty()
-                ? tr("The next apply launches new instances from the newest builds.")
-                : tr("Still on an older AMI: %1. Use `%2`, then apply.")
-                      .arg(behind.join(", "_L1), process::mention(Remedies::upgradeImage(u"NAME"_s)));
+        const QString next = behind.isEmpty()
+                                 ? tr("The next apply launches new instances from the newest builds.")
+                                 : tr("Still on an older AMI: %1. Use `%2`, then apply.")
+                                       .arg(behind.join(", "_L1), mention(Remedies::upgradeImage(u"NAME"_s)));
         return (site().isSimulated() ? tr("Bake complete (simulated). %1") : tr("Bake complete. %1"))
             .arg(next);
     }
@@ -458,9 +457,8 @@ QStringList bakeObstacles(const BakeRequest &request, const LoadedTree &tree)
     for (const Diagnostic &finding :
          validateTree(tree, true, QProcessEnvironment::systemEnvironment()).found) {
         if (finding.severity == Severity::Error)
-            obstacles.append(
-                tr("%1: %2 (see `%3`)")
-                    .arg(finding.where.file, finding.message, process::mention(Remedies::validate())));
+            obstacles.append(tr("%1: %2 (see `%3`)")
+                                 .arg(finding.where.file, finding.message, mention(Remedies::validate())));
     }
     return obstacles;
 }

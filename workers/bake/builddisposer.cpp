@@ -115,9 +115,8 @@ Result<operations::BuildUses> BuildDisposer::readBackends(const std::stop_token 
         if (backend->root().lifecycle != "instance-image"_L1)
             continue;
         if (hasBackendErrors(m_tree))
-            return unreadable(
-                builder,
-                tr("its settings are invalid; run `%1`").arg(process::mention(Remedies::validate())));
+            return unreadable(builder,
+                              tr("its settings are invalid; run `%1`").arg(mention(Remedies::validate())));
         const Result<lifecycle::BackendView> view = backend->read(stop);
         if (!view)
             return unreadable(builder, view.error().message);

@@ -55,7 +55,7 @@ Result<void> pointPackerAtTarget(PackerTool &tool, const model::AwsRuntime &runt
             isLocal ? tr("The EC2 endpoint is on this computer, so Packer would connect to an invented "
                          "address. Use --target sandbox.")
                     : tr("The sandbox has no endpoint on this computer. Restart it with `%1`.")
-                          .arg(process::hints().command({u"sandbox"_s, u"stop"_s})));
+                          .arg(mentionCommand({u"sandbox"_s, u"stop"_s})));
     if (!tool.site.isSandbox) {
         // The amazon plugin reads `sso_session` from 1.2.7 on, and Packer 1.9 contains 1.2.1.
         const Result<QProcessEnvironment> signedIn = cloud::withCliProfiles(

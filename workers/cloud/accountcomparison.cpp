@@ -110,7 +110,7 @@ live::Readiness AccountComparison::unfinishedParts() const
             found.unchecked.append(u"%1 (%2)"_s.arg(what, missing.error().message));
         for (const QString &sentence : missing.value_or(QStringList()))
             found.shortfalls.append({live::Shortfall::Kind::Unfinished,
-                                     sentence + u' ' + tr("Run `%1`.").arg(process::mention(remedy)),
+                                     sentence + u' ' + tr("Run `%1`.").arg(mention(remedy)),
                                      true,
                                      {sentence}});
     };

@@ -32,7 +32,7 @@ QStringList borrowedNote(const SubnetNetwork &network, const aws::BootstrapInput
         return {};
     return {
         tr("This project uses endpoints that it did not create: %1. If their owner removes them, run `%2`.")
-            .arg(borrowed.join(u", "_s), process::mention(Remedies::prepareAccount()))};
+            .arg(borrowed.join(u", "_s), mention(Remedies::prepareAccount()))};
 }
 
 Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &needs)
@@ -135,7 +135,7 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
         kept.s3RouteTables = managed.s3RouteTables;
         kept.notes.append(tr("The endpoints are kept, because another project has instances in %1. `%2` "
                              "removes them anyway.")
-                              .arg(*vpc, process::mention(Remedies::undoPreparation())));
+                              .arg(*vpc, mention(Remedies::undoPreparation())));
         return {};
     }
     kept.notes.append(

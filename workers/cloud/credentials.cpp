@@ -321,7 +321,7 @@ Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironm
         const std::optional<QString> login = live::loginRegionOf(user->settings, profile, runtime.region);
         keys = exportCredentials(declared, login.value_or(runtime.region), environment, stop);
         if (!keys && login && !stop.stop_requested())
-            keys = failureWith(keys.error().id, tr("the session of profile '%1' cannot be renewed; run `%2`. Cause: %3").arg(profile, process::mention(Remedies::signIn(profile)), keys.error().message),
+            keys = failureWith(keys.error().id, tr("the session of profile '%1' cannot be renewed; run `%2`. Cause: %3").arg(profile, mention(Remedies::signIn(profile)), keys.error().message),
                                {tr("Your AWS session for the profile %1 has ended.").arg(profile), {Remedies::signIn(profile)}});
     } else if (!keys && ambient && !webIdentity) {
         keys.error().message += tr("; container and instance roles require the AWS CLI 2.9 or later");

@@ -72,13 +72,12 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
     if (!user)
         return std::unexpected(user.error());
     if (!user->settings.hasProfile(profile))
-        return failureWith(
-            u"aws.profile"_s,
-            tr("Profile '%1' does not exist. Create it with `%2`.")
-                .arg(profile, process::hints().command({u"sign-in"_s, profile, u"--region"_s,
-                                                        region.isEmpty() ? u"REGION"_s : region})),
-            {tr("The profile %1 does not exist. Sign in to AWS to create it.").arg(profile),
-             {Remedies::signIn(profile)}});
+        return failureWith(u"aws.profile"_s,
+                           tr("Profile '%1' does not exist. Create it with `%2`.")
+                               .arg(profile, mentionCommand({u"sign-in"_s, profile, u"--region"_s,
+                                                             region.isEmpty() ? u"REGION"_s : region})),
+                           {tr("The profile %1 does not exist. Sign in to AWS to create it.").arg(profile),
+                            {Remedies::signIn(profile)}});
     QStringList regions{region, user->settings.value(profile, u"region"_s),
                         environment.value(u"AWS_REGION"_s), environment.value(u"AWS_DEFAULT_REGION"_s)};
     regions.removeAll(QString());

@@ -100,8 +100,7 @@ Error silentAgent(const QString &cause, const QString &name)
     const Remedy reboot = Remedies::reboot(name);
     return {
         u"machine.unreachable"_s,
-        tr("%1 (it may be asleep after a failed attempt, and `%2` wakes it)")
-            .arg(cause, process::mention(reboot)),
+        tr("%1 (it may be asleep after a failed attempt, and `%2` wakes it)").arg(cause, mention(reboot)),
         {},
         {tr("%1 (it may be asleep after a failed attempt, and a restart wakes it)").arg(cause), {reboot}}};
 }

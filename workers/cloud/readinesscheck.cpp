@@ -98,7 +98,7 @@ private:
                 add(ShortfallKind::StateBucket,
                     tr("The state bucket %1 does not exist. For a new project, run `%2`. "
                        "Otherwise check its name and the account.")
-                        .arg(bucket, process::mention(Remedies::review())),
+                        .arg(bucket, mention(Remedies::review())),
                     false,
                     tr("The state bucket %1 does not exist. If this project is not new, check its name and "
                        "the account.")
@@ -119,7 +119,7 @@ private:
                     !names.isEmpty())
                     add(ShortfallKind::Role,
                         tr("These roles do not exist: %1. Run `%2`.")
-                            .arg(names.join(u", "_s), process::mention(Remedies::review())),
+                            .arg(names.join(u", "_s), mention(Remedies::review())),
                         false, tr("These roles do not exist yet: %1.").arg(names.join(u", "_s)));
             });
     }
@@ -200,9 +200,8 @@ private:
                 add(ShortfallKind::RouteToSsm,
                     tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run"
                        " `%3` to create endpoints, or set `internet: true`.")
-                        .arg(
-                            namesOf(false), m_needs.subnet,
-                            process::mention(m_isDeployed ? Remedies::prepareAccount() : Remedies::review())),
+                        .arg(namesOf(false), m_needs.subnet,
+                             mention(m_isDeployed ? Remedies::prepareAccount() : Remedies::review())),
                     m_isDeployed,
                     tr("Nobody could log in to %1, because their subnet has no route to Systems Manager. "
                        "Preparing the account creates endpoints for that. Or set `internet: true`.")
@@ -346,7 +345,7 @@ live::Shortfall missingAccountId()
     return {ShortfallKind::AccountId,
             tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it,"
                " or run `%1`, which does.")
-                .arg(process::mention(Remedies::review())),
+                .arg(mention(Remedies::review())),
             false,
             {tr("The project's buckets are named after its account. An apply adds its ID to "
                 "csis.yaml.")}};

@@ -252,7 +252,7 @@ live::Shortfall repairable(live::Shortfall::Kind kind, const QString &sentence, 
                            const QString &role)
 {
     return {kind,
-            sentence + u' ' + tr("Run `%1`.").arg(process::mention(Remedies::review())),
+            sentence + u' ' + tr("Run `%1`.").arg(mention(Remedies::review())),
             isWarning,
             {sentence},
             role};
@@ -285,7 +285,7 @@ Result<live::Readiness> compareRoles(const AwsClient &client, const aws::Bootstr
             found.append({Kind::ForeignRole,
                           tr("`access` does not change the role %1, which this project did not "
                              "create. Give its owner the output of `%2`.")
-                              .arg(name, process::mention(Remedies::rolePolicies())),
+                              .arg(name, mention(Remedies::rolePolicies())),
                           true,
                           {tr("`access` does not change the role %1, which this project did not "
                               "create. Give its owner the policy.")

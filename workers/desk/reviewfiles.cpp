@@ -59,7 +59,7 @@ Result<ReviewBuilder> readRun(const QString &project, const QString &id)
     if (ids.isEmpty())
         return failure(u"review.no-runs"_s,
                        QCoreApplication::translate("csis::desk", "%1 has no runs. Run `%2` first.")
-                           .arg(project, process::mention(Remedies::plan())));
+                           .arg(project, mention(Remedies::plan())));
     if (!id.isEmpty() && !ids.contains(id))
         return failure(
             u"review.unknown-run"_s,
@@ -71,7 +71,7 @@ Result<ReviewBuilder> readRun(const QString &project, const QString &id)
         return failure(u"review.unreadable"_s, QCoreApplication::translate("csis::desk", "Cannot read %1: %2")
                                                    .arg(file.fileName(), file.errorString()));
 
-    ReviewBuilder builder{process::hints()};
+    ReviewBuilder builder;
     events::Decoder decoder;
     while (!file.atEnd()) {
         for (const events::Event &event : decoder.feed(file.readLine().trimmed() + '\n')) {

@@ -73,7 +73,7 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
     if (found->machine.state != "running"_L1 && found->machine.state != "pending"_L1)
         return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `%4`")
                            .arg(request.instance, found->machine.id, found->machine.state,
-                                process::mention(Remedies::start(request.instance))));
+                                mention(Remedies::start(request.instance))));
     process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
     if (request.printOnly)
         return {0, {command.line()}, {}};
@@ -90,7 +90,7 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
     if (!reached) {
         const Remedy messages = Remedies::bootMessages(request.instance);
         return refusal(
-            tr("connect: %1. To see why, run `%2`.").arg(reached.error().message, process::mention(messages)),
+            tr("connect: %1. To see why, run `%2`.").arg(reached.error().message, mention(messages)),
             {reached.error().advice.sentenceOr(reached.error().message) + u'.',
              reached.error().advice.remedies + QList{messages}});
     }

@@ -68,9 +68,9 @@ Result<MetaStateUpdate> readInCopy(const LoadedTree &tree, const ProjectCopy &co
     if (!target)
         return std::unexpected(target.error());
     if (hasBackendErrors(tree))
-        return csis::failure(u"backend.invalid"_s,
-                             tr("The backend settings have errors. Run `%1` to see them.")
-                                 .arg(process::mention(Remedies::validate())));
+        return csis::failure(
+            u"backend.invalid"_s,
+            tr("The backend settings have errors. Run `%1` to see them.").arg(mention(Remedies::validate())));
     auto backends = SharedBackend::ofProject(tree, {target->environment, {}, 0, copy.root()});
     backends.removeIf(
         [&](const auto &one) { return onlyInstances && one->root().lifecycle == "storage"_L1; });
@@ -233,8 +233,7 @@ std::optional<CommandAnswer> DeployedProject::rejectOutdated(const QStringList &
             .arg(changes.join(u"; "_s));
     return refusal(
         cause + u' ' +
-            tr("Pull their changes. If that does not help, run `%1`.")
-                .arg(process::mention(Remedies::sync())),
+            tr("Pull their changes. If that does not help, run `%1`.").arg(mention(Remedies::sync())),
         {cause + u' ' + tr("Get their changes first."), {Remedies::getChanges(), Remedies::sync()}});
 }
 

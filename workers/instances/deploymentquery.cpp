@@ -93,7 +93,7 @@ private:
             row.state = u"missing"_s;
             report(tr("Storage '%1' was applied but does not exist. If another checkout removed it, pull or "
                       "run `%2`.")
-                       .arg(wanted.name, process::mention(Remedies::sync())));
+                       .arg(wanted.name, mention(Remedies::sync())));
             return;
         }
         row.state = wanted.archived ? u"archived"_s : resource->state;

@@ -245,15 +245,14 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
             if (pin.isEmpty())
                 return failureWith(u"replace.unpinned"_s,
                                    tr("Instance '%1' is not pinned to an AMI. Use `%2`.")
-                                       .arg(name, process::mention(Remedies::upgradeImage(name))),
+                                       .arg(name, mention(Remedies::upgradeImage(name))),
                                    {{}, {Remedies::upgradeImage(name)}});
             if (cancel && tree.meta.launchParams.value(instance->name).build != pin)
                 return failureWith(
                     u"replace.upgrading"_s,
                     tr("Instance '%1' is being upgraded. To undo that, use `%2`.")
-                        .arg(name,
-                             process::hints().command({u"upgrade"_s, u"instance"_s, name, u"--to"_s,
-                                                       tree.meta.launchParams.value(instance->name).build})),
+                        .arg(name, mentionCommand({u"upgrade"_s, u"instance"_s, name, u"--to"_s,
+                                                   tree.meta.launchParams.value(instance->name).build})),
                     {tr("%1 is being upgraded. To undo that, choose the build that it has now.").arg(name),
                      {Remedies::upgradeImage(name)}});
             if (cancel)

@@ -62,15 +62,14 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
 Error InstanceFinder::absent(const QString &name, Error error) const
 {
     error.message += u". "_s;
-    error.message += m_project.isDenied
-                         ? tr("You may not read the backend, so pull if a colleague has replaced it.")
-                         : tr("If another checkout replaced it, pull or run `%1`.")
-                               .arg(process::mention(Remedies::sync()));
+    error.message +=
+        m_project.isDenied
+            ? tr("You may not read the backend, so pull if a colleague has replaced it.")
+            : tr("If another checkout replaced it, pull or run `%1`.").arg(mention(Remedies::sync()));
     error.advice.remedies.append(Remedies::sync());
     if (error.id == "machine.absent"_L1) {
         error.message +=
-            u' ' +
-            tr("If it was terminated, run `%1` and apply.").arg(process::mention(Remedies::replace(name)));
+            u' ' + tr("If it was terminated, run `%1` and apply.").arg(mention(Remedies::replace(name)));
         error.advice.sentence =
             tr("AWS does not have instance %1. A colleague may have replaced it, or it was terminated.")
                 .arg(name);
@@ -91,8 +90,7 @@ QString InstanceFinder::notLaunchedText(const QString &name)
         return tr("this checkout has no record of instance '%1', and you may not read the backend; pull, or "
                   "ask your administrator")
             .arg(name);
-    return tr("instance '%1' has not been launched; run `%2` first")
-        .arg(name, process::mention(Remedies::review()));
+    return tr("instance '%1' has not been launched; run `%2` first").arg(name, mention(Remedies::review()));
 }
 
 QString InstanceFinder::declaredName(const QString &name) const

@@ -245,8 +245,8 @@ Result<void> InstanceUpdater::finish(const Job &job)
             return failureWith(
                 u"live.failed"_s,
                 tr("%1. It stays unconfirmed; see `%2` and `%3`.")
-                        .arg(cause.trimmed(), process::mention(Remedies::bootMessages(job.name)),
-                             process::mention(Remedies::checkAccount())) +
+                        .arg(cause.trimmed(), mention(Remedies::bootMessages(job.name)),
+                             mention(Remedies::checkAccount())) +
                     (job.hasBoundary ? u' ' + tr("The permissions boundary must allow Systems Manager too.")
                                      : QString()),
                 {{}, remedies + QList{Remedies::bootMessages(job.name), Remedies::checkAccount()}});
@@ -265,8 +265,8 @@ Result<void> InstanceUpdater::finish(const Job &job)
         return failureWith(u"live.failed"_s,
                            tr("its userdata failed (%1). It runs only once; see `%2`, and use `%3` to"
                               " run it again.")
-                               .arg(report.userdata, process::mention(Remedies::bootMessages(job.name)),
-                                    process::mention(Remedies::replace(job.name))),
+                               .arg(report.userdata, mention(Remedies::bootMessages(job.name)),
+                                    mention(Remedies::replace(job.name))),
                            {{}, {Remedies::bootMessages(job.name), Remedies::replace(job.name)}});
     if (!job.isFirstBoot())
         m_progress((report.simulated ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
@@ -278,7 +278,7 @@ QString mistakenVolumeMessage(const QString &instance, const QString &storage)
 {
     return tr("Instance '%1' is stopped, and could mistake the restored storage '%2' for its original "
               "when it boots. Run `%3`, and apply again.")
-        .arg(instance, storage, process::mention(Remedies::start(instance)));
+        .arg(instance, storage, mention(Remedies::start(instance)));
 }
 
 Result<void> recordContents(LoadedTree &tree, const QString &name, const meta::InstanceContents &contents)

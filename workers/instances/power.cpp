@@ -20,8 +20,7 @@ namespace {
 
 Error withAdvice(Error error, const QString &instance)
 {
-    if (const QString advice = live::adviceAfter(error.message, instance, process::hints());
-        !advice.isEmpty()) {
+    if (const QString advice = live::adviceAfter(error.message, instance); !advice.isEmpty()) {
         error.advice = live::remediesAfter(error.message, instance);
         error.advice.sentence.prepend(error.message + u'\n');
         error.message += u'\n' + advice;
@@ -128,7 +127,7 @@ CommandAnswer changePower(const DeployedProject &project, const PowerRequest &re
         if (request.action == PowerRequest::Action::Reboot && found->machine.state != "running"_L1)
             refuse(tr("Instance %1 is %2, so it cannot reboot. Use `%3`.")
                        .arg(labelOf(*found), found->machine.state,
-                            process::mention(Remedies::start(found->access.instance->name))),
+                            mention(Remedies::start(found->access.instance->name))),
                    {tr("%1 is not running, so it cannot restart.").arg(name),
                     {Remedies::start(found->access.instance->name)}});
         else if (request.dryRun)

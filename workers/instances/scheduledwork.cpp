@@ -106,8 +106,7 @@ void checkScheduledWork(const LoadedTree &tree, operations::DeploymentStatus &st
                 tr("Cannot check the backups and schedules: %1").arg(checked.error().message));
     }
     for (const QString &problem : std::as_const(problems))
-        status.problems.append(u"status: "_s +
-                               tr("%1 Run `%2`.").arg(problem, process::mention(Remedies::review())));
+        status.problems.append(u"status: "_s + tr("%1 Run `%2`.").arg(problem, mention(Remedies::review())));
     status.stalledWork = problems;
 }
 

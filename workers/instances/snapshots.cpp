@@ -255,7 +255,7 @@ std::expected<AwaitSnapshot, CommandAnswer> createSnapshot(const TreeOptions &op
     if (volume.isEmpty())
         return std::unexpected(
             refusal(tr("Meta-state has no volume ID for storage '%1'. Run `%2` to record it.")
-                        .arg(storage, process::mention(Remedies::review())),
+                        .arg(storage, mention(Remedies::review())),
                     {tr("The volume of %1 is not recorded yet. Apply first.").arg(storage)}));
 
     const Result<cloud::AwsClient> client = clientOfBuilder(*tree, *builder);
@@ -288,11 +288,10 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
     const model::Storage *original =
         source ? tree->configuration->forEmission().storage(source->storage) : nullptr;
     if (original && original->snapshotId != snapshot && isVolumeLost(*tree, source->storage).value_or(false))
-        return refusal(
-            tr("The volume of storage '%1' no longer exists. To restore it, run `%2`.")
-                .arg(source->storage, process::hints().command({u"undelete"_s, u"storage"_s, source->storage,
-                                                                u"--snapshot"_s, snapshot})),
-            adviceOnLostVolume(*source));
+        return refusal(tr("The volume of storage '%1' no longer exists. To restore it, run `%2`.")
+                           .arg(source->storage, mentionCommand({u"undelete"_s, u"storage"_s, source->storage,
+                                                                 u"--snapshot"_s, snapshot})),
+                       adviceOnLostVolume(*source));
     if (const QString state = tree->meta.storageState.value(safeName(name)).state;
         tree->configuration->storage(safeName(name)) || (!state.isEmpty() && state != "destroyed"_L1))
         return refusal(tr("Storage '%1' exists already. Choose another name, or use --in-place.").arg(name),
@@ -341,11 +340,10 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
     requested.snapshotId = snapshot;
     requested.replacesVolume = meta::Resources(tree->meta).find(aws::storagesKind, source->storage).id;
     if (!storage || !aws::isRestoredInPlace(requested, tree->meta))
-        return refusal(
-            tr("Storage '%1' has no active volume to replace. Use `%2`, or --as NAME.")
-                .arg(source->storage, process::hints().command({u"undelete"_s, u"storage"_s, source->storage,
-                                                                u"--snapshot"_s, snapshot})),
-            adviceOnLostVolume(*source));
+        return refusal(tr("Storage '%1' has no active volume to replace. Use `%2`, or --as NAME.")
+                           .arg(source->storage, mentionCommand({u"undelete"_s, u"storage"_s, source->storage,
+                                                                 u"--snapshot"_s, snapshot})),
+                       adviceOnLostVolume(*source));
     if (const Result<void> possible = lifecycle::canRestore(*tree->configuration, tree->meta, *storage);
         !possible)
         return refusal(possible.error());
@@ -382,7 +380,7 @@ CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids
             std::ranges::find(*all, id, [](const StorageSnapshot &one) { return one.snapshot.id; });
         if (found == all->end())
             return refusal(tr("%1 is not among the snapshots that `%2` shows. Nothing was deleted.")
-                               .arg(id, process::mention(Remedies::listSnapshots())));
+                               .arg(id, mention(Remedies::listSnapshots())));
         if (const QString reason = reasonToKeepSnapshot(*tree, *found); !reason.isEmpty())
             return refusal(reason);
         // Another checkout may have archived the volume.
@@ -390,7 +388,7 @@ CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids
         if (isLost.value_or(true))
             return refusal(isLost ? tr("The volume of storage '%1' no longer exists, so %2 may be its only "
                                        "copy. Run `%3`, or restore or remove the storage first.")
-                                        .arg(found->storage, id, process::mention(Remedies::sync()))
+                                        .arg(found->storage, id, mention(Remedies::sync()))
                                   : isLost.error().message);
         chosen.append(*found);
         labels.append(u"%1 (%2%3, %4)"_s.arg(id, found->storage, found->instance,

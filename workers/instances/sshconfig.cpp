@@ -222,7 +222,7 @@ private:
         return QStringList{
             tr("Wrote to %1: %2").arg(folder.path(), names.join(u", "_s)),
             tr("Send the directory to the member, and attach the policy from `%1` to their IAM user or role.")
-                .arg(process::mention(Remedies::memberPolicy(m_request.member.value_or(QString()))))};
+                .arg(mention(Remedies::memberPolicy(m_request.member.value_or(QString()))))};
     }
 
     const SshConfigRequest &m_request;

@@ -14,6 +14,7 @@
 #include "workers/instances/accountdrift.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/storageimport.h"
+#include "workers/process/hints.h"
 #include "workers/runs/events.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
@@ -32,6 +33,16 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
+
+operations::StateReport forStorage(operations::StateReport report)
+{
+    const process::CommandHints hints = process::hints().portable();
+    for (QString &reason : report.unavailable)
+        reason = hints.fill(reason);
+    for (operations::Drift &drift : report.drift)
+        drift.detail = hints.fill(drift.detail);
+    return report;
+}
 
 using operations::Wanted;
 
@@ -303,7 +314,7 @@ Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run,
     // A dry run leaves no report where there is nothing to say.
     if (!contact && tree.stateReport.isEmpty() && report.drift.isEmpty())
         return report;
-    QByteArray bytes = contact ? report.encode() : operations::withRecordsOf(report, tree.stateReport);
+    QByteArray bytes = contact ? forStorage(report).encode() : operations::withRecordsOf(forStorage(report), tree.stateReport);
     if (tree.configuration->opened)
         bytes = tree.configuration->opened->conceal(QString::fromUtf8(bytes)).toUtf8();
     if (const auto written = files::replaceFile(QDir(tree.configuration->root).filePath(targetPath(tree.target, config::stateReportFile)), bytes); !written)
@@ -327,13 +338,13 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
     addAccountDrift(*report, *tree, *environment); // a run has its own check of that
-    answer.out = wantsPlainMessages() ? operations::DriftText::whole(*report) : report->lines();
+    answer.out = wantsPlainMessages() ? operations::DriftText::whole(*report, !process::hints().isForStudio) : report->lines();
     if (wantsPlainMessages() && lasting)
         answer.err.clear();
     const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
-    answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes(tree->configuration->hints);
+    answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
     if (json)
-        *json = QJsonDocument::fromJson(report->encode()).object();
+        *json = QJsonDocument::fromJson(forStorage(*report).encode()).object();
     if (report->hasNoAnswer)
         answer.err.append(tr("Nothing could be checked. Sign in or fix the cause above, and check again."));
     answer.exit = report->isHard() || report->hasNoAnswer || (request.strict && (report->isStrictlyWrong() || !lasting)) ? 1 : 0;

@@ -121,7 +121,7 @@ Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString 
                 u"undelete.refused"_s,
                 tr("The last volume of storage '%1' has no final snapshot. If `%2` shows "
                    "another, pass it with --snapshot.")
-                    .arg(name, process::mention(Remedies::listSnapshots(name))),
+                    .arg(name, mention(Remedies::listSnapshots(name))),
                 {tr("The last volume of storage %1 has no final snapshot. Name another of its snapshots.")
                      .arg(name)});
         });
@@ -166,8 +166,7 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
             return refusal(
                 isLost ? tr("Storage '%1' exists. To get earlier data back, use `%2` and `%3`, or --as "
                             "NAME instead of --in-place.")
-                             .arg(name, process::mention(Remedies::listSnapshots()),
-                                  process::mention(Remedies::rollBack()))
+                             .arg(name, mention(Remedies::listSnapshots()), mention(Remedies::rollBack()))
                        : isLost.error().message,
                 isLost ? Advice{tr("Storage %1 exists. To get earlier data back, roll it back or restore a "
                                    "snapshot.")
@@ -224,7 +223,7 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
             meta::Resources(tree->meta).find(item.kind, item.name).retained
                 ? tr("Restored '%1' in %2. The next apply imports its resource.").arg(item.name, files)
                 : tr("Restored '%1' in %2. Run `%3` to check that nothing changes.")
-                      .arg(item.name, files, process::mention(Remedies::plan()));
+                      .arg(item.name, files, mention(Remedies::plan()));
         if (!saved->isEmpty())
             return {0, restorer.notes << done, {}};
     }
@@ -233,7 +232,7 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
     return refusal(
         tr("No removal of instance '%1' is pending. If it was terminated, declare it again; "
            "`%2` shows the snapshots of its root volume.")
-            .arg(item.name, process::mention(Remedies::listSnapshots(item.name))),
+            .arg(item.name, mention(Remedies::listSnapshots(item.name))),
         {tr("No removal of instance %1 is pending. If it was terminated, add it again.").arg(item.name)},
         u"name"_s);
 }

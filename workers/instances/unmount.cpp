@@ -112,7 +112,7 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     if (!access)
         return refusal(access.error());
     const auto failed = [&](const QString &why) {
-        const QString confirm = process::hints().command({u"unmount"_s, u"storage"_s, u"--confirm"_s, u"--instance"_s, request.instance, u"--storage"_s, request.storage,
+        const QString confirm = mentionCommand({u"unmount"_s, u"storage"_s, u"--confirm"_s, u"--instance"_s, request.instance, u"--storage"_s, request.storage,
                                              u"--mount-point"_s, request.mountPoint, u"--workdir"_s, QDir(request.workdir).absolutePath()});
         return refusal(tr("unmount of %1 on %2 failed: %3; if it is already unmounted, run `%4`").arg(request.mountPoint, request.instance, why, confirm));
     };

@@ -177,7 +177,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     for (const QString &line : heard->outcome.hasReport && !verification.simulated ? report.lines() : QStringList())
         answer.out.append(instance.name + u": "_s + line);
     if (!pending.revoked.isEmpty())
-        answer.err.append(lifecycle::InstanceUpdates::describe(pending, process::hints()));
+        answer.err.append(lifecycle::InstanceUpdates::describe(pending));
     if (!verification.ok()) {
         answer.err.append(u"instance %1 failed verification: %2"_s.arg(instance.name, verification.faults()));
         answer.advice.sentence = answer.err.join(u'\n');

@@ -57,8 +57,7 @@ public:
                     return tr("The next apply re-creates instance '%1' and its volumes in %2. Do not "
                               "start it before that. To take this back, run `%3` with the zone that it is"
                               " in.")
-                        .arg(m_instance.name, m_request.zone,
-                             process::mention(Remedies::move(m_instance.name)));
+                        .arg(m_instance.name, m_request.zone, mention(Remedies::move(m_instance.name)));
                 });
             if (m_request.zone == (m_instance.availabilityZone.isEmpty() ? aws::viewOf(m_runtime).zone
                                                                          : m_instance.availabilityZone))
@@ -292,7 +291,7 @@ Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const Loaded
                                tr("AWS no longer lists instance %1, which may have run since the snapshot of "
                                   "'%2'. Run `%3` again, so that no data stays behind.")
                                    .arg(snapshot->tags.value(stoppedInstanceTag), storage.name,
-                                        process::mention(Remedies::move(u"NAME"_s))),
+                                        mention(Remedies::move(u"NAME"_s))),
                                {tr("AWS no longer lists the instance of %1, which may have run since the "
                                    "snapshot. Move it again, so that no data stays behind.")
                                     .arg(storage.name),
@@ -301,12 +300,12 @@ Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const Loaded
             ((machine->state == "stopped"_L1 || !machine->stands()) && snapshot != snapshots->end() &&
              time(machine->started) <= time(snapshot->settings.value(u"started"_s))))
             continue;
-        return failureWith(u"side-effect.unsafe"_s,
-                           tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
-                              " behind. Run `%3` again.")
-                               .arg(holder, storage.name,
-                                    process::mention(Remedies::move(holder, storage.availabilityZone))),
-                           {{}, {Remedies::move(holder, storage.availabilityZone)}});
+        return failureWith(
+            u"side-effect.unsafe"_s,
+            tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
+               " behind. Run `%3` again.")
+                .arg(holder, storage.name, mention(Remedies::move(holder, storage.availabilityZone))),
+            {{}, {Remedies::move(holder, storage.availabilityZone)}});
     }
     return {};
 }

@@ -31,7 +31,6 @@ Session::Outcome Session::Job::judge()
     load.overlays = overlays;
     load.environment = &environment;
     load.started = started;
-    load.hints.isForStudio = true;
     load.opener = keys ? &keys->opener : nullptr;
     lifecycle::RunOptions run;
     run.lifecycles = lifecycles;
@@ -41,11 +40,8 @@ Session::Outcome Session::Job::judge()
     verdict->number = number;
     config::explainSlips(verdict->diagnostics, tree.files);
     rules::addKeyFileFixes(verdict->diagnostics, {verdict->loaded, tree.files, verdict->meta}, files::DiskFiles(), environment);
-    for (qsizetype i = 0; i < verdict->diagnostics.size(); ++i) {
-        if (hasPlainMessage(verdict->diagnostics.at(i)))
-            verdict->diagnostics[i] = withPlainMessage(verdict->diagnostics.at(i));
-        verdict->diagnostics[i].message = withoutCodeMarks(verdict->diagnostics.at(i).advice.sentenceOr(verdict->diagnostics.at(i).message));
-    }
+    for (Diagnostic &problem : verdict->diagnostics)
+        problem.message = withoutCodeMarks(problem.advice.sentenceOr(problem.message));
     if (stored) {
         verdict->onDisk = {stored, &stored->files};
         verdict->unreadable = stored->unreadable;

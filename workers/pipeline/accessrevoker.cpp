@@ -323,7 +323,7 @@ void AccessRevoker::reportKept(const AccessLoss &loss, const QString &cause) con
 {
     const QString text = tr("Not yet revoked on %1: %2. Cause: %3.")
                              .arg(loss.instance, lifecycle::describeGrants(loss.grants), cause);
-    if (!std::ranges::contains(m_run.notes, text, &events::Note::text))
+    if (!std::ranges::contains(m_run.notes, text, &events::Note::message))
         m_run.note(Notice::RevocationDeferred, text, {.item = {u"instances"_s, loss.instance}});
 }
 

@@ -113,11 +113,10 @@ void AccountReview::report(const Account &account, live::Shortfall shortfall)
     // Its message advises an apply, but this run has shown that an apply does not do that job.
     if (canRepair(shortfall) && shortfall.kind != ShortfallKind::RouteToSsm)
         shortfall.message = shortfall.advice.sentenceOr(shortfall.message) + u' ' +
-                            tr("Run `%1`.").arg(process::mention(Remedies::prepareAccount()));
+                            tr("Run `%1`.").arg(mention(Remedies::prepareAccount()));
     else if (shortfall.kind == ShortfallKind::StateBucket)
-        shortfall.message =
-            shortfall.advice.sentence + u' ' +
-            tr("To create it empty, run `%1`.").arg(process::mention(Remedies::prepareAccount()));
+        shortfall.message = shortfall.advice.sentence + u' ' +
+                            tr("To create it empty, run `%1`.").arg(mention(Remedies::prepareAccount()));
     if (shortfall.stopsEveryPlan() || (account.launches && !shortfall.isWarning)) {
         m_blocking.append(shortfall);
         return;
@@ -376,12 +375,11 @@ void AccountReview::leave(Account &account, const QString &cause)
     root->skipApply(cause);
     root->close();
     m_run.rolesToCreate.clear();
-    giveUp(account,
-           {u"account.unapproved"_s,
-            cause + u' ' +
-                tr("To apply only its changes, run `%1`.").arg(process::mention(Remedies::prepareAccount())),
-            {},
-            {cause, {Remedies::prepareAccount()}}});
+    giveUp(account, {u"account.unapproved"_s,
+                     cause + u' ' +
+                         tr("To apply only its changes, run `%1`.").arg(mention(Remedies::prepareAccount())),
+                     {},
+                     {cause, {Remedies::prepareAccount()}}});
 }
 
 void AccountReview::close(bool areInstancesApplied)

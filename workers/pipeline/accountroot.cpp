@@ -203,8 +203,7 @@ Error deniedAccountChange(const QString &cause, bool isOnlyBudget)
     return {u"account.denied"_s,
             heading + tr("Ask your administrator to run `%1` with your version of this project, or to give "
                          "you the permissions that `%2` prints.")
-                          .arg(process::mention(Remedies::prepareAccount()),
-                               process::mention(Remedies::accountPolicy())),
+                          .arg(mention(Remedies::prepareAccount()), mention(Remedies::accountPolicy())),
             {},
             {heading + tr("Ask your administrator to apply your version of this project, or to give you the "
                           "permissions for it."),

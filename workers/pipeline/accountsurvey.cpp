@@ -180,10 +180,10 @@ Result<aws::BootstrapInputs> AccountSurvey::survey()
         return std::unexpected(obstacles.error());
     QStringList messages;
     for (const live::Obstacle &obstacle : *obstacles)
-        messages.append(obstacle.message(process::hints()));
+        messages.append(obstacle.message());
     if (std::ranges::contains(*obstacles, live::Obstacle::Kind::PrivateDns, &live::Obstacle::kind))
         messages.append(tr("If your own DNS points to the endpoints, run `%1`.")
-                            .arg(process::hints().command({u"bootstrap"_s, u"--no-endpoints"_s})));
+                            .arg(mentionCommand({u"bootstrap"_s, u"--no-endpoints"_s})));
     if (!messages.isEmpty())
         return failure(u"bootstrap.network"_s, messages.join(u'\n'));
     return cloud::findMissing(*m_client, *all).and_then([&](aws::BootstrapInputs missing) {
@@ -219,7 +219,7 @@ void AccountSurvey::reviewRoles(aws::BootstrapInputs &planned, const aws::Bootst
             isReplaced ? tr("Role %1 can read all of Parameter Store. This plan limits it to /csis/%1/, "
                             "so move the parameters that its instances need there first.")
                              .arg(role.resource)
-                       : role.message(process::hints()));
+                       : role.message());
     }
 }
 

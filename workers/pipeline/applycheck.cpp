@@ -77,7 +77,7 @@ std::optional<QString> planIsStale()
     // An encrypted plan does not show its serial, but the gate compared the guards with the state.
     if (!planned && record.guards.isEmpty())
         return tr("apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `%1`.")
-                  .arg(process::mention(Remedies::review()));
+                  .arg(mention(Remedies::review()));
     const gate::Guards guards = gate::readGuards(contentsOf(record.guards)).value_or(gate::Guards());
     if (planned ? planned->lineage == now->lineage && planned->serial == now->serial : guards.revision == now->revision)
         return std::nullopt;

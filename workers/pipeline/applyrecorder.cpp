@@ -217,10 +217,10 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
         return failure(read.error().id, tr("%1. Apply again from here.").arg(read.error().message));
     if (m_backend.isOvertaken()) {
         QFile::remove(m_folder + applyMarker);
-        return failureWith(u"run.stale"_s,
-                           tr("another checkout applied it in the meantime. Run `%1`.")
-                               .arg(process::mention(Remedies::sync())),
-                           {{}, {Remedies::sync()}});
+        return failureWith(
+            u"run.stale"_s,
+            tr("another checkout applied it in the meantime. Run `%1`.").arg(mention(Remedies::sync())),
+            {{}, {Remedies::sync()}});
     }
     const lifecycle::AppliedRun applied = describe(outcome);
     m_state = applied.state;

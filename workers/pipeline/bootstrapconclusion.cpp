@@ -60,7 +60,7 @@ QString BootstrapConclusion::describePreparation(bool changes)
                         : tr("bootstrap has nothing to change, but this is left:")) +
                u'\n' + m_remarks.join(u'\n') + unchecked;
     if (changes && unchecked.isEmpty())
-        return tr("The account is ready. Next: %1").arg(process::mention(Remedies::review()));
+        return tr("The account is ready. Next: %1").arg(mention(Remedies::review()));
     return (changes ? tr("The plan was applied.") : nothingMissing) + unchecked;
 }
 

@@ -116,7 +116,7 @@ StageResult takeOverDeclared(RunContext &run, QStringList &named)
         if (isAdopted && (!isInstance || request.discarded.contains(found.id)))
             return run.report(tr("--adopt is for an instance that --discard does not name. To keep a "
                                  "storage, run `%1`.")
-                                  .arg(process::hints().command({u"state"_s, u"import"_s})));
+                                  .arg(mentionCommand({u"state"_s, u"import"_s})));
         if ((!isInstance && !found.id.startsWith("vol-"_L1)) || run.leftovers.contains(found.item) ||
             (named.removeAll(found.id) == 0 && !agreesToTakeOver(run, found)))
             continue;
@@ -126,8 +126,8 @@ StageResult takeOverDeclared(RunContext &run, QStringList &named)
             leftover = process::aside(
                 [&] { return inspectLeftover(run, *run.emitted->instance(found.item.name), *leftover); });
         if (!leftover)
-            return run.report(Error{.message = run.conceal(leftover.error().message),
-                                    .advice = adviceOf(leftover.error())});
+            return run.report(
+                Error{{}, run.conceal(leftover.error().message), {}, adviceOf(leftover.error())});
         run.leftovers.insert(found.item, *leftover);
         run.note(Notice::LeftoverTaken,
                  (leftover->isDiscarded ? tr("%1, which a killed apply left for %2, is replaced.")

@@ -168,7 +168,7 @@ void reportRemaining(const RunContext &context)
     for (const QString &sentence : scripts.problems)
         context.note(Notice::InstanceUnread, sentence);
     // A plan has these in its summary, and an apply in what is left.
-    for (const QString &sentence : pending.insideNotes(context.emitted->hints)) {
+    for (const QString &sentence : pending.insideNotes()) {
         events::Note note = events::makeNote(Notice::PendingInside, sentence);
         note.isDetail = !context.plannedRoots.isEmpty();
         context.sendNote(note);
@@ -178,8 +178,7 @@ void reportRemaining(const RunContext &context)
     review::ApplyProgress progress = context.progress;
     progress.hasFailed = !context.error.isEmpty() || context.stopped();
     progress.isBlocked = context.blocked && !context.stepFailed && !context.stopped();
-    const events::Remaining remaining =
-        review::remainingOf(pending, context.tree.meta, progress, context.emitted->hints);
+    const events::Remaining remaining = review::remainingOf(pending, context.tree.meta, progress);
     // A plan may have held more than the list, such as the repair of a change made in AWS.
     const bool isComplete =
         !progress.hasFailed && std::ranges::all_of(context.plannedRoots, [&](const QString &root) {
@@ -190,8 +189,7 @@ void reportRemaining(const RunContext &context)
     // An empty list tells readers of the events that everything is in effect.
     if (!remaining.isEmpty() || events::meaningOf(context.notes) == events::Note::Meaning::Nothing)
         context.events.send(remaining);
-    for (const QString &line :
-         review::ChangeText::conclusion(remaining, context.notes, context.emitted->hints))
+    for (const QString &line : review::ChangeText::conclusion(remaining, context.notes))
         context.console.detail(line);
 }
 

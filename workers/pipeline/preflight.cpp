@@ -91,7 +91,7 @@ QString reasonToStart(const RunContext &context, const lifecycle::Root &root, co
             !QFile::exists(context.path(root.folder + u'/' + receipt)))
             return tr("Instance '%1' is stopped, and would still try to mount '%2' when it boots. Run "
                       "`%3`, and apply again.")
-                .arg(step.item, step.storage, process::mention(Remedies::start(step.item)));
+                .arg(step.item, step.storage, mention(Remedies::start(step.item)));
     }
     return {};
 }
@@ -178,9 +178,9 @@ void noteInstancesLeftStopped(RunContext &context)
         const events::Note note =
             events::makeNote(Notice::LeftStopped,
                              tr("The failed change has left instance '%1' stopped. To start it, run `%2`.")
-                                 .arg(item.name, process::mention(start)),
+                                 .arg(item.name, mention(start)),
                              {.item = item.ref(), .advice = {{}, {start}}});
-        if (!std::ranges::contains(context.notes, note.text, &events::Note::text))
+        if (!std::ranges::contains(context.notes, note.message, &events::Note::message))
             context.sendNote(note);
     }
 }

@@ -180,7 +180,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             tr("These instances have an unencrypted root volume: %1. `%2` launches a new instance with an"
                " encrypted one; the files on the old one are lost.")
                 .arg(names.join(u", "_s),
-                     process::mention(Remedies::replace(names.size() == 1 ? names.first() : u"NAME"_s))),
+                     mention(Remedies::replace(names.size() == 1 ? names.first() : u"NAME"_s))),
             {.arguments = {{u"instances"_s, names.join(u", "_s)}},
              .advice = {{}, {Remedies::replace(names.first())}}});
     for (const events::Note &note : checks().backupNotes())
@@ -275,10 +275,10 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
         const auto failed = std::ranges::find(
             pending, module, [](const events::PendingItem &one) { return aws::moduleAddress(one.ref()); });
         if (failed != pending.end())
-            m_context.progress.failures.insert(
-                module, {.id = u"apply.failed"_s,
-                         .message = tr("That failed: %1").arg(error.text(failed->name, process::hints())),
-                         .advice = error.advice(failed->name)});
+            m_context.progress.failures.insert(module, {u"apply.failed"_s,
+                                                        tr("That failed: %1").arg(error.text(failed->name)),
+                                                        {},
+                                                        error.advice(failed->name)});
     }
     const QString item = m_pass.itemOf(step);
     // After another side effect, the generated files may no longer describe what is left to do.

@@ -233,7 +233,7 @@ StageResult ProjectRun::connectTarget()
         m_run.note(Notice::OldSandboxRecords,
                    tr("warning: meta-state has records that sandbox runs of an older version "
                       "wrote. Move them with `%1`.")
-                       .arg(process::mention(Remedies::moveSandboxRecords())),
+                       .arg(mention(Remedies::moveSandboxRecords())),
                    {.advice = {{}, {Remedies::moveSandboxRecords()}}});
     // This emission only names the root modules. The one that is written follows the recovery.
     if (m_request.plans())

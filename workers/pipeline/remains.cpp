@@ -108,7 +108,7 @@ Remains findRemains(const LoadedTree &tree, bool withRoles)
             if (resource.id.startsWith("snap-"_L1))
                 remains.notes.append(tr("Snapshots do not expire; `%1` deletes one. Their cost is an upper "
                                         "limit, because AWS bills only the blocks in use.")
-                                         .arg(process::mention(Remedies::deleteSnapshots())));
+                                         .arg(mention(Remedies::deleteSnapshots())));
         }
         if (!found.resources.isEmpty())
             remains.notes.append(cost::CostText::source(prices, runtime->region));

@@ -174,7 +174,7 @@ StageResult RemovalReview::confirmShutdown()
             m_run.note(Notice::InstanceRetained,
                        tr("Instance '%1' is no longer managed, so it stays, with its storages and what "
                           "`bootstrap` created. To include it, first run `%2` and apply.")
-                           .arg(name, process::mention(Remedies::undelete(u"instances"_s, name))),
+                           .arg(name, mention(Remedies::undelete(u"instances"_s, name))),
                        {.item = {aws::instancesKind, name},
                         .advice = {{}, {Remedies::undelete(aws::instancesKind, name)}}});
     }

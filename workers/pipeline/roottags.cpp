@@ -15,7 +15,7 @@ namespace {
 // The provider's own read may have come too early. No answer is no reason to fail an apply.
 bool staysUntagged(const cloud::AwsClient &client, const QString &volume)
 {
-    const Error untagged{u"tags.refused"_s};
+    const Error untagged{u"tags.refused"_s, {}};
     const Result<void> tagged = cloud::waitUntil(client, {std::chrono::seconds(10), untagged}, [&] {
         return cloud::describe(client, u"DescribeVolumes"_s, "volumeSet"_L1, {{u"VolumeId.1"_s, volume}})
             .transform([](const QList<live::Element> &found) {

@@ -171,7 +171,7 @@ StageResult checkBackends(RunContext &context)
                                     "meta-state, which changes no resource.");
         update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
                                 "`%1`, which changes no resource.")
-                                 .arg(process::mention(Remedies::sync())));
+                                 .arg(mention(Remedies::sync())));
         const Advice advice{sentence, {Remedy::runAgain(tr("Update meta-state"), {u"--sync"_s})}};
         context.isBehind = true;
         if (!context.request.isReadOnly)
@@ -300,7 +300,7 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
     }
     QList<gate::Block> blocks;
     for (const operations::Untracked &one : *untracked)
-        blocks.append(operations::PlanChecks::duplicateBlock(one, process::hints()));
+        blocks.append(operations::PlanChecks::duplicateBlock(one));
     return blocks;
 }
 
@@ -340,15 +340,14 @@ QList<gate::Block> missingRoleBlocks(RunContext &context, const lifecycle::Root 
     const QString message = tr("%1 needs the role %2. Run `%3` to create it, and apply again.");
     if (changed != users.cend())
         return {{u"missing-role"_s,
-                 message.arg(changed->address, role, process::mention(Remedies::prepareAccount())),
+                 message.arg(changed->address, role, mention(Remedies::prepareAccount())),
                  {tr("Backups or schedules need the role %1, which does not exist yet.").arg(role),
                   {Remedies::prepareAccount()}},
                  {},
                  changed->address}};
-    inputs.session.warn(
-        Notice::RoleMissing,
-        message.arg(users.first().address, role, process::mention(Remedies::prepareAccount())),
-        {.arguments = {{u"role"_s, role}}, .advice = {{}, {Remedies::prepareAccount()}}});
+    inputs.session.warn(Notice::RoleMissing,
+                        message.arg(users.first().address, role, mention(Remedies::prepareAccount())),
+                        {.arguments = {{u"role"_s, role}}, .advice = {{}, {Remedies::prepareAccount()}}});
     return {};
 }
 

@@ -171,8 +171,7 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
         warn(Notice::AccountUnconfirmed,
              tr("cannot confirm the AWS account of runtime '%1': %2").arg(runtime, account.error().message) +
                  u'\n' +
-                 tr("To sign in, run `%1`. Without an account, add --target sandbox.")
-                     .arg(process::mention(signIn)),
+                 tr("To sign in, run `%1`. Without an account, add --target sandbox.").arg(mention(signIn)),
              {.arguments = {{u"cause"_s, account.error().message}}, .advice = {{}, {signIn}}});
         // Otherwise the provider may still find credentials that this program cannot, such as an instance
         // role.

@@ -17,7 +17,7 @@ namespace {
 
 QString summaryError(const RunContext &run)
 {
-    return run.error.isEmpty() ? QString() : process::hints().withoutPaths(runErrorPrefix + run.error);
+    return run.error.isEmpty() ? QString() : process::hints().portable().fill(runErrorPrefix + run.error);
 }
 
 } // namespace
@@ -52,7 +52,7 @@ void writeSummary(RunContext &run, bool ok)
     run.summary.error = summaryError(run);
     run.summary.ok = ok;
     for (QString &message : run.summary.validationErrors)
-        message = process::hints().withoutPaths(message);
+        message = process::hints().portable().fill(message);
     const QByteArray text = lifecycle::encodeSummary(run.summary);
     if (const auto written = run.folder->write(u"summary.json"_s, text); !written)
         run.console.say(written.error().message);

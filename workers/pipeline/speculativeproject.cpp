@@ -48,7 +48,7 @@ Result<LoadedTree> SpeculativeProject::open(RunRequest &request, const LoadedTre
         return failure(u"copy.outside"_s,
                        tr("A speculative plan needs a `generation_directory` inside the project. "
                           "Change that setting, or run `%1`.")
-                           .arg(process::mention(Remedies::plan())));
+                           .arg(mention(Remedies::plan())));
     Result<ProjectCopy> made = ProjectCopy::create(*original.configuration);
     if (!made)
         return std::unexpected(made.error());

@@ -15,7 +15,75 @@ namespace {
 
 constexpr const char *hintsVariable = "CSIS_HINT_CONTEXT";
 
+QJsonValue filledValue(const QJsonValue &value)
+{
+    if (value.isObject()) {
+        QJsonObject object = value.toObject();
+        for (QJsonValueRef entry : object)
+            entry = filledValue(entry);
+        return object;
+    }
+    if (!value.isArray())
+        return value.isString() ? filled(value.toString()) : value;
+    QJsonArray array;
+    for (const QJsonValue entry : value.toArray())
+        array.append(filledValue(entry));
+    return array;
+}
+
 } // namespace
+
+QString CommandHints::command(QStringList arguments) const
+{
+    const unsigned options =
+        optionsByCommand.value(arguments.mid(0, 2).join(u' '), optionsByCommand.value(arguments.value(0)));
+    if ((options & Target) != 0) {
+        QString chosen = target;
+        if (const qsizetype at = arguments.indexOf("--target"_L1); at >= 0 && at + 1 < arguments.size()) {
+            chosen = arguments.at(at + 1);
+            arguments.remove(at, 2);
+        }
+        if (chosen != shellTarget)
+            arguments << u"--target"_s << chosen;
+    }
+    if (arguments.contains("--root-dir"_L1)) // another project
+        return plainCommandLine(arguments);
+    if ((options & RootDir) != 0 && !directory.isEmpty())
+        arguments << u"--root-dir"_s << directory;
+    for (const QString &overlay : (options & Overlay) != 0 ? overlays : QStringList())
+        arguments << u"--overlay"_s << overlay;
+    return plainCommandLine(arguments);
+}
+
+QString CommandHints::fill(const QString &text) const
+{
+    return isForStudio ? forStudio(text) : forTerminal(text, std::bind_front(&CommandHints::command, this));
+}
+
+CommandHints CommandHints::portable() const
+{
+    CommandHints copy = *this;
+    copy.directory.clear();
+    copy.overlays.clear();
+    return copy;
+}
+
+QString filled(const QString &text)
+{
+    return hasPlaceholders(text) ? hints().fill(text) : text;
+}
+
+QByteArray filledJson(const QByteArray &document, QJsonDocument::JsonFormat format)
+{
+    if (!hasPlaceholders(QString::fromUtf8(document)))
+        return document;
+    const QJsonDocument parsed = QJsonDocument::fromJson(document);
+    return (parsed.isArray() ? QJsonDocument(filledValue(parsed.array()).toArray())
+                             : QJsonDocument(filledValue(parsed.object()).toObject()))
+               .toJson(format)
+               .trimmed() +
+           '\n';
+}
 
 CommandHints hints()
 {

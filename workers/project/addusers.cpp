@@ -59,7 +59,7 @@ CommandAnswer saveAddition(const LoadedTree &tree, const UserAddition &addition,
                                  : AddText::tr("Added %1 to the group %3, in %2.").arg(who, where, group));
     return {0,
             lines << AddText::tr("Nothing changes on the instances until you run `%1`.")
-                         .arg(process::mention(Remedies::review())),
+                         .arg(mention(Remedies::review())),
             {}};
 }
 

@@ -93,7 +93,7 @@ Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef
         return failure(u"item.name"_s,
                        tr("An instance or a storage had the name '%1', so nothing was changed. To remove the "
                           "user, run `%2`.")
-                           .arg(wanted.name, process::mention(Remedies::remove(u"users"_s, user->name))));
+                           .arg(wanted.name, mention(Remedies::remove(u"users"_s, user->name))));
     return user->ref();
 }
 
@@ -151,7 +151,7 @@ CommandAnswer removeUser(const LoadedTree &tree, const model::ItemRef &user, con
     return {0,
             {tr("Removed user '%1' in %2.").arg(user.name, files->join(u", "_s)),
              tr("They keep their access until you run `%1`. Their files are kept.")
-                 .arg(process::mention(Remedies::review()))},
+                 .arg(mention(Remedies::review()))},
             {}};
 }
 
@@ -166,7 +166,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     if (!requests)
         return refusal(requests.error());
     const bool isDeployed = !requests->isEmpty();
-    const QString undelete = process::mention(Remedies::undelete(item.kind, item.name));
+    const QString undelete = mention(Remedies::undelete(item.kind, item.name));
     if (!isDeployed && !tree->configuration->item(item) &&
         meta::Resources(tree->meta).find(item.kind, item.name).retained)
         return refusal(
@@ -175,7 +175,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     if (!isDeployed && removal.keep)
         return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout"
                           " applied it, run `%2` first.")
-                           .arg(lifecycle::describeItem(item), process::mention(Remedies::sync())),
+                           .arg(lifecycle::describeItem(item), mention(Remedies::sync())),
                        {tr("The meta-state has no resource to keep for %1. If a colleague applied it, update "
                            "the meta-state first.")
                             .arg(item.name),
@@ -206,7 +206,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     else if (requests->isEmpty())
         answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `%1`"
                              " and then this command again.")
-                              .arg(process::mention(Remedies::sync())));
+                              .arg(mention(Remedies::sync())));
     else
         answer.out.append(tr("Until then, `%1` takes this back.").arg(undelete));
     const model::Instance *instance =
@@ -216,7 +216,7 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
         lifecycle::isDeployed(tree->meta, home->ref()))
         answer.out.append(tr("Its homes are on storage '%1', which has an entry of its own. That stays, and "
                              "is billed. To delete it too, run `%2`.")
-                              .arg(home->name, process::mention(Remedies::remove(home->kind, home->name))));
+                              .arg(home->name, mention(Remedies::remove(home->kind, home->name))));
     return answer;
 }
 

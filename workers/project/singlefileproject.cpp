@@ -121,12 +121,12 @@ Result<void> copyImpliedModules(const config::Configuration &configuration, bool
             u"modules.missing"_s,
             tr("tfmodules/ is missing, but this project has run before. Restore the directory, or use "
                "this version's modules with `%1`.")
-                .arg(process::mention(Remedies::upgradeModules())),
+                .arg(mention(Remedies::upgradeModules())),
             {{}, {Remedies::upgradeModules()}});
     if (isDryRun)
         return failureWith(u"modules.missing"_s,
                            tr("A dry run does not create tfmodules/. Create it with `%1`.")
-                               .arg(process::mention(Remedies::upgradeModules())),
+                               .arg(mention(Remedies::upgradeModules())),
                            {{}, {Remedies::upgradeModules()}});
     // The directory appears whole or not at all.
     const QTemporaryDir draft(project.filePath(u".tfmodules-XXXXXX"_s));

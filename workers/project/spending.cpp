@@ -20,7 +20,7 @@ Result<cloud::BudgetReport> readSpending(const LoadedTree &tree)
     if (!runtime || !needs.budget)
         return failure(u"budget.none"_s,
                        tr("Set `monthly_budget` and `budget_email` under `config`, and run `%1`.")
-                           .arg(process::mention(Remedies::review())));
+                           .arg(mention(Remedies::review())));
     if (tree.target == Target::Sandbox)
         return failure(u"budget.none"_s, tr("The sandbox has no bill."));
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -33,9 +33,8 @@ Result<cloud::BudgetReport> readSpending(const LoadedTree &tree)
         .and_then([](const std::optional<cloud::BudgetReport> &report) -> Result<cloud::BudgetReport> {
             if (report)
                 return *report;
-            return failure(
-                u"budget.absent"_s,
-                tr("The budget does not exist yet. Run `%1`.").arg(process::mention(Remedies::review())));
+            return failure(u"budget.absent"_s,
+                           tr("The budget does not exist yet. Run `%1`.").arg(mention(Remedies::review())));
         });
 }
 

@@ -30,8 +30,7 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
         const QString message =
             cause + u' ' +
             (tree.target == Target::Sandbox
-                 ? tr("Restore account_id, or start over with `%1`.")
-                       .arg(process::mention(Remedies::resetSandbox()))
+                 ? tr("Restore account_id, or start over with `%1`.").arg(mention(Remedies::resetSandbox()))
                  : tr("Sign in to the right account, or correct the runtime's profile_name or account_id."));
         const auto hidden = [&](const QString &text) { return opened ? opened->conceal(text) : text; };
         return failureWith(

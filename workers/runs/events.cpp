@@ -4,6 +4,7 @@
 
 #include "core/base/plainmessage.h"
 #include "core/events/codec.h"
+#include "workers/process/hints.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -22,7 +23,7 @@ namespace csis::runs {
 EventSink lineSink(int descriptor)
 {
     return [descriptor](const events::Event &event) {
-        const QByteArray line = events::encode(event);
+        const QByteArray line = process::filledJson(events::encode(event), QJsonDocument::Compact);
         qsizetype done = 0;
         while (done < line.size()) {
             const ssize_t written = ::write(descriptor, line.constData() + done, static_cast<size_t>(line.size() - done));

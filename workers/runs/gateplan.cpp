@@ -177,12 +177,12 @@ private:
         m_record.noops = plan.noops;
         gate::Verdict verdict = gate::judge(std::move(plan), m_record.whitelist);
         if (m_guards)
-            gate::applyGuards(verdict, *m_guards, m_state, process::hints());
+            gate::applyGuards(verdict, *m_guards, m_state);
         m_record.verdict = gate::outcomeName(verdict.outcome);
         m_record.rule = verdict.rule;
-        GateAnswer answer{verdict.passed() ? 0 : 3, verdict.notes, verdict.errors(), gate::explain(verdict, process::hints()), {}};
+        GateAnswer answer{verdict.passed() ? 0 : 3, verdict.notes, verdict.errors(), gate::explain(verdict), {}};
         if (m_request.wantsReport)
-            answer.report = events::reportOf(verdict, process::hints());
+            answer.report = events::reportOf(verdict);
         return answer;
     }
 

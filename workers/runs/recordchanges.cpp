@@ -70,7 +70,7 @@ Result<meta::MetaState> recordsForRelease(const LoadedTree &tree)
         return records;
     if (findSandboxRecords(tree.configuration->root).sandbox.contains(meta::file::imageTests))
         return failureWith(u"release.refused"_s, tr("release refused: meta-state has image tests that the sandbox simulated. Run `%1` first.")
-                                        .arg(process::mention(Remedies::moveSandboxRecords())), {{}, {Remedies::moveSandboxRecords()}});
+                                        .arg(mention(Remedies::moveSandboxRecords())), {{}, {Remedies::moveSandboxRecords()}});
     yaml::Record::Map builds = records.files.value(meta::file::imageTests)[u"builds"_s].map();
     std::erase_if(builds, [](const auto &build) { return build.second[u"simulated"_s].boolean(); });
     records.files[meta::file::imageTests].set(u"builds"_s, builds);

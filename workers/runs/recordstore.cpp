@@ -48,7 +48,7 @@ RecordStore::Written RecordStore::write(const QString &name, const QByteArray &b
     }
     if (written.before == bytes)
         return written;
-    if (const meta::Read known = meta::read({{written.file, written.before}}, {}, process::hints()); known.state.untouchable.contains(name)) {
+    if (const meta::Read known = meta::read({{written.file, written.before}}, {}); known.state.untouchable.contains(name)) {
         written.refused = tr("%1 was not changed: %2").arg(written.file, known.state.untouchable.value(name));
         return written;
     }

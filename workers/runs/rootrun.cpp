@@ -155,7 +155,7 @@ std::optional<PlannedStep> RootRun::beginStep(StepKind kind)
     const auto abort = [&](const QString &reason, const Advice &advice = {}) {
         m_session.runner->skip(step, reason);
         if (!m_session.stopped())
-            m_session.report(Error{.message = reason, .advice = advice});
+            m_session.report(Error{{}, reason, {}, advice});
         setStatus(Status::Failed);
         return std::nullopt;
     };

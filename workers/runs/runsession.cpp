@@ -121,13 +121,13 @@ void RunSession::noteDetail(Notice kind, const QString &text, const events::Noti
 
 void RunSession::sendNote(events::Note note) const
 {
-    note.text = conceal(note.text);
+    note.message = conceal(note.message);
     note.item.name = conceal(note.item.name);
     note.advice = concealAdvice(note.advice);
     for (QString &value : note.arguments)
         value = conceal(value);
     notes.append(note);
-    note.isDetail ? console.detail(note.text) : console.say(note.text);
+    note.isDetail ? console.detail(note.message) : console.say(note.message);
     events.send(note);
 }
 

@@ -98,7 +98,7 @@ CommandAnswer moveSandboxRecords(const QString &root)
     if (states.size() < split.roots.size())
         answer.out.append(tr("States outside a local backend were not moved. Check them for sandbox "
                              "resources before a real run, and run `%1`.")
-                              .arg(process::mention(Remedies::resetSandbox())));
+                              .arg(mention(Remedies::resetSandbox())));
     return answer;
 }
 

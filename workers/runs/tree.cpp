@@ -60,12 +60,11 @@ LoadedTree loadFiles(const config::SourceTree &source, const TreeOptions &option
     load.undeclare = options.undeclare;
     load.environment = &environment;
     load.started = started;
-    load.hints = process::hints();
     secrets::Opener opener(environment, disk);
     load.opener = &opener;
     config::Loader loader;
     config::Loaded loaded = loader.load(source, load);
-    meta::Read records = meta::read(source.files, textsOf(loaded.configuration), load.hints);
+    meta::Read records = meta::read(source.files, textsOf(loaded.configuration));
 
     LoadedTree tree;
     tree.configuration = loaded.configuration;
@@ -121,7 +120,7 @@ meta::Read readRecords(const QString &project, const config::ConfigurationPtr &c
         if (const Result<QByteArray> storages = disk.read(QDir(project).absoluteFilePath(u"meta-state/storage-state.yaml"_s)))
             files.insert(u"meta-state/"_s + config::cloudStorageState, *storages);
     }
-    meta::Read read = meta::read(files, textsOf(configuration), process::hints());
+    meta::Read read = meta::read(files, textsOf(configuration));
     read.diagnostics += unreadable;
     return read;
 }

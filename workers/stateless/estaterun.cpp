@@ -122,7 +122,7 @@ private:
 
     void readGateResult(const process::Outcome &) override
     {
-        m_gate = {events::reportOf(m_plan.verdict, process::hints())};
+        m_gate = {events::reportOf(m_plan.verdict)};
         m_gate.unchanged = !m_plan.estate.hasChanges();
         m_terms = m_plan.terms;
     }

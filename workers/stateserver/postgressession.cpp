@@ -97,10 +97,10 @@ std::unexpected<Error> PostgresSession::fail(const PGresult *result) const
             : QString::fromUtf8(result ? PQresultErrorMessage(result) : PQerrorMessage(m_connection));
     const bool isDiskFull = state == "53100";
     const bool isTableMissing = state == "42P01";
-    m_error = Error{.id = isDiskFull       ? u"storage.full"_s
-                          : isTableMissing ? u"store.lost"_s
-                                           : u"store.unavailable"_s,
-                    .message = u"PostgreSQL: "_s + message.simplified()};
+    m_error = Error{isDiskFull       ? u"storage.full"_s
+                    : isTableMissing ? u"store.lost"_s
+                                     : u"store.unavailable"_s,
+                    u"PostgreSQL: "_s + message.simplified()};
     return std::unexpected(*m_error);
 }
 

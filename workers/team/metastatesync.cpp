@@ -127,7 +127,7 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
         return failureWith(u"records.shared"_s,
                            tr("its state is missing, older than the last apply, or of another lineage. Check "
                               "the backend settings, and run `%1` for details.")
-                               .arg(process::mention(Remedies::plan())),
+                               .arg(mention(Remedies::plan())),
                            {{}, {Remedies::plan()}});
     }
     if (position == Position::RolledBack && !isRequested()) {
@@ -247,8 +247,8 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     if (!target)
         return refusal(target.error());
     if (hasBackendErrors(*tree))
-        return refusal(tr("The backend settings have errors. Run `%1` to see them.")
-                           .arg(process::mention(Remedies::validate())));
+        return refusal(
+            tr("The backend settings have errors. Run `%1` to see them.").arg(mention(Remedies::validate())));
     const auto backends = SharedBackend::ofProject(*tree, {target->environment, {}, lockTimeoutSeconds});
     if (backends.isEmpty())
         return refusal(tr("No builder has a backend that stores meta-state. A stateless backend needs a "

@@ -95,7 +95,7 @@ public:
         if (faults.isEmpty())
             faults = blocking(rules::validate({configuration, tree->meta, true, tree->stateReport, {}}));
         if (!faults.isEmpty())
-            return cannotTell(global, faults + QStringList{tr("the configuration has errors; run `%1`").arg(process::mention(Remedies::validate()))});
+            return cannotTell(global, faults + QStringList{tr("the configuration has errors; run `%1`").arg(mention(Remedies::validate()))});
 
         lifecycle::RunOptions options;
         options.lifecycles = lifecycle::allLifecycles();

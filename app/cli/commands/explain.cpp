@@ -164,7 +164,7 @@ public:
         const Result<runs::LoadedTree> tree =
             runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (!tree || !tree->configuration) {
-            complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `%1`").arg(process::mention(Remedies::validate())) : tree.error().message));
+            complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `%1`").arg(mention(Remedies::validate())) : tree.error().message));
             return 1;
         }
         if (m_item.isNull()) {

@@ -5,6 +5,7 @@
 #include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "core/events/codec.h"
+#include "workers/process/hints.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -56,7 +57,7 @@ public:
         }
         if (!m_report.isEmpty()) {
             QSaveFile file(m_report);
-            const QByteArray bytes = QJsonDocument(events::toJson(answer.report)).toJson();
+            const QByteArray bytes = process::filledJson(QJsonDocument(events::toJson(answer.report)).toJson(), QJsonDocument::Indented);
             if (file.open(QIODevice::WriteOnly))
                 file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
             if (!file.isOpen() || file.write(bytes) != bytes.size() || !file.commit()) {

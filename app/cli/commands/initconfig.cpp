@@ -121,12 +121,12 @@ private:
 
     QString nextStep(const QString &destination, bool isOneFile) const
     {
-        const QString command = m_profile.isEmpty() ? process::hints().command({u"apply"_s, u"--target"_s, u"sandbox"_s})
-            : isOneFile                             ? process::hints().command({u"apply"_s, u"--target"_s, u"cloud"_s})
-                                                    : process::hints().command({u"bootstrap"_s, u"--target"_s, u"cloud"_s});
+        const QString command = m_profile.isEmpty() ? process::hints().portable().command({u"apply"_s, u"--target"_s, u"sandbox"_s})
+            : isOneFile                             ? process::hints().portable().command({u"apply"_s, u"--target"_s, u"cloud"_s})
+                                                    : process::hints().portable().command({u"bootstrap"_s, u"--target"_s, u"cloud"_s});
         if (destination == absolutePath({}))
-            return process::hints().withoutPaths(command);
-        return u"cd %1 && %2"_s.arg(shellQuote(m_destination.startsWith(u'-') ? destination : m_destination), process::hints().withoutPaths(command));
+            return command;
+        return u"cd %1 && %2"_s.arg(shellQuote(m_destination.startsWith(u'-') ? destination : m_destination), command);
     }
 
     Result<live::StarterValues> readValues(const QString &destination) const

@@ -37,7 +37,7 @@ public:
         const Result<runs::LoadedTree> tree =
             runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (!tree || !tree->configuration) {
-            complain(u"preflight: "_s + (tree ? tr("cannot read the project; run `%1`").arg(process::mention(Remedies::validate())) : tree.error().message));
+            complain(u"preflight: "_s + (tree ? tr("cannot read the project; run `%1`").arg(mention(Remedies::validate())) : tree.error().message));
             return notReady;
         }
         const desk::Preflight found = desk::preflight(root, *tree->configuration, tools::toolEnvironment(),

@@ -71,7 +71,7 @@ int environment(const GlobalOptions &global, csis::sandbox::Sandbox &sandbox)
 {
     const std::optional<csis::sandbox::Running> running = sandbox.status();
     if (!running)
-        return fail({{}, tr("not running; run `%1` first").arg(process::mention(Remedies::startSandbox()))});
+        return fail({{}, tr("not running; run `%1` first").arg(mention(Remedies::startSandbox()))});
     const Result<runs::LoadedTree> tree = soundTree(global);
     if (!tree)
         return fail(tree.error());

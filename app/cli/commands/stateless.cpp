@@ -123,7 +123,7 @@ Result<QProcessEnvironment> statelessEnvironment(const GlobalOptions &global)
     if ((!tree || !tree->loads) && runs::defaultTarget() == runs::Target::Sandbox && qEnvironmentVariable("AWS_ENDPOINT_URL").startsWith("http://127.0.0.1:"_L1))
         return sandbox::withoutRedirects(tools::toolEnvironment());
     if (!tree || !tree->loads)
-        return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `%1` to see them.").arg(process::mention(Remedies::validate())) : tree.error().message);
+        return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `%1` to see them.").arg(mention(Remedies::validate())) : tree.error().message);
     const Result<runs::TargetEnvironment> target = runs::prepareTarget(root, runs::Target::Sandbox, *tree, true);
     if (!target)
         return std::unexpected(target.error());

@@ -91,8 +91,9 @@ private:
     Result<void> perform(const runs::LoadedTree &tree)
     {
         if (!tree.loads)
-            return failure(u"stateless.root"_s, tr("The configuration has errors. Run `%1` to see them.")
-                                                    .arg(process::mention(Remedies::validate())));
+            return failure(
+                u"stateless.root"_s,
+                tr("The configuration has errors. Run `%1` to see them.").arg(mention(Remedies::validate())));
         const Result<QString> folder = workingCopy(tree);
         if (!folder)
             return std::unexpected(folder.error());

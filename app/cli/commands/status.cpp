@@ -79,8 +79,7 @@ QStringList changeLines(const events::Remaining &changes)
 {
     return changes.isEmpty()
                ? QStringList()
-               : QStringList{QString(),
-                             review::ChangeText::conclusion(changes, {}, process::hints()).join(u"\n  "_s)};
+               : QStringList{QString(), review::ChangeText::conclusion(changes, {}).join(u"\n  "_s)};
 }
 
 QStringList unrecordedLines(const QList<operations::UnrecordedResource> &resources)
@@ -107,7 +106,7 @@ QStringList elsewhereLines(const QStringList &changes)
     if (changes.isEmpty())
         return {};
     QStringList lines{
-        tr("Applied from another checkout (pull, or run `%1`):").arg(process::mention(Remedies::sync()))};
+        tr("Applied from another checkout (pull, or run `%1`):").arg(mention(Remedies::sync()))};
     for (const QString &change : changes)
         lines << u"  "_s + change;
     return lines;

@@ -59,8 +59,7 @@ private:
              tr("  `internet: false`  gives an instance internet access; `bootstrap` then removes the "
                 "endpoints"),
              tr("  `home: none`       moves its homes to a volume with backups"),
-             tr("Idle stop and file systems also need `%1`.")
-                 .arg(process::mention(Remedies::upgradeModules()))},
+             tr("Idle stop and file systems also need `%1`.").arg(mention(Remedies::upgradeModules()))},
             {}};
     }
 };

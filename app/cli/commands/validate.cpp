@@ -3,10 +3,13 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/problemtext.h"
+#include "core/config/singlefileloader.h"
 #include "core/events/codec.h"
 #include "app/cli/usagecheck.h"
+#include "core/model/singlefile.h"
 #include "core/rules/fixes.h"
 #include "core/rules/publickeys.h"
+#include "core/rules/repeatedproblems.h"
 #include "core/rules/report.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
@@ -31,7 +34,7 @@ Result<QProcessEnvironment> accountEnvironment(const GlobalOptions &global, cons
     const csis::sandbox::Sandbox sandbox(treeRoot(global));
     const auto running = sandbox.status();
     if (!running)
-        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `%1`").arg(process::mention(Remedies::startSandbox())));
+        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `%1`").arg(mention(Remedies::startSandbox())));
     return sandbox.environment(own, *tree.configuration, *running);
 }
 
@@ -126,6 +129,8 @@ public:
             printJson(list);
             return code();
         }
+                if (tree && config::isSingleFile(*tree->configuration)) // JSON keeps every rule
+            rules::dropRepeatedProblems(found, tree->loaded().documents.value(model::singleFile).root);
         if (!tree)
             complain(u"Error reading config file : "_s + tree.error().message);
         else
@@ -137,7 +142,7 @@ public:
         if (errors == 0)
             printLine(u"Validation successful."_s);
         else if (ends != noIdentity) // the rest was judged all the same
-            complain(u"Validation failed with %1 error(s)."_s.arg(errors));
+            complain(u"Validation failed with %1 error(s)."_s.arg(std::ranges::count(found, Severity::Error, &Diagnostic::severity)));
         return ends;
     }
 
