@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/message.h"
+#include "core/base/placeholders.h"
 
 #include <QString>
 
@@ -29,6 +30,12 @@ inline std::unexpected<Error> failure(QString id, QString message, QString code 
 inline std::unexpected<Error> failureWith(QString id, QString message, Advice advice)
 {
     return std::unexpected(Error{std::move(id), std::move(message), {}, std::move(advice)});
+}
+
+/// For an error whose advice says it all. A terminal also gets the commands of its remedies.
+inline std::unexpected<Error> failureWith(QString id, const Advice &advice)
+{
+    return failureWith(std::move(id), offering(advice), advice);
 }
 
 } // namespace csis

@@ -61,15 +61,10 @@ QString causeAndNextStep(const QString &message, const QString &next)
 
 } // namespace
 
-QString FailureCause::ResourceError::text(const QString &item) const
-{
-    // The provider begins an error with what it was doing.
-    return causeAndNextStep(message, live::adviceAfter(message, item, !message.startsWith("creating"_L1)));
-}
-
 Advice FailureCause::ResourceError::advice(const QString &item) const
 {
-    const Advice next = live::remediesAfter(message, item);
+    // The provider begins an error with what it was doing.
+    const Advice next = live::adviceAfter(message, item, !message.startsWith("creating"_L1));
     return {causeAndNextStep(message, next.sentence), next.remedies};
 }
 
@@ -115,13 +110,13 @@ QList<RunBlock> FailureCause::explain(const RunBlock &failure, const QString &er
         block.heading = block.title = field ? tr("%1 failed because of “%2” (%3)")
                                                   .arg(ReviewText::item(item), field->label(), field->name)
                                             : tr("%1 failed").arg(ReviewText::item(item));
-        block.advice.append(error.text(item.name));
+
         block.remedies.append({{gate::Remedy::Kind::EditItem, {}, tr("Edit %1").arg(item.name)},
                                item,
                                {},
                                field ? QStringList{field->name} : QStringList()});
         const Advice advice = error.advice(item.name);
-        block.sentences = {advice.sentence};
+        block.sentences = block.advice = QStringList{advice.sentence};
         for (const csis::Remedy &remedy : advice.remedies)
             block.remedies.append({remedy, item});
         block.remedies.append(Remedy{{gate::Remedy::Kind::RunAgain, {}, tr("Plan again")}});

@@ -20,8 +20,7 @@ public:
         QString message; ///< as the provider gives it
 
         /// AWS's own words, and the ways on if they are known.
-        QString text(const QString &item) const;
-        /// The same for Studio.
+
         Advice advice(const QString &item) const;
     };
 

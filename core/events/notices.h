@@ -65,10 +65,9 @@ struct NoticeFacts
 {
     model::ItemRef item = {};
     QMap<QString, QString> arguments = {};
-    Advice advice = {}; ///< a sentence here takes the place of the kind's own
+    Advice advice = {};
 };
 
-/// `text` is what a terminal and a pipe print.
 Note makeNote(Notice kind, const QString &text, const NoticeFacts &facts = {});
 /// The same with "warning:" before the printed text.
 Note makeWarning(Notice kind, const QString &text, const NoticeFacts &facts = {});

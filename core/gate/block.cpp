@@ -1,10 +1,17 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/block.h"
+#include "core/base/placeholders.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::gate {
+
+Block advisedBlock(const QString &rule, const Advice &advice, const QList<model::ItemRef> &items,
+                   const QString &address)
+{
+    return {rule, offering(advice), advice, items, address};
+}
 
 Block destroyBlock(const Change &change, const QString &message)
 {

@@ -28,6 +28,9 @@ struct Block : Message
     friend bool operator==(const Block &, const Block &) = default;
 };
 
+/// A block whose advice says it all.
+Block advisedBlock(const QString &rule, const Advice &advice, const QList<model::ItemRef> &items = {},
+                   const QString &address = {});
 /// A destroy that nothing requested.
 Block destroyBlock(const Change &change, const QString &message);
 /// A block that `--allow-change ADDRESS=allowRule` lifts.

@@ -154,20 +154,14 @@ private:
         if (!record.snapshot.complete || record.snapshot.volume != record.id || record.retained || isChosen ||
             isAllowed)
             return;
-        m_review.blocks.append(
-            {u"snapshot"_s,
-             tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `%4`, or "
-                "apply with --restore-volumes for all such volumes. To create the volume without that"
-                " data, apply with --allow-change %3=recreate.")
-                 .arg(item.name, record.snapshot.id, module,
-                      mention(Remedies::undelete(u"storages"_s, item.name))),
-             {tr("Storage %1 was deleted, and its data is in snapshot %2.")
-                  .arg(item.name, record.snapshot.id),
-              {gate::Remedy::runAgain(tr("Create it without the data"),
-                                      {u"--allow-change"_s, module + u"=recreate"_s}),
-               command(tr("Restore it from the snapshot"), u"undelete"_s, item),
-               gate::Remedy::runAgain(tr("Get all volumes back"), {u"--restore-volumes"_s})}},
-             {item}});
+        m_review.blocks.append(gate::advisedBlock(
+            u"snapshot"_s,
+            {tr("Storage %1 was deleted, and its data is in snapshot %2.").arg(item.name, record.snapshot.id),
+             {gate::Remedy::runAgain(tr("Create it without the data"),
+                                     {u"--allow-change"_s, module + u"=recreate"_s}),
+              command(tr("Restore it from the snapshot"), u"undelete"_s, item),
+              gate::Remedy::runAgain(tr("Get all volumes back"), {u"--restore-volumes"_s})}},
+            {item}));
     }
 
     void checkRetained(const model::Storage &storage, const meta::StorageRecord &state)
@@ -487,13 +481,11 @@ private:
             count == 1
                 ? tr("The file that declared %1 is empty or missing.").arg(describeItems(items))
                 : tr("%1 applied entries are no longer declared: %2.").arg(number, describeItems(items));
-        m_review.blocks.append(
-            {u"removals"_s,
-             cause + u' ' +
-                 tr("Restore what is missing, or confirm the destroy with --allow-removals %1.").arg(number),
-             {cause + u' ' + tr("Restore what is missing, or confirm that it is to be deleted."),
-              {gate::Remedy::runAgain(tr("Confirm the removals"), {u"--allow-removals"_s, number})}},
-             items});
+        m_review.blocks.append(gate::advisedBlock(
+            u"removals"_s,
+            {cause + u' ' + tr("Restore what is missing, or confirm that it is to be deleted."),
+             {gate::Remedy::runAgain(tr("Confirm the removals"), {u"--allow-removals"_s, number})}},
+            items));
     }
 
     const config::Configuration &m_configuration;
@@ -564,9 +556,8 @@ Result<void> canRestore(const config::Configuration &configuration, const meta::
             if (meta.pins.pendingReplacements.contains(name))
                 continue;
             const Remedy move = Remedies::move(name, storage.availabilityZone);
-            return obstacle(
-                IntentReviewer::tr("Storage '%2' would leave the zone without instance '%1'. Run `%3`.")
-                    .arg(name, storage.name, mention(move)),
+            return failureWith(
+                u"restore"_s,
                 {IntentReviewer::tr(
                      "Storage '%2' would leave the zone without instance '%1'. Move the instance too.")
                      .arg(name, storage.name),

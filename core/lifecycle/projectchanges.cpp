@@ -39,22 +39,14 @@ public:
             return;
         const QStringList rename{u"project"_s, u"rename"_s};
         const QStringList separate{u"project"_s, u"new"_s};
-        const QString message =
-            tr("The resources in meta-state belong to project '%1', but `id` is now '%2'.\n"
-               "  If this is a copy that should get resources of its own, run `%3`.\n"
-               "  If you renamed the project, run `%4`.\n  Otherwise set `id` back to %1.")
-                .arg(id, m_configuration.forEmission().settings.id, mentionCommand(separate),
-                     mentionCommand(rename));
-        add(root, {terraform::settingsRef(),
-                   u"id"_s,
-                   id,
-                   {u"project"_s,
-                    message,
-                    {tr("The deployed resources belong to project %1, but `id` is now %2. If that is a "
-                        "mistake, set it back.")
-                         .arg(id, m_configuration.forEmission().settings.id),
-                     {gate::Remedy::command(tr("Make this copy a new project"), separate),
-                      gate::Remedy::command(tr("Rename the project"), rename)}}}});
+        add(root, {terraform::settingsRef(), u"id"_s, id,
+                   gate::advisedBlock(
+                       u"project"_s,
+                       {tr("The deployed resources belong to project %1, but `id` is now %2. If that is a "
+                           "mistake, set it back.")
+                            .arg(id, m_configuration.forEmission().settings.id),
+                        {gate::Remedy::command(tr("Make this copy a new project"), separate),
+                         gate::Remedy::command(tr("Rename the project"), rename)}})});
     }
 
     void compareRegion(const QString &root, const QString &region)

@@ -150,11 +150,11 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
     QList<Block> blocks;
     for (const QList<meta::Revocation> &revoked : unconfirmedRestorations(configuration, meta, options)) {
         const QString &user = revoked.first().user;
-        Block block{u"revoked"_s,
-                    describeRevocations(revoked) + u' ' + restorationAdvice(user),
-                    {describeRevocations(revoked) + u' ' +
-                         RevocationText::tr("Get your colleagues' changes, or remove that access here too."),
-                     {restorationRemedy(user)}}};
+        Block block = gate::advisedBlock(
+            u"revoked"_s,
+            {describeRevocations(revoked) + u' ' +
+                 RevocationText::tr("Get your colleagues' changes, or remove that access here too."),
+             {restorationRemedy(user)}});
         if (aws::isRoleGrant(revoked.first())) {
             for (const model::AwsRuntime *runtime : aws::accountRuntimes(configuration))
                 block.items.append(aws::accountItem(configuration, runtime->name));
@@ -202,13 +202,6 @@ QString describeRevocations(const QList<meta::Revocation> &revocations)
     return RevocationText::tr("This configuration gives back %1, which %2 revoked on %3.")
         .arg(describeGrants(aws::Grants(revocations.begin(), revocations.end())),
              last.who.isEmpty() ? RevocationText::tr("somebody") : last.who, last.at.section(u'T', 0, 0));
-}
-
-QString restorationAdvice(const QString &user)
-{
-    return RevocationText::tr("Pull the configuration that was applied, or remove that access here too. To "
-                              "grant it again, run again with --restore-access %1.")
-        .arg(shellQuote(user));
 }
 
 gate::Remedy restorationRemedy(const QString &user)

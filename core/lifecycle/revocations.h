@@ -56,8 +56,6 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
 QString describeGrants(const aws::Grants &grants);
 /// What was revoked from one user, when and by whom.
 QString describeRevocations(const QList<meta::Revocation> &revocations);
-/// What to do about a configuration that gives it back.
-QString restorationAdvice(const QString &user);
 gate::Remedy restorationRemedy(const QString &user);
 
 } // namespace csis::lifecycle

@@ -58,22 +58,18 @@ public:
             return std::nullopt;
         QStringList changes;
         QStringList arguments;
-        QStringList words;
+
         for (const QString &address : m_conflicts.keys()) {
             changes.append(u"  "_s + m_unseen.value(address));
             arguments << u"--allow-change"_s << address + u'=' + gate::overwriteRule;
-            words << u"--allow-change"_s << shellQuote(arguments.last());
         }
         changes.removeDuplicates();
-        return Block{
+        return gate::advisedBlock(
             u"behind"_s,
-            tr("This configuration would undo changes that this checkout has not seen:\n%1\nPull the "
-               "configuration that was applied. To overwrite those changes instead, run again with %2")
-                .arg(changes.join(u'\n'), words.join(u' ')),
             {tr("This would undo changes that you have not seen:\n%1\nGet your colleagues' changes first.")
                  .arg(changes.join(u'\n')),
              {gate::Remedy::runAgain(tr("Overwrite those changes"), arguments)}},
-            m_conflicts.values()};
+            m_conflicts.values());
     }
 
 private:

@@ -30,7 +30,7 @@ Remedy keepBucket()
 
 } // namespace
 
-Advice remediesAfter(const QString &error, const QString &instance)
+Advice adviceAfter(const QString &error, const QString &instance, bool isLaunched)
 {
     if (hasSessionEnded(error))
         return {RefusalText::tr("Your AWS session has ended. Sign in, and then try again."),
@@ -39,57 +39,39 @@ Advice remediesAfter(const QString &error, const QString &instance)
         return {RefusalText::tr("If an interrupted apply created the bucket, keep it, and then apply again. "
                                 "Otherwise, choose another `bucket_name`."),
                 {keepBucket()}};
-    if (!error.contains("InsufficientInstanceCapacity"_L1))
-        return {adviceAfter(error, instance, {})};
-    return {
-        RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few minutes, "
-                        "choose another `machine_type`, or move it to another zone. Its storages are kept."),
-        {Remedies::move(instance)}};
-}
-
-QString adviceAfter(const QString &error, const QString &instance, bool isLaunched)
-{
-    if (error.contains("InsufficientInstanceCapacity"_L1) && !isLaunched)
-        return RefusalText::tr("AWS has no instance of that type free in this zone now. Try again in a few "
-                               "minutes, apply another `machine_type`, or run `%1`. Its storages are kept.")
-            .arg(mention(Remedies::move(instance)));
-    if (error.contains("InsufficientInstanceCapacity"_L1))
-        return RefusalText::
-            tr("AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` "
-               "keeps trying), apply another `machine_type`, or run `%2`. A small type is enough to reach "
-               "the files. Its storages are kept.")
-                .arg(mentionCommand({u"start"_s, instance, u"--wait"_s, u"30m"_s}),
-                     mention(Remedies::move(instance)));
+    if (error.contains("InsufficientInstanceCapacity"_L1)) {
+        const QString waiting =
+            RefusalText::tr("`%1` keeps trying. A small type is enough to reach the files.")
+                .arg(mentionCommand({u"start"_s, instance, u"--wait"_s, u"30m"_s}));
+        return {RefusalText::tr(
+                    "AWS has no instance of that type free in this zone now. Try again in a few minutes, "
+                    "choose another `machine_type`, or move it to another zone. Its storages are kept.") +
+                    (isLaunched ? byReader(u' ' + waiting) : QString()),
+                {Remedies::move(instance)}};
+    }
     if (error.contains("not eligible for Free Tier"_L1) || error.contains("FreeTierRestrictionError"_L1))
-        return RefusalText::tr(
+        return {RefusalText::tr(
             "The account is on AWS's Free plan, which allows only a few small types. Choose such a "
-            "`machine_type`, for example t3.micro, or upgrade to the paid plan in AWS's Billing console.");
+            "`machine_type`, for example t3.micro, or upgrade to the paid plan in AWS's Billing console.")};
     if (error.contains("VcpuLimitExceeded"_L1))
-        return RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
-                               "vCPU quota in Service Quotas. Then try again.") +
-               u' ' + freePlanQuotaAdvice();
-    if (hasSessionEnded(error))
-        return RefusalText::tr("Your AWS session has ended. Run `%1`, and then try again.")
-            .arg(mention(Remedies::signIn()));
-    if (error.contains("BucketAlreadyOwnedByYou"_L1))
-        return RefusalText::tr("If an interrupted apply created the bucket, run `%1`, and then apply again. "
-                               "Otherwise, choose another `bucket_name`.")
-            .arg(mention(keepBucket()));
+        return {RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
+                                "vCPU quota in Service Quotas. Then try again.") +
+                u' ' + freePlanQuotaAdvice()};
     if (error.contains("IncorrectModificationState"_L1))
-        return RefusalText::tr("AWS is still optimizing the volume after its last change, which can take "
-                               "hours. Try again later.");
+        return {RefusalText::tr("AWS is still optimizing the volume after its last change, which can take "
+                                "hours. Try again later.")};
     if (error.contains("VolumeModificationRateExceeded"_L1))
-        return RefusalText::tr("AWS limits how often a volume can change. Try again in a few hours.");
+        return {RefusalText::tr("AWS limits how often a volume can change. Try again in a few hours.")};
     if (error.contains("VolumeLimitExceeded"_L1))
-        return RefusalText::tr(
-            "Choose a smaller `size`, or request a higher EBS quota in Service Quotas. Then try again.");
+        return {RefusalText::tr(
+            "Choose a smaller `size`, or request a higher EBS quota in Service Quotas. Then try again.")};
     if (error.contains("InvalidKMSKey"_L1) ||
         (error.contains("EBS Volume"_L1) && error.contains("couldn't find resource"_L1)))
-        return RefusalText::tr(
+        return {RefusalText::tr(
             "AWS drops a new volume if you may not use its KMS key. Ask the key's owner for kms:CreateGrant, "
             "kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt*. Then try "
-            "again.");
-    return adviceAfterOrganizationDenial(error);
+            "again.")};
+    return {adviceAfterOrganizationDenial(error)};
 }
 
 QString adviceAfterOrganizationDenial(const QString &error)

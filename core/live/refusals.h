@@ -11,10 +11,7 @@ namespace csis::live {
 
 /// The ways on after one of AWS's common refusals. `error` is AWS's or its provider's text. Empty for any
 /// other.
-QString adviceAfter(const QString &error, const QString &instance, bool isLaunched = true);
-/// The same for Studio.
-Advice remediesAfter(const QString &error, const QString &instance);
-
+Advice adviceAfter(const QString &error, const QString &instance, bool isLaunched = true);
 /// The ways on if a service control policy has denied the request, and otherwise empty.
 QString adviceAfterOrganizationDenial(const QString &error);
 /// Follows the advice to request a higher quota, which cannot help on that plan.

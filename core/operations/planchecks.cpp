@@ -105,17 +105,13 @@ QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::Remova
         if (isDecided || (request && !request->keep))
             continue;
         const QStringList command{u"remove"_s, item.kind.chopped(1), item.name, u"--id"_s, id};
-        blocks.append(
-            {u"other-resource"_s,
-             tr("The plan deletes %1, which meta-state does not record for %2. Pull the latest commit. To "
-                "delete it, run `%3`.")
-                 .arg(id, lifecycle::describeItem(item), mentionCommand(command)),
-             {tr("The plan deletes %1, which is not what the meta-state records for %2. Get your colleagues' "
-                 "changes first.")
-                  .arg(id, item.name),
-              {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}}},
-             {},
-             change.address});
+        blocks.append(gate::advisedBlock(
+            u"other-resource"_s,
+            {tr("The plan deletes %1, which is not what the meta-state records for %2. Get your colleagues' "
+                "changes first.")
+                 .arg(id, item.name),
+             {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}}},
+            {}, change.address));
     }
     return blocks;
 }
@@ -183,16 +179,13 @@ QList<gate::Block> PlanChecks::startBlocks() const
         if (change.action == gate::PlanAction::Update &&
             before["instance_state"_L1].toString().startsWith("stop"_L1) &&
             before["instance_type"_L1] != change.after["instance_type"_L1])
-            blocks.append({u"stopped"_s,
-                           tr("Instance '%1' has just stopped, and this plan would start it to change its "
-                              "type from %2. Apply again, and it stays stopped.")
-                               .arg(name, before["instance_type"_L1].toString()),
-                           {tr("Instance %1 has just stopped, and this plan would start it to change its "
-                               "type. Plan again, and it stays stopped.")
-                                .arg(name),
-                            {}},
-                           {},
-                           change.address});
+            blocks.append(gate::advisedBlock(
+                u"stopped"_s,
+                {tr("Instance %1 has just stopped, and this plan would start it to change its "
+                    "type. Plan again, and it stays stopped.")
+                     .arg(name),
+                 {}},
+                {}, change.address));
     }
     return blocks;
 }
@@ -261,17 +254,13 @@ QList<gate::Block> PlanChecks::formatBlocks() const
             continue;
         const meta::ResourceRecord record = meta::Resources(meta).find(aws::storagesKind, name);
         if (meta.storageState.value(name).state == "active"_L1 && record.id != record.createdEmpty)
-            blocks.append(
-                {u"volume-exists"_s,
-                 tr("The volume of storage '%1' existed already, but this plan lets an instance format it. "
-                    "Meta-state now has the volume, so apply again.")
+            blocks.append(gate::advisedBlock(
+                u"volume-exists"_s,
+                {tr("The volume of %1 existed already, but this plan would let an instance format it. The "
+                    "volume is recorded now, so plan again.")
                      .arg(name),
-                 {tr("The volume of %1 existed already, but this plan would let an instance format it. The "
-                     "volume is recorded now, so plan again.")
-                      .arg(name),
-                  {}},
-                 {},
-                 change.address});
+                 {}},
+                {}, change.address));
     }
     return blocks;
 }
@@ -297,12 +286,11 @@ QList<events::Note> PlanChecks::backupNotes() const
         if (change.type != "aws_dlm_lifecycle_policy"_L1 || storage.isEmpty())
             continue;
         if (change.before["state"_L1] == "ERROR"_L1)
-            notes.append(events::makeNote(
+            notes.append(events::makeWarning(
                 events::Notice::BackupsFailing,
-                tr("warning: the backup policy of storage '%1' is in error, so it takes and deletes no "
-                   "snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you "
-                   "delete them.")
-                    .arg(storage, mentionCommand({u"status"_s, u"--all"_s})),
+                tr("The backup policy of storage '%1' is in error, so it takes and deletes no snapshots. "
+                   "`%2` shows the cause. Snapshots that came due meanwhile stay until you delete them.")
+                    .arg(storage, mention(Remedy::command(tr("Overview"), {u"status"_s, u"--all"_s}))),
                 {.item = {aws::storagesKind, storage}}));
         const auto keptDays = [](const QJsonValue &policy) {
             return policy["policy_details"_L1][0]["schedule"_L1][0]["retain_rule"_L1][0]["interval"_L1]
@@ -311,11 +299,10 @@ QList<events::Note> PlanChecks::backupNotes() const
         if (const int before = keptDays(change.before); before > 0 && before < keptDays(change.after))
             notes.append(events::makeNote(
                 events::Notice::BackupsExpireEarlier,
-                tr("The higher `keep_days` of storage '%1' applies only to new snapshots. `%2` shows when"
-                   " the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use "
-                   "`%3`.")
-                    .arg(storage, mention(Remedies::listSnapshots()),
-                         mention(Remedies::restoreSnapshot(u"ID"_s))),
+                offering({tr("The higher `keep_days` of storage '%1' applies only to new snapshots. To keep "
+                             "an existing one, restore it as a new storage.")
+                              .arg(storage),
+                          {Remedies::listSnapshots(), Remedies::restoreSnapshot(u"ID"_s)}}),
                 {.item = {aws::storagesKind, storage}}));
     }
     return notes;
@@ -363,13 +350,10 @@ QList<gate::Block> PlanChecks::restorationBlocks(const QStringList &restoredUser
     }
     QList<gate::Block> blocks;
     for (const auto &[user, grants] : restored.asKeyValueRange())
-        blocks.append({u"revoked"_s,
-                       tr("The plan gives back %1, which was revoked after the last apply.")
-                               .arg(lifecycle::describeGrants(grants)) +
-                           u' ' + lifecycle::restorationAdvice(user),
-                       {tr("The plan gives back %1, which was revoked after the last apply.")
-                            .arg(lifecycle::describeGrants(grants)),
-                        {lifecycle::restorationRemedy(user)}}});
+        blocks.append(gate::advisedBlock(
+            u"revoked"_s, {tr("The plan gives back %1, which was revoked after the last apply.")
+                               .arg(lifecycle::describeGrants(grants)),
+                           {lifecycle::restorationRemedy(user)}}));
     return blocks;
 }
 

@@ -158,21 +158,20 @@ QStringList ChangeText::creationPhrases(const PendingItem &item)
     return phrases;
 }
 
+Advice ChangeText::waiting(const PendingItem &item)
+{
+    const QString cause = whyWaiting(item);
+    return cause.isEmpty()
+               ? Advice()
+               : Advice{cause + u' ' + tr("To finish, start it and apply."), {Remedies::start(item.name)}};
+}
+
 QString ChangeText::advice(const PendingItem &item)
 {
     QStringList sentences{item.obstacle};
     for (const SettingChange &change : item.settings)
         sentences.append(change.obstacle);
-    return joinedSentences(sentences << waiting(item));
-}
-
-QString ChangeText::waiting(const PendingItem &item)
-{
-    const QString cause = whyWaiting(item);
-    return cause.isEmpty()
-               ? cause
-               : joinedSentences(
-                     {cause, tr("To finish, run `%1` and apply.").arg(mention(Remedies::start(item.name)))});
+    return joinedSentences(sentences << offering(waiting(item)));
 }
 
 QString ChangeText::whyWaiting(const PendingItem &item)

@@ -30,7 +30,7 @@ public:
     /// Why an apply does not do all of it, and the next step, in sentences. Empty if an apply does.
     static QString advice(const events::PendingItem &item);
     /// The part of it that is about a stopped instance.
-    static QString waiting(const events::PendingItem &item);
+    static Advice waiting(const events::PendingItem &item);
     /// The same without the next step.
     static QString whyWaiting(const events::PendingItem &item);
     /// All of that in sentences.

@@ -56,8 +56,7 @@ void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress)
 {
     const QString module = aws::moduleAddress(item.ref());
     if (const QStringList advice = progress.refusals.value(module); !advice.isEmpty()) {
-        item.advice = {ChangeText::tr("The gate blocked that.")};
-        item.obstacle = item.advice.sentence + u' ' + advice.join(u' ');
+        item.obstacle = ChangeText::tr("The gate blocked that.") + byReader(u' ' + advice.join(u' '));
     } else if (progress.failures.contains(module)) {
         item.obstacle = progress.failures[module].message;
         item.advice = progress.failures[module].advice;
@@ -70,18 +69,15 @@ void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress)
                             .arg(item.root);
         item.advice = {ChangeText::tr("This run did not include that.")};
     } else if (!item.updates.isEmpty() && !item.waitsForStart()) {
-        item.obstacle = ChangeText::tr("The instance has not confirmed that. Check `%1`, and apply again.")
-                            .arg(mentionCommand({u"status"_s, item.name}));
         item.advice = {ChangeText::tr("The instance has not confirmed that. Check it, and apply again."),
                        {Remedies::bootMessages(item.name)}};
     } else {
-        item.obstacle = ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
-                                       "check the project's modules with `%1`.")
-                            .arg(mentionCommand({u"upgrade-modules"_s}));
         item.advice = {ChangeText::tr("The applied state does not have that. Apply again; if it stays, "
                                       "upgrade the project's modules."),
                        {Remedies::upgradeModules()}};
     }
+    if (item.obstacle.isEmpty())
+        item.obstacle = offering(item.advice);
 }
 
 void addPrice(events::PendingItem &item, const config::Configuration &configuration,

@@ -40,8 +40,7 @@ void ItemComparison::add(SettingChange change, terraform::SourceList sources)
         return;
     if (m_pending.kind == aws::instancesKind && change.consequence == Consequence::Replacement &&
         !change.obstacle.isEmpty() && change.advice.isEmpty())
-        change.advice = {tr("That takes a new instance. Undo the edit, or replace the instance."),
-                         {Remedies::replace(m_pending.name)}};
+        change.advice.remedies = {Remedies::replace(m_pending.name)};
     if (sources.isEmpty())
         sources.append({m_pending.ref(), change.key});
     change.location = m_configuration.locate(m_pending.ref());
@@ -75,8 +74,8 @@ QString ItemComparison::replacementAdvice() const
     if (m_pending.kind == aws::storagesKind)
         return tr("AWS cannot change that, and the gate blocks creating the storage again empty. Undo the "
                   "edit, or declare a new storage and copy the data.");
-    return tr("That takes a new instance. Undo the edit, or run `%1` and apply.")
-        .arg(mention(Remedies::replace(m_pending.name)));
+    return offering({tr("That takes a new instance. Undo the edit, or replace the instance."),
+                     {Remedies::replace(m_pending.name)}});
 }
 
 template<typename Call>
@@ -98,22 +97,20 @@ void ItemComparison::compareTable(const QList<aws::Setting<Call>> &rows, const C
                 continue;
             if (!tracked.when || tracked.when(applied, declared))
                 change.consequence = tracked.consequence;
-            if (tracked.key == "availability_zone"_L1 && !replacementAdvice().isEmpty())
-                change.obstacle = tr("To leave it where it is, write `availability_zone: %1` in its entry. "
-                                     "`move` takes an instance and its volumes to another zone.")
-                                      .arg(m_recorded.stored(tracked.key));
-            else if (change.consequence == Consequence::Replacement)
-                change.obstacle = replacementAdvice();
-            else if (isLeftAlone && m_pending.action == Pending::Action::Update)
-                change.obstacle =
-                    tr("Without `%1`, AWS keeps the value that it has. Write the value that you want.")
-                        .arg(tracked.key);
-            if (tracked.key == "availability_zone"_L1 && !change.obstacle.isEmpty())
+            if (tracked.key == "availability_zone"_L1 && !replacementAdvice().isEmpty()) {
                 change.advice = {tr("To leave it where it is, write `availability_zone: %1` in its entry. "
                                     "Moving an instance takes its volumes along.")
                                      .arg(change.before),
                                  m_pending.kind == aws::instancesKind ? QList{Remedies::move(m_pending.name)}
                                                                       : QList<Remedy>()};
+                change.obstacle = offering(change.advice);
+            } else if (change.consequence == Consequence::Replacement) {
+                change.obstacle = replacementAdvice();
+            } else if (isLeftAlone && m_pending.action == Pending::Action::Update)
+                change.obstacle =
+                    tr("Without `%1`, AWS keeps the value that it has. Write the value that you want.")
+                        .arg(tracked.key);
+
             add(change, sourcesOf(row, tracked, call));
         }
     }

@@ -160,21 +160,19 @@ private:
             return;
         const bool isTaken =
             m_view.imagePolicy == "follow"_L1 || (m_view.replaced && m_view.ami != build.buildId);
-        m_comparison.add(
-            {u"stock_image"_s,
-             source,
-             declared,
-             Consequence::Replacement,
-             {},
-             isTaken ? QString()
-                     : tr("An instance keeps its AMI. To launch it from the new one, run `%1` and apply.")
-                           .arg(mention(Remedies::upgradeImage(m_view.name))),
-             false,
-             {},
-             isTaken ? Advice()
-                     : Advice{tr("An instance keeps its AMI until you upgrade its image."),
-                              {Remedies::upgradeImage(m_view.name)}}},
-            m_view.firstBoot->image.sources);
+        const Advice advice = isTaken ? Advice()
+                                      : Advice{tr("An instance keeps its AMI until you upgrade its image."),
+                                               {Remedies::upgradeImage(m_view.name)}};
+        m_comparison.add({u"stock_image"_s,
+                          source,
+                          declared,
+                          Consequence::Replacement,
+                          {},
+                          offering(advice),
+                          false,
+                          {},
+                          advice},
+                         m_view.firstBoot->image.sources);
     }
 
     void compareMounts()

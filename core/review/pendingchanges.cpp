@@ -282,20 +282,16 @@ private:
         const lifecycle::PendingUpdate update = m_updates.compare(view, *known);
         if (update.isEmpty())
             return true;
-        QString obstacle;
         Advice advice;
         if (!view.replaced)
             item.inside = update;
         if (view.replaced || view.isLive)
             item.access = update.access;
         else
-            obstacle = tr("An apply does this only with `config.live_updates: true` and `session_mechanism: "
-                          "ssm`. Set them, or run `%1`.")
-                           .arg(mention(Remedies::replace(view.name)));
-        if (!obstacle.isEmpty())
             advice = {tr("An apply does this only with `config.live_updates: true` and `session_mechanism: "
                          "ssm`. Set them, or replace the instance."),
                       {Remedies::replace(view.name)}};
+        const QString obstacle = offering(advice);
         if (view.isLive && !view.replaced) {
             item.updates = update.changes;
             item.restated = update.restated;
@@ -374,9 +370,8 @@ private:
                 : tr("If you renamed it, add `moved_from: [%1]` to the new entry.").arg(item.name) + u' ';
         const Remedy remove = Remedies::remove(item.kind, item.name);
         const Remedy undelete = Remedies::undelete(item.kind, item.name);
-        item.obstacle = rename + tr("To delete it, run `%1`. To get its entry back, run `%2`.")
-                                     .arg(mention(remove), mention(undelete));
         item.advice = {rename + tr("Confirm its deletion, or bring its entry back."), {remove, undelete}};
+        item.obstacle = offering(item.advice);
     }
 
     void addObstacles(const lifecycle::RunOptions &options)

@@ -232,8 +232,8 @@ Advice RowText::advice(const events::PendingItem &item)
     add(item.obstacle, item.advice);
     for (const SettingChange &change : item.settings)
         add(change.obstacle, change.advice);
-    if (const QString cause = ChangeText::whyWaiting(item); !cause.isEmpty())
-        add(cause + u' ' + tr("To finish, start it and apply."), {{}, {Remedies::start(item.name)}});
+    const Advice waiting = ChangeText::waiting(item);
+    add(waiting.sentence, waiting);
     sentences.removeDuplicates();
     return {sentences.join(u' '), remedies};
 }

@@ -18,6 +18,8 @@ public:
     Diagnostic &add(const model::ItemRef &item, const QString &key, const QString &message);
     /// At a node of an item's file.
     Diagnostic &add(const model::Item &item, const yaml::Node &node, const QString &message);
+    /// For a problem whose advice says it all.
+    Diagnostic &advise(const model::ItemRef &item, const QString &key, const Advice &advice);
     /// Without a place in the tree.
     Diagnostic &add(const QString &message);
 

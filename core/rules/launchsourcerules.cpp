@@ -57,10 +57,7 @@ void checkAmisExist(const Subject &subject, Findings &findings)
         const Remedy upgrade = subject.meta.pins.instances.contains(source.item.name)
                                    ? Remedies::upgradeImage(source.item.name)
                                    : Remedies::upgradeParent(image);
-        findings
-            .add(source.item, u"image"_s,
-                 cause + u' ' + RuleText::tr("To use the current AMI, run `%1`.").arg(mention(upgrade)))
-            .advice = {cause, {upgrade}};
+        findings.advise(source.item, u"image"_s, {cause, {upgrade}});
     }
 }
 

@@ -28,10 +28,10 @@ QList<Row> unsupportedRows(const Subject &subject, const QString &module, QList<
     return rows;
 }
 
-void warnOfOldModules(Diagnostic &problem, const QString &sentence)
+void warnOfOldModules(Findings &findings, const model::ItemRef &item, const QString &key,
+                      const QString &sentence)
 {
-    problem.severity = Severity::Warning;
-    problem.advice = {sentence, {Remedies::upgradeModules()}};
+    findings.advise(item, key, {sentence, {Remedies::upgradeModules()}}).severity = Severity::Warning;
 }
 
 // Without `otherFix`, newer modules help.
@@ -44,19 +44,17 @@ void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Settin
         if (!keys.contains(row.key) && !row.value(call).isNull())
             keys.append(row.key);
     }
-    const Remedy upgrade = Remedies::upgradeModules();
     for (const QString &key : std::as_const(keys)) {
-        const QString fix =
-            otherFix.isEmpty() ? RuleText::tr("run `%1`").arg(mention(upgrade)) : otherFix.toString();
-        Diagnostic &problem =
+        if (otherFix.isEmpty())
+            findings.advise(
+                call.item.ref(), key,
+                {RuleText::tr("The project's modules do not support `%1`, which %2 uses. Upgrade them.")
+                     .arg(key, call.item.name),
+                 {Remedies::upgradeModules()}});
+        else
             findings.add(call.item.ref(), key,
                          RuleText::tr("%1 '%2': the project's modules do not support `%3`; %4")
-                             .arg(noun, call.item.name, key, fix));
-        if (otherFix.isEmpty())
-            problem.advice = {
-                RuleText::tr("The project's modules do not support `%1`, which %2 uses. Upgrade them.")
-                    .arg(key, call.item.name),
-                {upgrade}};
+                             .arg(noun, call.item.name, key, otherFix));
     }
 }
 
@@ -70,10 +68,7 @@ void checkRootVolumeTags(const Subject &subject, Findings &findings)
         const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
         if (!runtime || runtime->defaultTags.isEmpty() || owner.instances.isEmpty())
             continue;
-        const QString message =
-            u"the project's modules are from an earlier version, so its tags do not stay on root volumes; run `%1`, which replaces nothing"_s
-                .arg(mention(Remedies::upgradeModules()));
-        warnOfOldModules(findings.add(runtime->ref(), u"default_tags"_s, message),
+        warnOfOldModules(findings, runtime->ref(), u"default_tags"_s,
                          RuleText::tr("The project's modules are from an earlier version, so its tags "
                                       "do not stay on root volumes. Upgrading them replaces nothing."));
         return;
@@ -110,14 +105,9 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
     const auto rows = unsupportedRows(subject, u"aws_instance"_s, aws::instanceSettings());
     if (rows.isEmpty() || subject.configuration.instances.isEmpty())
         return;
-    const QString unencrypted =
-        RuleText::tr(
-            "the project's modules are from an earlier version and create unencrypted root volumes; run `%1`,"
-            " which replaces nothing, and then `%2` to check the instance roles")
-            .arg(mention(Remedies::upgradeModules()), mention(Remedies::checkAccount()));
     // Encryption has no variable. The module got it together with this one.
     if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
-        warnOfOldModules(findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted),
+        warnOfOldModules(findings, terraform::settingsRef(), u"module_source_base"_s,
                          RuleText::tr("The project's modules are from an earlier version, and create "
                                       "unencrypted root volumes. Upgrading them replaces nothing."));
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
@@ -131,12 +121,7 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
             reportEmitted(findings, RuleText::tr("instance"), rows, {root, view});
             if (view.isLive && view.firstBoot && !view.publishesAccounts)
                 warnOfOldModules(
-                    findings.add(
-                        view.ref(), u"image"_s,
-                        RuleText::tr("instance '%1': the project's modules cannot publish its accounts, so "
-                                     "they are not managed while it is stopped, and a removed user keeps "
-                                     "access until an apply reaches it; run `%2`")
-                            .arg(view.name, mention(Remedies::upgradeModules()))),
+                    findings, view.ref(), u"image"_s,
                     RuleText::tr("The project's modules cannot publish the accounts of %1, so a "
                                  "removed user keeps access while it is stopped. Upgrade the modules.")
                         .arg(view.name));

@@ -103,7 +103,7 @@ void checkInside(const Subject &subject, Findings &findings)
         if (const QString edits = settingsText(item, std::mem_fn(&SettingChange::isInside)); !edits.isEmpty())
             message += u' ' + ChangeText::tr("Changes: %1.").arg(edits);
         if (item.waitsForStart())
-            message += u' ' + ChangeText::waiting(item);
+            message += u' ' + offering(ChangeText::waiting(item));
         Diagnostic &found = findings.add(item.ref(), u"name"_s, message);
         found.arguments = {{u"instance"_s, item.name}};
         // Otherwise the message names no command.

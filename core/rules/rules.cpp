@@ -41,6 +41,13 @@ Diagnostic &Findings::add(const QString &message)
     return m_out.last();
 }
 
+Diagnostic &Findings::advise(const model::ItemRef &item, const QString &key, const Advice &advice)
+{
+    Diagnostic &found = add(item, key, offering(advice));
+    found.advice = advice;
+    return found;
+}
+
 void Findings::explainForSingleFile(const QString &sentence)
 {
     m_out.last().isReleased = true;

@@ -128,33 +128,24 @@ void checkVolumes(const Subject &subject, Findings &findings)
         for (const model::Storage *storage : owner.storages) {
             const aws::VolumeSettings volume = aws::volumeSettingsOf(*builder, *storage);
             if (!storage->snapshotId.isEmpty() && !snapshotId.match(storage->snapshotId).hasMatch())
-                findings
-                    .add(storage->ref(), u"snapshot_id"_s,
-                         RuleText::tr("storage '%1': '%2' is not a snapshot ID; `%3` shows them")
-                             .arg(storage->name, storage->snapshotId, mention(Remedies::listSnapshots())))
-                    .advice = {RuleText::tr("%1 is not the ID of a snapshot.").arg(storage->snapshotId),
-                               {Remedies::listSnapshots()}};
+                findings.advise(storage->ref(), u"snapshot_id"_s,
+                                {RuleText::tr("%1 is not the ID of a snapshot.").arg(storage->snapshotId),
+                                 {Remedies::listSnapshots()}});
             if (!storage->replacesVolume.isEmpty() &&
                 (storage->snapshotId.isEmpty() || !storage->replacesVolume.startsWith("vol-"_L1)))
-                findings
-                    .add(storage->ref(), u"replaces_volume"_s,
-                         RuleText::tr("storage '%1': `replaces_volume` needs a volume ID and `snapshot_id`; "
-                                      "remove it, or let `%2` write both")
-                             .arg(storage->name, mention(Remedies::rollBack())))
-                    .advice = {RuleText::tr("`replaces_volume` needs a volume ID and `snapshot_id`. "
-                                            "Remove it, or roll %1 back in the Overview, which writes both.")
-                                   .arg(storage->name),
-                               {Remedies::rollBack()}};
+                findings.advise(
+                    storage->ref(), u"replaces_volume"_s,
+                    {RuleText::tr("`replaces_volume` needs a volume ID and `snapshot_id`. "
+                                  "Remove it, or roll %1 back in the Overview, which writes both.")
+                         .arg(storage->name),
+                     {Remedies::rollBack()}});
             if (secrets::isMarker(volume.type))
                 continue;
             if (isTooNewForModules(subject, volume.type))
-                findings
-                    .add(storage->ref(), u"volume_type"_s,
-                         RuleText::tr("storage '%1': the project's modules do not support %2; run `%3`")
-                             .arg(storage->name, volume.type, mention(Remedies::upgradeModules())))
-                    .advice = {
-                    RuleText::tr("The project's modules do not support %1. Upgrade them.").arg(volume.type),
-                    {Remedies::upgradeModules()}};
+                findings.advise(
+                    storage->ref(), u"volume_type"_s,
+                    {RuleText::tr("The project's modules do not support %1. Upgrade them.").arg(volume.type),
+                     {Remedies::upgradeModules()}});
             if (storage->size || !storage->volumeType.isEmpty())
                 checkTypeAndSize(findings, *storage, u"volume_type"_s, volume);
             if ((volume.iops || volume.throughput) && volumeLimits().contains(volume.effectiveType()))
@@ -214,15 +205,11 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
             record.state == "destroyed"_L1 ? nullptr : subject.configuration.storage(name);
         if (storage && !storage->snapshotId.isEmpty() && !aws::isRestoredInPlace(*storage, subject.meta) &&
             storage->snapshotId != record.facts.value(u"snapshot_id"_s))
-            findings
-                .add(storage->ref(), u"snapshot_id"_s,
-                     RuleText::tr("storage '%1' exists already, so `snapshot_id` has no effect; `%2` "
-                                  "restores it as another storage, and --in-place as this one")
-                         .arg(name, mention(Remedies::restoreSnapshot(storage->snapshotId))))
-                .advice = {RuleText::tr("Storage %1 exists already, so `snapshot_id` has no effect. "
-                                        "Restore the snapshot as a new storage, or roll this one back.")
-                               .arg(name),
-                           {Remedies::restoreSnapshot(storage->snapshotId), Remedies::rollBack()}};
+            findings.advise(storage->ref(), u"snapshot_id"_s,
+                            {RuleText::tr("Storage %1 exists already, so `snapshot_id` has no effect. "
+                                          "Restore the snapshot as a new storage, or roll this one back.")
+                                 .arg(name),
+                             {Remedies::restoreSnapshot(storage->snapshotId), Remedies::rollBack()}});
     }
 }
 

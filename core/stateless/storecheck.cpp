@@ -57,10 +57,6 @@ Result<void> checkStore(StoreStatus status, const Policy &policy, const QString 
     if (status == StoreStatus::Outdated && !policy.acceptsOutdated)
         return failureWith(
             u"stateless.records-outdated"_s,
-            tr("%1/records.json is older than the estate's resources: it is an old copy, or an "
-               "apply is running or was killed. Use the current store. If there is none, apply "
-               "once with --accept-outdated-records.")
-                .arg(estate),
             {tr("The record store of %1 is older than its resources: it is an old copy, or an apply is "
                 "running or was killed. Enter the current store, if there is one.")
                  .arg(estate),

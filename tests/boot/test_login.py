@@ -95,7 +95,8 @@ class Applies(StrictAccount):
         self.edit("csis.yaml", "size: 20", "size: 30")
         outlive_the_token("ec2:ModifyVolume", "TOKEN_EXPIRED")
         self.assertRegex(
-            " ".join(self.cli("apply", "--yes", code=1).text.split()), "Your AWS session has ended. Run `cs-image-system sign-in"
+            " ".join(self.cli("apply", "--yes", code=1).text.split()),
+            "Your AWS session has ended. Sign in, and then try again. Sign in to AWS: `cs-image-system sign-in",
         )
         service.denial, service.token_life = "", 240
         self.cli("sign-in", "lab")

@@ -43,7 +43,7 @@ class Offline(BakingProject):
         self.cli("bake", "--plan")
         self.cli("run", "base-image", "--no-apply", "--no-tool")
         self.assertIn('"of-debian"', self.read("generated/base-image/bake/*/*/build.pkr.hcl"))
-        self.assertIn("builds are due: debian-13@", self.cli("--no-dry-run", "run", "base-image", "--no-state-query", code=1).text)
+        self.assertIn("must be baked first: debian-13@", self.cli("--no-dry-run", "run", "base-image", "--no-state-query", code=1).text)
 
     def test_an_image_with_the_name_of_its_os_builder(self):
         for file in (IMAGES, INSTANCES):
@@ -67,7 +67,7 @@ class Offline(BakingProject):
         self.edit(BUILDERS, "stock_image:", "# stock_image:")
         self.write("storages/storages.yaml", "storages: []")
         self.write(INSTANCES, "instances: [{name: analysis, image: workbench}]")
-        self.assertIn("modules cannot publish its accounts", self.cli("validate").text)
+        self.assertIn("modules cannot publish the accounts", self.cli("validate").text)
         self.assertNotRegex(self.generate(), "accounts =|aws_ssm_parameter")
         self.write(INSTANCES, "instances: [{name: analysis, image: workbench, packages: [git]}]")
         self.cli("validate")

@@ -255,7 +255,7 @@ class Operation(ProjectTest):
             "volume_type: gp2, iops: 3000": "gp2 volumes have no `iops` setting",
             "iops: 10001": "`iops` must be from 3000 to 10000",
             "throughput: 751": "`throughput` must be from 125 to 750",
-            "snapshot_id: latest": "not a snapshot ID",
+            "snapshot_id: latest": "not the ID of a snapshot",
             "backup: {every_hours: 5}": "every_hours must be 1, 2, 3",
             "backup: {keep_days: 0}": "keep_days must be from 1",
         }.items():

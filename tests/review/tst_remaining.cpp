@@ -192,9 +192,9 @@ private Q_SLOTS:
         project.edit("[data, shared]", "[shared]");
         VERIFY_HAS(project.apply().err, "when it boots. Run `cs-image-system start gpu`, and apply again.");
         const Printed status = project.command("status");
-        VERIFY_HAS(
-            QString(status.out + status.err),
-            "gpu is stopped, and must run to unmount. To finish, run `cs-image-system start gpu` and apply.");
+        VERIFY_HAS(QString(status.out + status.err),
+                   "gpu is stopped, and must run to unmount. To finish, start it and apply. Start gpu: "
+                   "`cs-image-system start gpu`.");
         CSIS_ENDS_WITH(
             project.command("unmount storage --instance gpu --storage data --confirm --mount-point /mnt/data "
                             "--workdir generated/instance-image/machines/instance-generation"),
@@ -250,7 +250,8 @@ private Q_SLOTS:
                                       "of member and end their sessions. gpu is stopped.");
         QCOMPARE(run.sent<events::Remaining>().first().items.first().settings.first().consequence,
                  Consequence::Waiting);
-        VERIFY_HAS(m_lab->command("status").out, "To finish, run `cs-image-system start gpu` and apply.");
+        VERIFY_HAS(m_lab->command("status").out,
+                   "To finish, start it and apply. Start gpu: `cs-image-system start gpu`.");
         setInAws(u"aws_instance"_s, u"gpu"_s, u"instance_state"_s, u"running"_s);
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
     }

@@ -205,7 +205,7 @@ class SideEffects(OnS3, Team):
     def test_04_the_review_says_when_there_is_no_lease(self):
         self.put_state("buckets_csis_lease.tfstate", "not a state")
         self.apply()
-        self.assertIn("No lease keeps other runs out", self.cli("review").stdout)
+        self.assertIn("Nothing keeps other runs out", self.cli("review").stdout)
         self.assertNotIn(BUCKET, [bucket["Name"] for bucket in self.s3.list_buckets()["Buckets"]])
 
 

@@ -162,7 +162,7 @@ class AfterCi(Deployed):
         self.assertNotRegex(text, r"no longer declared|12 → 10|remove instance")
         self.assertRegex(text, r"(?s)calc.*[Pp]ull")
         for line in ("remove calc", "replace web", "undelete scratch", "rename data other", "move calc --zone us-east-2b --yes"):
-            self.assertIn("Pull their changes", self.cli(*line.split(), code=1).text, line)
+            self.assertIn("Get their changes first", self.cli(*line.split(), code=1).text, line)
         self.assertEqual(self.changed_files(), [])
 
 

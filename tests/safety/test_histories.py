@@ -93,10 +93,10 @@ EDITS = {
 }
 # What the product advises, and the command or the option that follows it.
 ADVICE = [
-    (r"Instance '(\S+)' is already launched.*replace the instance", "replace {}"),
-    (r"run `cs-image-system (start [\w-]+)[^`]*` and apply", "{}"),
+    (r"instance '(\S+)' was launched .*replace the instance", "replace {}"),
+    (r"start it and apply\. Start \S+ `cs-image-system (start [\w-]+)", "{}"),
     (r"Delete it: cs-image-system (remove \S+ \S+)", "{}"),
-    (r"To restore it, run `cs-image-system (undelete storage [\w-]+)", "{}"),
+    (r"Restore it from the snapshot: `cs-image-system (undelete storage [\w-]+)", "{}"),
     (r"again with `?--allow-change '?([^' ]+=[\w-]+)", "--allow-change '{}'"),
     (r"Run `cs-image-system (start [\w-]+)[^`]*`, and apply", "{}"),
     (r"again with (--(?:release-lock|adopt|discard) [\w-]+)", "{}"),

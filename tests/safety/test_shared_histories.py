@@ -113,7 +113,7 @@ class Member(User):
     advice = (
         *User.advice,
         (r"then pass --allow-change (\S+=policy)", "--allow-change '{}'"),
-        (r"(?<!removes them, )[Rr]un `cs-image-system (bootstrap)", "{} --yes"),
+        (r"(?:(?<!removes them, )[Rr]un|not exist yet. Prepare the account:) `cs-image-system (bootstrap)", "{} --yes"),
         (r"again with (--restore-access \S+?)\.?\s", "{}"),
     )
     undo = re.compile(User.undo.pattern + "|Wrong AWS account|check its name and the account|--migrate-state|STATE LOST")

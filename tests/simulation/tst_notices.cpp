@@ -270,7 +270,7 @@ private Q_SLOTS:
         git(project.request.root, u"config user.name test"_s);
         git(project.request.root, u"config user.email test@example.org"_s);
         const desk::Review review = applyInStudio(project, u"--commit"_s);
-        expect(review, Uncommitted, "Your edits are not committed yet.");
+        expect(review, Uncommitted, "The configuration has uncommitted changes.");
         expect(review, NotRecorded, "sightings-cloud.json");
     }
 
@@ -476,9 +476,9 @@ private Q_SLOTS:
     void adviceShowsNoDecryptedValue()
     {
         const secrets::Opened opened{.hidden = {u"topsecret"_s}};
-        QList<Diagnostic> problems{
-            {.message = u"It failed."_s,
-             .advice = {u"Start topsecret now."_s, {Remedies::start(u"topsecret"_s), Remedies::sync()}}}};
+        QList<Diagnostic> problems{{{}, Severity::Error, u"It failed."_s}};
+        problems.first().advice = {u"Start topsecret now."_s,
+                                   {Remedies::start(u"topsecret"_s), Remedies::sync()}};
         opened.tidy(problems);
         QVERIFY((problems.first().advice == Advice{u"Start *** now."_s, {Remedies::sync()}}));
     }

@@ -98,11 +98,10 @@ bool isUndelivered(const Result<live::Invocation> &answer)
 Error silentAgent(const QString &cause, const QString &name)
 {
     const Remedy reboot = Remedies::reboot(name);
-    return {
-        u"machine.unreachable"_s,
-        tr("%1 (it may be asleep after a failed attempt, and `%2` wakes it)").arg(cause, mention(reboot)),
-        {},
-        {tr("%1 (it may be asleep after a failed attempt, and a restart wakes it)").arg(cause), {reboot}}};
+    return {u"machine.unreachable"_s,
+            tr("%1 (it may be asleep after a failed attempt, and `%2` wakes it)").arg(cause, mention(reboot)),
+            {},
+            {{}, {reboot}}};
 }
 
 std::optional<std::chrono::seconds> reportWaitLimit()

@@ -287,10 +287,7 @@ Result<live::Readiness> compareRoles(const AwsClient &client, const aws::Bootstr
                              "create. Give its owner the output of `%2`.")
                               .arg(name, mention(Remedies::rolePolicies())),
                           true,
-                          {tr("`access` does not change the role %1, which this project did not "
-                              "create. Give its owner the policy.")
-                               .arg(name),
-                           {Remedies::rolePolicies()}}});
+                          {{}, {Remedies::rolePolicies()}}});
         const auto add = [&](Kind kind, const QString &sentence, const QStringList &parts,
                              const QString &separator, bool isWarning) {
             if (!parts.isEmpty())

@@ -231,9 +231,7 @@ std::optional<CommandAnswer> DeployedProject::rejectOutdated(const QStringList &
     const QString cause =
         tr("Nothing was changed, because this checkout lacks what a colleague has applied: %1.")
             .arg(changes.join(u"; "_s));
-    return refusal(
-        cause + u' ' +
-            tr("Pull their changes. If that does not help, run `%1`.").arg(mention(Remedies::sync())),
+    return refusalWith(
         {cause + u' ' + tr("Get their changes first."), {Remedies::getChanges(), Remedies::sync()}});
 }
 

@@ -20,10 +20,9 @@ namespace {
 
 Error withAdvice(Error error, const QString &instance)
 {
-    if (const QString advice = live::adviceAfter(error.message, instance); !advice.isEmpty()) {
-        error.advice = live::remediesAfter(error.message, instance);
-        error.advice.sentence.prepend(error.message + u'\n');
-        error.message += u'\n' + advice;
+    if (const Advice advice = live::adviceAfter(error.message, instance); !advice.isEmpty()) {
+        error.advice = {{}, advice.remedies};
+        error.message += u'\n' + offering(advice);
     }
     return error;
 }
@@ -128,8 +127,7 @@ CommandAnswer changePower(const DeployedProject &project, const PowerRequest &re
             refuse(tr("Instance %1 is %2, so it cannot reboot. Use `%3`.")
                        .arg(labelOf(*found), found->machine.state,
                             mention(Remedies::start(found->access.instance->name))),
-                   {tr("%1 is not running, so it cannot restart.").arg(name),
-                    {Remedies::start(found->access.instance->name)}});
+                   {{}, {Remedies::start(found->access.instance->name)}});
         else if (request.dryRun)
             answer.out.append((found->machine.state == goal ? done : planned).arg(labelOf(*found)));
         else

@@ -255,8 +255,7 @@ std::expected<AwaitSnapshot, CommandAnswer> createSnapshot(const TreeOptions &op
     if (volume.isEmpty())
         return std::unexpected(
             refusal(tr("Meta-state has no volume ID for storage '%1'. Run `%2` to record it.")
-                        .arg(storage, mention(Remedies::review())),
-                    {tr("The volume of %1 is not recorded yet. Apply first.").arg(storage)}));
+                        .arg(storage, mention(Remedies::review()))));
 
     const Result<cloud::AwsClient> client = clientOfBuilder(*tree, *builder);
     const QString name = u"csis-%1-manual-%2"_s.arg(hclLabel(storage), runId(now));
@@ -288,10 +287,7 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
     const model::Storage *original =
         source ? tree->configuration->forEmission().storage(source->storage) : nullptr;
     if (original && original->snapshotId != snapshot && isVolumeLost(*tree, source->storage).value_or(false))
-        return refusal(tr("The volume of storage '%1' no longer exists. To restore it, run `%2`.")
-                           .arg(source->storage, mentionCommand({u"undelete"_s, u"storage"_s, source->storage,
-                                                                 u"--snapshot"_s, snapshot})),
-                       adviceOnLostVolume(*source));
+        return refusalWith(adviceOnLostVolume(*source));
     if (const QString state = tree->meta.storageState.value(safeName(name)).state;
         tree->configuration->storage(safeName(name)) || (!state.isEmpty() && state != "destroyed"_L1))
         return refusal(tr("Storage '%1' exists already. Choose another name, or use --in-place.").arg(name),
@@ -340,10 +336,7 @@ CommandAnswer restoreSnapshotInPlace(const TreeOptions &options, const QString &
     requested.snapshotId = snapshot;
     requested.replacesVolume = meta::Resources(tree->meta).find(aws::storagesKind, source->storage).id;
     if (!storage || !aws::isRestoredInPlace(requested, tree->meta))
-        return refusal(tr("Storage '%1' has no active volume to replace. Use `%2`, or --as NAME.")
-                           .arg(source->storage, mentionCommand({u"undelete"_s, u"storage"_s, source->storage,
-                                                                 u"--snapshot"_s, snapshot})),
-                       adviceOnLostVolume(*source));
+        return refusalWith(adviceOnLostVolume(*source));
     if (const Result<void> possible = lifecycle::canRestore(*tree->configuration, tree->meta, *storage);
         !possible)
         return refusal(possible.error());

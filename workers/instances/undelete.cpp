@@ -229,12 +229,10 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
     }
     if (item.kind == aws::storagesKind)
         return restoreVolume(options, *tree, item.name, snapshot);
-    return refusal(
-        tr("No removal of instance '%1' is pending. If it was terminated, declare it again; "
-           "`%2` shows the snapshots of its root volume.")
-            .arg(item.name, mention(Remedies::listSnapshots(item.name))),
-        {tr("No removal of instance %1 is pending. If it was terminated, add it again.").arg(item.name)},
-        u"name"_s);
+    return refusal(tr("No removal of instance '%1' is pending. If it was terminated, declare it again; "
+                      "`%2` shows the snapshots of its root volume.")
+                       .arg(item.name, mention(Remedies::listSnapshots(item.name))),
+                   {}, u"name"_s);
 }
 
 } // namespace csis::runs

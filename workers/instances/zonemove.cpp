@@ -288,10 +288,6 @@ Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const Loaded
         if (machine == machines->end() && snapshot != snapshots->end() &&
             snapshot->tags.contains(stoppedInstanceTag))
             return failureWith(u"side-effect.unsafe"_s,
-                               tr("AWS no longer lists instance %1, which may have run since the snapshot of "
-                                  "'%2'. Run `%3` again, so that no data stays behind.")
-                                   .arg(snapshot->tags.value(stoppedInstanceTag), storage.name,
-                                        mention(Remedies::move(u"NAME"_s))),
                                {tr("AWS no longer lists the instance of %1, which may have run since the "
                                    "snapshot. Move it again, so that no data stays behind.")
                                     .arg(storage.name),

@@ -161,11 +161,8 @@ std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) co
         return *state;
     m_context.note(
         Notice::NotRecorded,
-        tr("%1: cannot read the state (%2). The next run records the resource IDs.")
-            .arg(m_root.name, state.error().message),
-        {.advice = {
-             tr("The IDs of the new resources could not be read, so the next run records them. Cause: %1")
-                 .arg(state.error().message)}});
+        tr("The IDs of the new resources could not be read, so the next run records them. Cause: %1")
+            .arg(state.error().message));
     return std::nullopt;
 }
 

@@ -85,12 +85,10 @@ StageResult Generation::prepare()
         if (const QStringList due =
                 lifecycle::dueBuilds(*m_run.tree.configuration, m_run.tree.meta, options).keys();
             !due.isEmpty())
-            return m_run.fail(Error{
-                {},
-                tr("base-image does not bake, and these builds are due: %1. Run `%2` first.")
-                    .arg(due.join(u", "_s), mention(Remedies::bake())),
-                {},
-                {tr("These images must be baked first: %1.").arg(due.join(u", "_s)), {Remedies::bake()}}});
+            return m_run.fail(
+                failureWith({}, {tr("These images must be baked first: %1.").arg(due.join(u", "_s)),
+                                 {Remedies::bake()}})
+                    .error());
     }
     listSteps();
     return StageResult::Done;

@@ -42,10 +42,8 @@ QList<lifecycle::Block> unprovenGrantBlocks(const RunContext &run, const Account
         const Advice advice = run.concealAdvice(
             {cause + u' ' + tr("Get your colleagues' changes, or remove that access here too."),
              {lifecycle::restorationRemedy(grant.user)}});
-        blocks.append({u"revoked"_s,
-                       cause + u' ' + run.conceal(lifecycle::restorationAdvice(grant.user)),
-                       advice,
-                       {aws::accountItem(*run.emitted, survey.runtime().name)}});
+        blocks.append(gate::advisedBlock(u"revoked"_s, advice,
+                                         {aws::accountItem(*run.emitted, survey.runtime().name)}));
     }
     return blocks;
 }

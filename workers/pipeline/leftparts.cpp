@@ -434,8 +434,8 @@ StageResult findLeftParts(RunContext &run)
             run.note(Notice::Unrecorded, remark);
         if (parts.problem() && !run.stopped())
             run.note(Notice::LeftoversUnchecked,
-                     tr("%1 was not checked for resources that an interrupted apply left: %2")
-                         .arg(builder.name, parts.problem()->message),
+                     tr("It was not checked whether an interrupted apply has left resources behind: %1")
+                         .arg(parts.problem()->message),
                      {.arguments = {{u"cause"_s, parts.problem()->message}}});
     };
     for (const aws::StorageOwner &owner : aws::storageOwners(*run.emitted)) {

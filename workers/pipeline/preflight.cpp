@@ -175,11 +175,10 @@ void noteInstancesLeftStopped(RunContext &context)
             !context.isStopped.value(item.name) || review::consequenceOf(item) < Consequence::Restart)
             continue;
         const Remedy start = Remedies::start(item.name);
-        const events::Note note =
-            events::makeNote(Notice::LeftStopped,
-                             tr("The failed change has left instance '%1' stopped. To start it, run `%2`.")
-                                 .arg(item.name, mention(start)),
-                             {.item = item.ref(), .advice = {{}, {start}}});
+        const events::Note note = events::makeNote(
+            Notice::LeftStopped,
+            offering({tr("The failed change has left instance '%1' stopped.").arg(item.name), {start}}),
+            {.item = item.ref(), .advice = {{}, {start}}});
         if (!std::ranges::contains(context.notes, note.message, &events::Note::message))
             context.sendNote(note);
     }

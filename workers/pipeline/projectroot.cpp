@@ -177,10 +177,10 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
         m_context.note(
             Notice::UnencryptedRoot,
-            tr("These instances have an unencrypted root volume: %1. `%2` launches a new instance with an"
-               " encrypted one; the files on the old one are lost.")
-                .arg(names.join(u", "_s),
-                     mention(Remedies::replace(names.size() == 1 ? names.first() : u"NAME"_s))),
+            offering({tr("These instances have an unencrypted root volume: %1. Replacing an instance gives "
+                         "it an encrypted one, and the files on the old one are lost.")
+                          .arg(names.join(u", "_s)),
+                      {Remedies::replace(names.size() == 1 ? names.first() : u"NAME"_s)}}),
             {.arguments = {{u"instances"_s, names.join(u", "_s)}},
              .advice = {{}, {Remedies::replace(names.first())}}});
     for (const events::Note &note : checks().backupNotes())
@@ -209,12 +209,11 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     if (const QString problem =
             m_gate.sideEffects.isEmpty() ? QString() : m_recorder.backend().leaseProblem();
         !problem.isEmpty())
-        m_context.note(
-            Notice::NoLease,
-            tr("No lease keeps other runs out while the side effects of %1 are carried out. The plan "
-               "is checked again immediately before each. Cause: %2")
-                .arg(name(), problem),
-            {.arguments = {{u"cause"_s, problem}}});
+        m_context.note(Notice::NoLease,
+                       tr("Nothing keeps other runs out while this one works, so the plan is checked again "
+                          "before each step. Cause: %1")
+                           .arg(problem),
+                       {.arguments = {{u"cause"_s, problem}}});
     return blocks + claimed;
 }
 
@@ -275,10 +274,11 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
         const auto failed = std::ranges::find(
             pending, module, [](const events::PendingItem &one) { return aws::moduleAddress(one.ref()); });
         if (failed != pending.end())
-            m_context.progress.failures.insert(module, {u"apply.failed"_s,
-                                                        tr("That failed: %1").arg(error.text(failed->name)),
-                                                        {},
-                                                        error.advice(failed->name)});
+            m_context.progress.failures.insert(
+                module, {u"apply.failed"_s,
+                         tr("That failed: %1").arg(offering(error.advice(failed->name))),
+                         {},
+                         error.advice(failed->name)});
     }
     const QString item = m_pass.itemOf(step);
     // After another side effect, the generated files may no longer describe what is left to do.

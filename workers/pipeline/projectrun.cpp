@@ -230,10 +230,9 @@ StageResult ProjectRun::connectTarget()
     m_run.console.say(m_request.isDryRun() ? m_run.target.description + u"; "_s + tr("dry run, not contacted")
                                            : m_run.target.description);
     if (!findSandboxRecords(m_request.root).sandbox.isEmpty())
-        m_run.note(Notice::OldSandboxRecords,
-                   tr("warning: meta-state has records that sandbox runs of an older version "
-                      "wrote. Move them with `%1`.")
-                       .arg(mention(Remedies::moveSandboxRecords())),
+        m_run.warn(Notice::OldSandboxRecords,
+                   offering({tr("The meta-state has records that sandbox runs of an older version wrote."),
+                             {Remedies::moveSandboxRecords()}}),
                    {.advice = {{}, {Remedies::moveSandboxRecords()}}});
     // This emission only names the root modules. The one that is written follows the recovery.
     if (m_request.plans())
@@ -254,8 +253,7 @@ void ProjectRun::queryState()
     m_run.valuesInAws = report->valuesInAws;
     m_run.unrecorded = report->unrecordedResources;
     for (const QString &sentence : report->unrecorded)
-        m_run.note(Notice::Unrecorded, tr("%1 With its ID, --discard deletes it.").arg(sentence),
-                   {.advice = {sentence}});
+        m_run.note(Notice::Unrecorded, sentence + byReader(u' ' + tr("With its ID, --discard deletes it.")));
     const QJsonObject counts = report->counts();
     for (auto one = counts.begin(); one != counts.end(); ++one)
         m_run.summary.state.insert(one.key(), one->toInt());

@@ -42,7 +42,9 @@ void RemovalReview::findProofs()
     if (const auto undone = lifecycle::undoneRevocations(*m_run.emitted, m_run.tree.meta); !undone.isEmpty())
         m_run.proofs.insert(process::aside([&] { return m_evidence.prove(m_run.tree, undone); }));
     if (const QString &problem = m_evidence.history().problem(); !problem.isEmpty())
-        m_run.note(Notice::HistoryUnread, problem);
+        m_run.note(Notice::HistoryUnread,
+                   byReader(problem, tr("This is a shallow clone, and its history could not be fetched. "
+                                        "Check the connection to the shared repository, and try again.")));
     saveSightings();
 }
 
@@ -172,9 +174,10 @@ StageResult RemovalReview::confirmShutdown()
     for (const QString &name : meta.launchParams.keys()) {
         if (meta::Resources(meta).find(aws::instancesKind, name).retained)
             m_run.note(Notice::InstanceRetained,
-                       tr("Instance '%1' is no longer managed, so it stays, with its storages and what "
-                          "`bootstrap` created. To include it, first run `%2` and apply.")
-                           .arg(name, mention(Remedies::undelete(u"instances"_s, name))),
+                       offering({tr("Instance %1 is no longer managed, so it stays, with its storages and "
+                                    "the account's roles. To include it, first bring it back and apply.")
+                                     .arg(name),
+                                 {Remedies::undelete(aws::instancesKind, name)}}),
                        {.item = {aws::instancesKind, name},
                         .advice = {{}, {Remedies::undelete(aws::instancesKind, name)}}});
     }

@@ -53,15 +53,11 @@ StageResult prepareRestores(RunContext &run)
         });
         if (!recorded)
             return run.report(
-                Error{{},
-                      tr("Cannot look for the final snapshot of storage '%1': %2\nTo create the "
-                         "volume without its data, run again with --allow-change %3=recreate.")
-                          .arg(storage.name, recorded.error().message, module),
-                      {},
-                      {tr("The final snapshot of %1 could not be looked up: %2")
-                           .arg(storage.name, recorded.error().message),
-                       {Remedy::runAgain(tr("Create it without the data"),
-                                         {u"--allow-change"_s, module + u"=recreate"_s})}}});
+                failureWith({}, {tr("The final snapshot of %1 could not be looked up: %2")
+                                     .arg(storage.name, recorded.error().message),
+                                 {Remedy::runAgain(tr("Create it without the data"),
+                                                   {u"--allow-change"_s, module + u"=recreate"_s})}})
+                    .error());
     }
     return StageResult::Done;
 }

@@ -337,16 +337,11 @@ QList<gate::Block> missingRoleBlocks(RunContext &context, const lifecycle::Root 
             tr("Whether the role %1 exists was not checked: %2").arg(role, exists.error().message));
     if (exists.value_or(true))
         return {};
-    const QString message = tr("%1 needs the role %2. Run `%3` to create it, and apply again.");
+    const Advice advice{tr("Backups or schedules need the role %1, which does not exist yet.").arg(role),
+                        {Remedies::prepareAccount()}};
     if (changed != users.cend())
-        return {{u"missing-role"_s,
-                 message.arg(changed->address, role, mention(Remedies::prepareAccount())),
-                 {tr("Backups or schedules need the role %1, which does not exist yet.").arg(role),
-                  {Remedies::prepareAccount()}},
-                 {},
-                 changed->address}};
-    inputs.session.warn(Notice::RoleMissing,
-                        message.arg(users.first().address, role, mention(Remedies::prepareAccount())),
+        return {gate::advisedBlock(u"missing-role"_s, advice, {}, changed->address)};
+    inputs.session.warn(Notice::RoleMissing, offering(advice),
                         {.arguments = {{u"role"_s, role}}, .advice = {{}, {Remedies::prepareAccount()}}});
     return {};
 }

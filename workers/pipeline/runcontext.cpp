@@ -169,9 +169,9 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
     if (!account && !accounts.contains(runtime)) {
         const Remedy signIn = Remedies::signIn(declared->credentials.profileName);
         warn(Notice::AccountUnconfirmed,
-             tr("cannot confirm the AWS account of runtime '%1': %2").arg(runtime, account.error().message) +
-                 u'\n' +
-                 tr("To sign in, run `%1`. Without an account, add --target sandbox.").arg(mention(signIn)),
+             tr("The AWS account could not be confirmed: %1").arg(account.error().message) +
+                 byReader(u'\n' + tr("To sign in, run `%1`. Without an account, add --target sandbox.")
+                                      .arg(mention(signIn))),
              {.arguments = {{u"cause"_s, account.error().message}}, .advice = {{}, {signIn}}});
         // Otherwise the provider may still find credentials that this program cannot, such as an instance
         // role.
@@ -204,10 +204,9 @@ Result<void> RunContext::saveAccountId()
         .transform([this] {
             textsOnDisk.reset();
             note(Notice::AccountIdAdded,
-                 tr("Added `account_id` to csis.yaml, which names its buckets. Commit that."),
-                 {.arguments = {{u"digest"_s, tree.configuration->digest}},
-                  .advice = {tr(
-                      "The account's ID was added to csis.yaml, because the buckets are named after it.")}});
+                 tr("The account's ID was added to csis.yaml, because the buckets are named after it.") +
+                     byReader(u' ' + tr("Commit that.")),
+                 {.arguments = {{u"digest"_s, tree.configuration->digest}}});
         });
 }
 

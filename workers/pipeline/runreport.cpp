@@ -81,9 +81,8 @@ StageResult commitRun(RunContext &run)
         return run.fail(answer.error());
     std::ranges::for_each(answer->notes, run.console.say);
     if (!answer->commit.isEmpty() && committedConfiguration(run.tree).isEmpty())
-        run.note(Notice::Uncommitted,
-                 tr("warning: the configuration has uncommitted changes, which --commit does not "
-                    "include. Commit them before you push, or other checkouts will lack them."));
+        run.warn(Notice::Uncommitted, tr("The configuration has uncommitted changes. Commit and share them, "
+                                         "or your colleagues will lack them."));
     run.summary.metaStateCommit = answer->commit;
     return StageResult::Done;
 }

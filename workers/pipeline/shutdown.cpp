@@ -192,19 +192,18 @@ Result<void> Shutdown::emptyStateBuckets(const model::AwsRuntime &runtime) const
         const auto tags = other.and_then([&](const QString &) { return cloud::bucketTags(*client, bucket); });
         if (!tags)
             return std::unexpected(tags.error());
+        const QString keepIt = byReader(u' ' + tr("Leave out --delete-state."));
         if (!aws::isOwn(configuration.settings, *tags) || !tags->contains(aws::bootstrapTag))
             return failureWith(
                 u"destroy.state"_s,
-                tr("The state bucket %1 is kept, because it lacks the tags of "
-                   "this project's bootstrap. Leave out --delete-state.")
-                    .arg(bucket),
-                {tr("The state bucket %1 is kept, because this project did not create it.").arg(bucket), {}});
+                tr("The state bucket %1 is kept, because this project did not create it.").arg(bucket) +
+                    keepIt,
+                {});
         if (!other->isEmpty())
             return failureWith(
                 u"destroy.state"_s,
-                tr("The state bucket %1 is kept, because it also holds %2. Leave out --delete-state.")
-                    .arg(bucket, *other),
-                {tr("The state bucket %1 is kept, because it also holds %2.").arg(bucket, *other), {}});
+                tr("The state bucket %1 is kept, because it also holds %2.").arg(bucket, *other) + keepIt,
+                {});
         if (Result<void> emptied = take({}).and_then(
                 [&] { return cloud::emptyBucket(*client, bucket, *account, [](const QString &) {}); });
             !emptied)

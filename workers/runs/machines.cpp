@@ -15,6 +15,11 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
+CommandAnswer refusalWith(const Advice &advice)
+{
+    return refusal(offering(advice), advice);
+}
+
 CommandAnswer refusal(const QString &line, const Advice &advice, const QString &option)
 {
     return {1, {}, {line}, advice, option};

@@ -18,6 +18,8 @@ struct CommandAnswer {
 };
 
 /// Exit code 1 with a line on standard error.
+/// For a refusal whose advice says it all.
+CommandAnswer refusalWith(const Advice &advice);
 CommandAnswer refusal(const QString &line, const Advice &advice = {}, const QString &option = {});
 CommandAnswer refusal(const Error &error, const QString &option = {});
 

@@ -245,10 +245,6 @@ Result<std::optional<Records>> EstatePlanner::loadRecords()
         !conflicts.isEmpty() && !m_request.prefersState.has_value())
         return failureWith(
             u"stateless.import"_s,
-            say("The state and the record store have different values for %1. Pass --prefer state "
-                "if the state is newer, or --prefer records if the store is. The other values are "
-                "not kept in the store.")
-                .arg(conflicts.join(u", "_s)),
             {say("The state and the record store have different values for %1. Keep those that are newer. "
                  "The others are not kept in the store.")
                  .arg(conflicts.join(u", "_s)),

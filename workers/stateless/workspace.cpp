@@ -220,7 +220,7 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
     if (!ended.ok()) {
         const QString message = say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message));
         if (!upgradesProviders && !survey.options.isGenerated && ended.said.contains("-upgrade"_L1))
-            return failureWith(u"stateless.tool"_s, message + u'\n' + say("Run again with --upgrade-providers."), {message, {FolderRemedies::upgradeProviders()}});
+            return failureWith(u"stateless.tool"_s, {message, {FolderRemedies::upgradeProviders()}});
         return failure(u"stateless.tool"_s, message);
     }
     if (const auto read = made.readModules(survey); !read)

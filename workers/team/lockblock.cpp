@@ -15,12 +15,11 @@ QString describeLock(const QString &root, const StateLock &lock)
 
 gate::Block lockBlock(const QString &root, const StateLock &lock)
 {
-    return {u"locked"_s,
-            describeLock(root, lock) + u' ' +
-                tr("Wait for that run. If it was killed, run again with --release-lock %1.").arg(lock.id),
-            {describeLock(tr("this project"), lock) + u' ' + tr("Wait for that run, unless it was killed."),
-             {gate::Remedy::runAgain(tr("That run was killed: release its lock"),
-                                     {u"--release-lock"_s, lock.id})}}};
+    return gate::advisedBlock(u"locked"_s,
+                              {describeLock(byReader(root, tr("this project")), lock) + u' ' +
+                                   tr("Wait for that run, unless it was killed."),
+                               {gate::Remedy::runAgain(tr("That run was killed: release its lock"),
+                                                       {u"--release-lock"_s, lock.id})}});
 }
 
 } // namespace csis::runs
