@@ -25,7 +25,7 @@ QString commandOfRemedy(const Remedy &remedy, const QStringList &arguments)
     return line;
 }
 
-QStringList reasonsOfBlock(const desk::RunBlock &block)
+QStringList reasonsOfBlock(const runreview::RunBlock &block)
 {
     if (block.isFailure() && !block.step.isEmpty())
         return {block.title};
@@ -37,15 +37,15 @@ QStringList reasonsOfBlock(const desk::RunBlock &block)
 
 } // namespace
 
-QStringList closingLines(const desk::Review &review, const QStringList &arguments)
+QStringList closingLines(const runreview::Review &review, const QStringList &arguments)
 {
     constexpr qsizetype most = 8;
     QStringList reasons;
     QStringList steps;
-    for (const desk::RunBlock &block : review.blocks) {
+    for (const runreview::RunBlock &block : review.blocks) {
         reasons += reasonsOfBlock(block);
         steps += block.advice;
-        for (const desk::Remedy &remedy : block.remedies) {
+        for (const runreview::Remedy &remedy : block.remedies) {
             if (const QString command = commandOfRemedy(remedy, arguments); !command.isEmpty())
                 steps.append(u"%1: `%2`"_s.arg(remedy.title, command));
         }

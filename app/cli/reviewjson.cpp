@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/reviewjson.h"
 
-#include "core/desk/reviewtext.h"
 #include "core/events/codec.h"
+#include "core/runreview/reviewtext.h"
 
 #include <QJsonArray>
 
@@ -24,17 +24,17 @@ QJsonObject costJson(const cost::Difference &cost)
 
 } // namespace
 
-QJsonObject reviewJson(const desk::Review &review)
+QJsonObject reviewJson(const runreview::Review &review)
 {
     constexpr std::array actions{"destroy"_L1, "replace"_L1, "forget"_L1, "update"_L1,
                                  "create"_L1,  "import"_L1,  "move"_L1};
     QJsonArray changes;
-    for (const desk::ChangeRow &row : review.rows + review.incidentalRows) {
+    for (const runreview::ChangeRow &row : review.rows + review.incidentalRows) {
         if (row.isInRun)
             changes.append(QJsonObject{{u"kind"_s, row.item.kind},
                                        {u"name"_s, row.item.name},
                                        {u"action"_s, actions.at(std::size_t(row.action))},
-                                       {u"text"_s, desk::ReviewText::line(row)},
+                                       {u"text"_s, runreview::ReviewText::line(row)},
                                        {u"planned"_s, row.isPlanned},
                                        {u"applied"_s, row.isApplied},
                                        {u"cost"_s, costJson(row.cost)}});
@@ -43,7 +43,7 @@ QJsonObject reviewJson(const desk::Review &review)
     for (const events::Gate &gate : review.gates)
         roots.insert(gate.root, events::toJson(gate));
     QJsonArray resources;
-    for (const desk::DeployedResource &one : review.resources)
+    for (const runreview::DeployedResource &one : review.resources)
         resources.append(
             QJsonObject{{u"kind"_s, one.item.kind}, {u"name"_s, one.item.name}, {u"id"_s, one.id}});
     const QJsonValue passed =

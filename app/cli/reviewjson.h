@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
 #include <QJsonObject>
 
 namespace csis::cli {
 
 /// What --json adds to the summary of `plan` and `apply`.
-QJsonObject reviewJson(const desk::Review &review);
+QJsonObject reviewJson(const runreview::Review &review);
 
 } // namespace csis::cli

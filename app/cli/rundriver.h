@@ -27,7 +27,7 @@ public:
     int run(runs::RunRequest request, runs::LoadedTree tree, Clock::Instant started);
     /// From the run's first event on.
     runs::ProjectRun &engine() { return *m_engine; }
-    desk::Review review() const { return m_review.review(); }
+    runreview::Review review() const { return m_review.review(); }
 
 private:
     void printForScripts(bool hasSucceeded, int exitCode) const;

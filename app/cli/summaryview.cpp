@@ -3,8 +3,8 @@
 #include "app/cli/summaryview.h"
 
 #include "app/cli/console.h"
-#include "core/desk/gatetext.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/gatetext.h"
+#include "core/runreview/reviewtext.h"
 #include "workers/process/hints.h"
 
 #include <algorithm>
@@ -15,12 +15,12 @@ namespace csis::cli {
 namespace {
 
 // For a change that no edit explains, only its resources and attributes tell what is being approved.
-QStringList resourceLines(const desk::ChangeRow &row, bool isAccount)
+QStringList resourceLines(const runreview::ChangeRow &row, bool isAccount)
 {
-    using Text = desk::ReviewText;
-    using enum desk::ReviewAction;
+    using Text = runreview::ReviewText;
+    using enum runreview::ReviewAction;
     QStringList lines;
-    for (const desk::ResourceChange &resource : row.outstanding) {
+    for (const runreview::ResourceChange &resource : row.outstanding) {
         if (isAccount &&
             (resource.action == Import || (resource.action == row.action && row.action != Update)))
             continue;
@@ -36,10 +36,10 @@ QStringList resourceLines(const desk::ChangeRow &row, bool isAccount)
 } // namespace
 
 // Nothing if the row has nothing new.
-QStringList SummaryView::linesOf(desk::ChangeRow row, const desk::Review &review)
+QStringList SummaryView::linesOf(runreview::ChangeRow row, const runreview::Review &review)
 {
-    using enum desk::ChangeRow::State;
-    using desk::ReviewText;
+    using enum runreview::ChangeRow::State;
+    using runreview::ReviewText;
     if (row.isApplied || row.state == Done || row.state == Running ||
         (m_omitsDeletions && row.verb == review::Verb::Delete))
         return {};
@@ -53,7 +53,7 @@ QStringList SummaryView::linesOf(desk::ChangeRow row, const desk::Review &review
     };
     row.lines.removeIf([&](const review::ChangeLine &line) { return isShown(line.text); });
     QStringList advice{row.advice};
-    for (const desk::Remedy &remedy : std::as_const(row.remedies)) {
+    for (const runreview::Remedy &remedy : std::as_const(row.remedies)) {
         if (remedy.kind == Remedy::Kind::Command && !remedy.arguments.isEmpty() &&
             !row.advice.contains(mention(remedy)))
             advice.append(u"%1: `%2`"_s.arg(remedy.title, process::hints().command(remedy.arguments)));
@@ -81,18 +81,18 @@ QStringList SummaryView::linesOf(desk::ChangeRow row, const desk::Review &review
     return lines;
 }
 
-void SummaryView::show(const desk::Review &review)
+void SummaryView::show(const runreview::Review &review)
 {
     m_shown.clear();
     m_shownLines.clear();
     showNews(review);
 }
 
-void SummaryView::showNews(const desk::Review &review)
+void SummaryView::showNews(const runreview::Review &review)
 {
     const bool isFirst = m_shown.isEmpty();
     QStringList lines;
-    for (const desk::ChangeRow &row : review.rows)
+    for (const runreview::ChangeRow &row : review.rows)
         lines += linesOf(row, review);
     if (lines.isEmpty() && isFirst == m_shown.isEmpty())
         return;
@@ -102,13 +102,13 @@ void SummaryView::showNews(const desk::Review &review)
             if (!m_view.hasSaid(note.message) && !note.isDetail)
                 lines.append(tr("Note: %1").arg(note.message));
         }
-        desk::Review priced = review;
+        runreview::Review priced = review;
         if (review.cost && review.cost->monthly == 0)
             priced.priceSources.clear();
         if (!m_omitsDeletions)
-            lines.append(desk::ReviewText::costSummary(priced));
+            lines.append(runreview::ReviewText::costSummary(priced));
         if (m_isForPerson && !m_omitsDeletions && std::ranges::all_of(review.gates, &events::Gate::passed))
-            lines.append(desk::GateText::result(review));
+            lines.append(runreview::GateText::result(review));
         lines.removeAll(QString());
     }
     if (lines.isEmpty())

@@ -15,14 +15,14 @@ public:
     /// Both get the rows that Studio shows, but a pipe gets each in one line.
     SummaryView(TerminalView &view, bool isForPerson) : m_view(view), m_isForPerson(isForPerson) {}
 
-    void show(const desk::Review &review);
+    void show(const runreview::Review &review);
     /// After the first call, only what a later plan has added.
-    void showNews(const desk::Review &review);
+    void showNews(const runreview::Review &review);
     /// The user has seen and confirmed them already.
     void omitDeletions() { m_omitsDeletions = true; }
 
 private:
-    QStringList linesOf(desk::ChangeRow row, const desk::Review &review);
+    QStringList linesOf(runreview::ChangeRow row, const runreview::Review &review);
 
     TerminalView &m_view;
     bool m_isForPerson;

@@ -5,8 +5,8 @@
 #include "app/cli/console.h"
 #include "core/aws/accountsettings.h"
 #include "core/base/text.h"
-#include "core/desk/reviewtext.h"
 #include "core/review/changetext.h"
+#include "core/runreview/reviewtext.h"
 #include "workers/desk/reviewfiles.h"
 #include "workers/process/hints.h"
 #include "workers/runs/answers.h"
@@ -18,10 +18,10 @@ namespace {
 
 using Color = TerminalView::Color;
 
-QStringList unappliedIn(const desk::Review &review)
+QStringList unappliedIn(const runreview::Review &review)
 {
     QStringList titles;
-    for (const desk::ChangeRow &row : review.rows + review.incidentalRows) {
+    for (const runreview::ChangeRow &row : review.rows + review.incidentalRows) {
         if (!row.isApplied && row.isApplicable && row.isInRun)
             titles.append(row.title);
     }
@@ -85,8 +85,8 @@ void TerminalReview::take(const events::StepStarted &started)
         m_summary.showNews(review());
     if (!m_isLive || step.kind != events::StepKind::Apply)
         return;
-    const desk::Review now = review();
-    for (const desk::ChangeRow &row : now.rows) {
+    const runreview::Review now = review();
+    for (const runreview::ChangeRow &row : now.rows) {
         if (row.root == step.root && !row.outstanding.isEmpty())
             m_view.follow(row);
     }
@@ -127,7 +127,7 @@ void TerminalReview::take(const events::Answer &answer)
 
 void TerminalReview::askToApply(const events::Ask &question)
 {
-    const desk::Review now = review();
+    const runreview::Review now = review();
     if (m_approval && m_approval->cover(question, now) && !m_console.answers.hasInput()) {
         m_console.answers.approveNext();
         return;
@@ -143,7 +143,7 @@ void TerminalReview::askToApply(const events::Ask &question)
     }
     m_approval.emplace(now);
     m_approval->cover(question, now);
-    m_view.prompt(std::ranges::all_of(now.rows, &desk::ChangeRow::isPlanned)
+    m_view.prompt(std::ranges::all_of(now.rows, &runreview::ChangeRow::isPlanned)
                       ? tr("Apply these changes? Type yes to continue:")
                       : tr("Apply these changes? A later plan asks again if it goes beyond them. Type yes to "
                            "continue:"));
@@ -151,7 +151,7 @@ void TerminalReview::askToApply(const events::Ask &question)
 
 void TerminalReview::take(const events::RunFinished &finished)
 {
-    const desk::Review now = review();
+    const runreview::Review now = review();
     if (m_builder.started().options.stopsAtGate() && (finished.exit == 0 || !now.gates.isEmpty()))
         m_summary.show(now);
     showBlocks(now);
@@ -162,10 +162,10 @@ void TerminalReview::take(const events::RunFinished &finished)
         return;
     }
     // An update inside an instance has no resource whose progress could have shown it.
-    for (const desk::ItemChanges &item : now.items) {
+    for (const runreview::ItemChanges &item : now.items) {
         if (item.applied && item.resources.isEmpty() && now.remaining &&
             !std::ranges::contains(now.remaining->items, item.item, &events::PendingItem::ref))
-            m_view.message(u"  %1: %2"_s.arg(desk::ReviewText::item(item.item),
+            m_view.message(u"  %1: %2"_s.arg(runreview::ReviewText::item(item.item),
                                              now.sandbox ? tr("done (simulated)") : tr("done")),
                            Color::Green);
     }
@@ -180,28 +180,28 @@ void TerminalReview::take(const events::RunFinished &finished)
         m_view.showFailure(finished);
 }
 
-void TerminalReview::showBlocks(const desk::Review &review)
+void TerminalReview::showBlocks(const runreview::Review &review)
 {
     for (const events::Gate &gate : review.gates) {
-        QList<desk::RunBlock> blocks = review.blocks;
-        blocks.removeIf([&gate](const desk::RunBlock &block) { return block.root != gate.root; });
+        QList<runreview::RunBlock> blocks = review.blocks;
+        blocks.removeIf([&gate](const runreview::RunBlock &block) { return block.root != gate.root; });
         if (blocks.isEmpty() || m_explained.contains(gate.root))
             continue;
         m_explained.insert(gate.root);
         QStringList titles;
-        for (const desk::ItemChanges &item : review.items) {
+        for (const runreview::ItemChanges &item : review.items) {
             if (item.blocked && item.root == gate.root)
-                titles.append(desk::ReviewText::item(item.item));
+                titles.append(runreview::ReviewText::item(item.item));
         }
         m_view.message(titles.isEmpty() ? blocks.first().title
                                         : tr("Blocked by the gate: %1").arg(titles.join(u", "_s)),
                        Color::Red);
         QStringList lines;
-        for (const desk::RunBlock &block : std::as_const(blocks)) {
+        for (const runreview::RunBlock &block : std::as_const(blocks)) {
             // A pipe has the reasons from the gate itself, and ends with the advice.
             lines += m_isLive ? block.reasons + block.advice : QStringList();
-            for (const desk::Remedy &remedy :
-                 block.advice.isEmpty() ? block.remedies : QList<desk::Remedy>()) {
+            for (const runreview::Remedy &remedy :
+                 block.advice.isEmpty() ? block.remedies : QList<runreview::Remedy>()) {
                 if (remedy.kind == gate::Remedy::Kind::AllowChange)
                     lines.append(tr("To allow it, run again with --allow-change %1")
                                      .arg(shellQuote(remedy.arguments.last())));
@@ -222,10 +222,11 @@ void TerminalReview::showNextStep(const QStringList &apply)
 {
     if (!m_isShown)
         return;
-    const desk::Review now = review();
+    const runreview::Review now = review();
     const events::RunSettings &options = m_builder.started().options;
-    const auto created = std::ranges::find_if(now.rows, [](const desk::ChangeRow &row) {
-        return row.isApplied && row.item.kind == "instances"_L1 && row.action == desk::ReviewAction::Create;
+    const auto created = std::ranges::find_if(now.rows, [](const runreview::ChangeRow &row) {
+        return row.isApplied && row.item.kind == "instances"_L1 &&
+               row.action == runreview::ReviewAction::Create;
     });
     const bool isUndone = events::meaningOf(now.notices) == events::Note::Meaning::NotDone;
     if (!options.plans())
@@ -239,7 +240,7 @@ void TerminalReview::showNextStep(const QStringList &apply)
     else if (options.stopsAtGate() && !now.rows.isEmpty())
         m_view.message(tr("There is nothing to apply, but not everything is in effect. See the summary."),
                        Color::Yellow);
-    else if (std::ranges::any_of(now.rows, [](const desk::ChangeRow &row) { // an account has said why
+    else if (std::ranges::any_of(now.rows, [](const runreview::ChangeRow &row) { // an account has said why
                  return !row.outstanding.isEmpty() && row.item.kind != aws::accountsKind;
              }))
         m_view.message(tr("Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.")

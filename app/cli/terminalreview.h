@@ -5,8 +5,8 @@
 #include "app/cli/globaloptions.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/summaryview.h"
-#include "core/desk/approval.h"
-#include "core/desk/reviewbuilder.h"
+#include "core/runreview/approval.h"
+#include "core/runreview/reviewbuilder.h"
 #include "workers/process/hints.h"
 
 #include <QSet>
@@ -34,7 +34,7 @@ public:
     {
         m_builder.addNames(configuration, meta);
     }
-    desk::Review review() const { return m_builder.build(); }
+    runreview::Review review() const { return m_builder.build(); }
     /// True if an apply would still change something.
     bool hasChanges() const;
     /// Ends a successful `plan` or `apply`. The argument is the command that applies such a plan.
@@ -52,19 +52,19 @@ public:
 private:
     void show(const events::Event &event);
     void askToApply(const events::Ask &question);
-    void showBlocks(const desk::Review &review);
+    void showBlocks(const runreview::Review &review);
 
     RunConsole &m_console;
     bool m_isLive;
     bool m_isShown;
     TerminalView m_view{m_isLive};
     SummaryView m_summary{m_view, m_isLive};
-    desk::ReviewBuilder m_builder;
+    runreview::ReviewBuilder m_builder;
     events::Account m_account;
     QHash<QString, events::Step> m_steps;
     QSet<QString> m_passed;    ///< the root modules whose changes have passed the gate, and have not begun
     QSet<QString> m_explained; ///< those whose block was shown
-    std::optional<desk::Approval> m_approval; ///< of the latest question, until the answer is no
+    std::optional<runreview::Approval> m_approval; ///< of the latest question, until the answer is no
 };
 
 } // namespace csis::cli

@@ -78,12 +78,12 @@ void TerminalView::prompt(const QString &question) const
     complainRaw((m_redraws ? QString(clearLine) : QString()) + printable(question) + u' ');
 }
 
-void TerminalView::follow(const desk::ChangeRow &item)
+void TerminalView::follow(const runreview::ChangeRow &item)
 {
     Followed &followed = m_followed.emplace_back(item);
-    for (const desk::ResourceChange &resource : item.outstanding)
+    for (const runreview::ResourceChange &resource : item.outstanding)
         followed.operations +=
-            QStringList(resource.action == desk::ReviewAction::Replace ? 2 : 1, resource.address);
+            QStringList(resource.action == runreview::ReviewAction::Replace ? 2 : 1, resource.address);
 }
 
 void TerminalView::take(const Diagnostic &problem)
@@ -183,8 +183,8 @@ void TerminalView::showResult(const Followed &followed, bool isDone)
                              tr("updated"),  tr("restored"),          tr("created"),     tr("imported"),
                              tr("prepared")};
     // An earlier pass only gets an item ready for its deletion or replacement.
-    const bool isEarlierPass =
-        followed.item.action == desk::ReviewAction::Update && followed.item.verb <= review::Verb::Archive;
+    const bool isEarlierPass = followed.item.action == runreview::ReviewAction::Update &&
+                               followed.item.verb <= review::Verb::Archive;
     const review::Verb verb = isEarlierPass ? review::Verb::Update : followed.item.verb;
     const QString time =
         followed.timer.isValid() ? u" (%1 s)"_s.arg(followed.timer.elapsed() / 1000) : QString();

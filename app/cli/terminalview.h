@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
 #include "core/events/events.h"
+#include "core/runreview/review.h"
 
 #include <QElapsedTimer>
 #include <QHash>
@@ -27,7 +27,7 @@ public:
     /// Leaves the cursor after the question.
     void prompt(const QString &question) const;
     /// Call it before the apply that changes this item.
-    void follow(const desk::ChangeRow &item);
+    void follow(const runreview::ChangeRow &item);
     /// Names the step that failed, its cause and its log.
     void showFailure(const events::RunFinished &finished);
 
@@ -45,7 +45,7 @@ private:
     /// An item of an apply that is running.
     struct Followed
     {
-        desk::ChangeRow item;
+        runreview::ChangeRow item;
         QStringList operations; ///< the address of each one that is left; a replacement has two
         QElapsedTimer timer;    ///< from the first one
     };

@@ -27,7 +27,7 @@ RunController::RunController(shell::MainWindow *window, desk::Desk *desk, SaveGu
     for (run::RunFollower *follower : {m_page->current(), m_page->past()}) {
         connect(follower, &run::RunFollower::planMade, this, [follower](const events::Plan &plan) {
             QtConcurrent::run(desk::readPlanDetails, plan.path)
-                .then(follower, [follower, plan](const desk::PlanDetails &details) {
+                .then(follower, [follower, plan](const runreview::PlanDetails &details) {
                     const events::Plan shown = follower->state().plans.value(plan.root);
                     if (shown.path == plan.path && shown.digest == plan.digest)
                         follower->setPlanDetails(plan.root, details);

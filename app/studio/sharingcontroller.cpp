@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/sharingcontroller.h"
 
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/editpage/mergedialog.h"
 #include "widgets/shell/sharedialog.h"
 
@@ -105,13 +105,13 @@ void SharingController::refresh(bool fetches)
 
 QString SharingController::proposedMessage() const
 {
-    const desk::Review review = m_window->runsPage()->current()->review().build();
+    const runreview::Review review = m_window->runsPage()->current()->review().build();
     QStringList names;
     QStringList lines;
-    for (const desk::ChangeRow &row : review.rows) {
+    for (const runreview::ChangeRow &row : review.rows) {
         if (row.isApplied && !row.item.kind.isEmpty() && review.kind == events::RunKind::Project) {
             names.append(row.item.name);
-            lines.append(desk::ReviewText::line(row));
+            lines.append(runreview::ReviewText::line(row));
         }
     }
     constexpr qsizetype mostNames = 4;

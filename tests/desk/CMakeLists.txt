@@ -2,6 +2,4 @@
 # SPDX-License-Identifier: Apache-2.0
 csis_test(desk_values SOURCES tst_values.cpp USES csis_core_desk csis_core_gate)
 csis_test(desk_computer SOURCES tst_computer.cpp USES csis_workers_desk)
-csis_test(desk_short_review SOURCES tst_shortreview.cpp USES csis_core_desk)
-csis_test(desk_approval SOURCES tst_approval.cpp USES csis_core_desk)
 csis_test(desk_git_sharing SOURCES tst_gitsharing.cpp USES csis_workers_desk LABELS slow)

@@ -4,7 +4,7 @@
 #include "core/desk/preferences.h"
 #include "core/desk/search.h"
 #include "core/desk/surroundings.h"
-#include "core/desk/plandetails.h"
+#include "core/runreview/plandetails.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
@@ -161,7 +161,7 @@ private Q_SLOTS:
           {"address":"new","change":{"actions":["create"],"before":null,"after":{"name":"n","rule":[{"port":22}]},
             "after_unknown":{"arn":true},"before_sensitive":false,"after_sensitive":{}}},
           {"address":"secret","change":{"actions":["update"],"before":{"a":"hush"},"after":{"a":"hush hush"},"before_sensitive":true,"after_sensitive":true,"after_unknown":{}}}]})";
-        const desk::PlanDetails details = desk::parsePlanDetails(plan);
+        const runreview::PlanDetails details = runreview::parsePlanDetails(plan);
         const auto read = details.changes.value(u"module.storage_a.aws_ebs_volume.this"_s);
         QStringList paths;
         QMap<QString, gate::Attribute> by;
@@ -190,7 +190,7 @@ private Q_SLOTS:
         QVERIFY(!hidden.isEmpty());
         for (const gate::Attribute &one : hidden)
             QVERIFY(one.sensitive && one.before.isEmpty() && one.after.isEmpty());
-        QVERIFY(!desk::parsePlanDetails("[").error.isEmpty());
+        QVERIFY(!runreview::parsePlanDetails("[").error.isEmpty());
     }
 };
 

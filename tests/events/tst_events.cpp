@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/reviewtext.h"
 #include "core/events/applyprogress.h"
 #include "core/events/codec.h"
 #include "core/gate/guards.h"
+#include "core/runreview/reviewtext.h"
 #include "core/stateless/planchecks.h"
 #include "tests/gate/plans.h"
 #include "tests/support/program.h"
@@ -61,9 +61,9 @@ QJsonValue withPlaceholders(const QJsonValue &value, bool isMessage = false)
     return value.isObject() ? object : value;
 }
 
-desk::Review reviewOf(const QList<events::Payload> &payloads, bool placeholders = false)
+runreview::Review reviewOf(const QList<events::Payload> &payloads, bool placeholders = false)
 {
-    desk::ReviewBuilder builder;
+    runreview::ReviewBuilder builder;
     events::Decoder decoder;
     for (const events::Payload &payload : payloads) {
         QByteArray line = events::encode({payload, u"r"_s, u"2026-11-30T08:00:00.000Z"_s});
@@ -76,11 +76,11 @@ desk::Review reviewOf(const QList<events::Payload> &payloads, bool placeholders 
     return builder.build();
 }
 
-QStringList remediesOf(const desk::Review &review)
+QStringList remediesOf(const runreview::Review &review)
 {
     QStringList lines;
-    for (const desk::RunBlock &block : review.blocks) {
-        for (const desk::Remedy &remedy : block.remedies)
+    for (const runreview::RunBlock &block : review.blocks) {
+        for (const runreview::Remedy &remedy : block.remedies)
             lines.append(QString((QStringList{remedy.title} + remedy.arguments).join(u" | "_s)));
     }
     return lines;
@@ -91,7 +91,7 @@ QStringList progressLines(const QList<events::ResourceProgress> &all)
     QStringList lines;
     for (const events::ResourceProgress &one : all)
         lines.append(
-            u"%1 %2 %3"_s.arg(one.address).arg(int(one.action)).arg(desk::ReviewText::progress(one)));
+            u"%1 %2 %3"_s.arg(one.address).arg(int(one.action)).arg(runreview::ReviewText::progress(one)));
     return lines;
 }
 
@@ -157,7 +157,7 @@ private Q_SLOTS:
                                          events::StepFinished{u"1"_s, 1},
                                          events::RunFinished{events::RunVerdict::Refused, 1}};
         for (const bool placeholders : {false, true}) {
-            const desk::Review review = reviewOf(run, placeholders);
+            const runreview::Review review = reviewOf(run, placeholders);
             QCOMPARE(remediesOf(review), expected);
             QCOMPARE(review.blocks.first().reasons.first() == u"?", placeholders);
             QVERIFY(review.items.first().applied);
@@ -232,18 +232,18 @@ private Q_SLOTS:
         const QTemporaryDir project;
         QVERIFY(QDir(project.path()).mkdir(u".csis"_s));
         QVERIFY(QFile::link(runs, project.filePath(u".csis/runs"_s)));
-        const Result<desk::ReviewBuilder> read = desk::readRun(project.path(), run);
+        const Result<runreview::ReviewBuilder> read = desk::readRun(project.path(), run);
         QVERIFY(read);
         // The versions that wrote these reviews showed no costs.
-        desk::Review review = read->build();
+        runreview::Review review = read->build();
         QVERIFY(std::exchange(review.cost, {}).has_value());
-        for (desk::ItemChanges &item : review.items)
+        for (runreview::ItemChanges &item : review.items)
             item.cost = {};
         // Nor did they have the rows and the gate's result.
         QVERIFY(!std::exchange(review.rows, {}).isEmpty());
-        QVERIFY(desk::ReviewText::markdown(review).contains("\n## Gate\n\nGate "_L1));
+        QVERIFY(runreview::ReviewText::markdown(review).contains("\n## Gate\n\nGate "_L1));
         review.gates.clear();
-        QCOMPARE(desk::ReviewText::markdown(review).split(u'\n'),
+        QCOMPARE(runreview::ReviewText::markdown(review).split(u'\n'),
                  QString::fromUtf8(fileBytes(expected)).split(u'\n'));
     }
 
@@ -279,10 +279,10 @@ private Q_SLOTS:
         QList<events::Payload> run{events::RunStarted(), gateOf(events::RunKind::Project)};
         for (const Progress::Action action : {Progress::Action::Destroy, Progress::Action::Create}) {
             run.append(Progress{u"disks"_s, address, action, Progress::State::Done});
-            const desk::Review review = reviewOf(run);
-            QCOMPARE(review.status, desk::Review::Status::Applying);
-            const auto item =
-                std::ranges::find(review.items, desk::ReviewAction::Replace, &desk::ItemChanges::action);
+            const runreview::Review review = reviewOf(run);
+            QCOMPARE(review.status, runreview::Review::Status::Applying);
+            const auto item = std::ranges::find(review.items, runreview::ReviewAction::Replace,
+                                                &runreview::ItemChanges::action);
             QCOMPARE(item->finishedResources(), action == Progress::Action::Create ? 1 : 0);
         }
     }

@@ -14,7 +14,7 @@ csis_test(gate_fingerprint SOURCES tst_fingerprint.cpp plans.h USES csis_core_ga
 csis_test(gate_review SOURCES tst_review.cpp plans.h USES csis_core_gate)
 csis_test(gate_drift SOURCES tst_drift.cpp plans.h USES csis_core_gate)
 csis_test(gate_storedvalue SOURCES tst_storedvalue.cpp USES csis_core_gate)
-csis_test(gate_widenumbers SOURCES tst_widenumbers.cpp USES csis_core_gate csis_core_desk csis_core_stateless)
+csis_test(gate_widenumbers SOURCES tst_widenumbers.cpp USES csis_core_gate csis_core_runreview csis_core_stateless)
 csis_test(gate_oracle OPTIMIZED SOURCES tst_oracle.cpp oracle.h oracle.cpp randomplans.h randomplans.cpp USES csis_core_gate LABELS slow)
 csis_test(gate_attacks SOURCES tst_attacks.cpp plans.h USES csis_core_gate)
 csis_test(gate_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp USES csis_core_gate csis_workers_files LABELS bench)

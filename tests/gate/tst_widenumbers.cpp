@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // An integer beyond 64 bits in a plan or a state, through the gate, Studio's plan view and stateless records.
-#include "core/desk/plandetails.h"
 #include "core/gate/plan.h"
 #include "core/gate/storedvalue.h"
+#include "core/runreview/plandetails.h"
 #include "core/stateless/projection.h"
 #include "core/stateless/records.h"
 #include "tests/support/testmain.h"
@@ -35,7 +35,7 @@ private Q_SLOTS:
         json.replace("N", number);
         const auto plan = gate::readPlan(json);
         QVERIFY2(plan, plan ? "" : qPrintable(plan.error().message));
-        QCOMPARE(desk::parsePlanDetails(json).changes.value(u"terraform_data.a"_s).value(0).after,
+        QCOMPARE(runreview::parsePlanDetails(json).changes.value(u"terraform_data.a"_s).value(0).after,
                  QString::fromLatin1(number));
     }
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/reviewtext.h"
 #include "core/review/changetext.h"
+#include "core/runreview/reviewtext.h"
 #include "tests/simulation/project.h"
 
 #define VERIFY_HAS(text, part)                                                                               \
@@ -14,11 +14,11 @@
 
 namespace csis::test {
 
-inline QString summaryOf(const desk::Review &review)
+inline QString summaryOf(const runreview::Review &review)
 {
     QStringList lines;
-    for (const desk::ChangeRow &row : review.rows)
-        lines.append(desk::ReviewText::line(row));
+    for (const runreview::ChangeRow &row : review.rows)
+        lines.append(runreview::ReviewText::line(row));
     return forTerminal((lines + review.commonTexts()).join(u'\n'));
 }
 

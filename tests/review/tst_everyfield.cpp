@@ -172,7 +172,7 @@ private:
             const SimulatedRun run = after.emitted && hclOf(after) != hclOf(m_before)
                                          ? withFiles(files, [this] { return m_project.plan(); })
                                          : SimulatedRun();
-            if (run.review.status == desk::Review::Status::Blocked)
+            if (run.review.status == runreview::Review::Status::Blocked)
                 return u"blocked: "_s + run.error;
             if (!run.review.items.isEmpty())
                 m_found.faults.append(m_edit + u"a plan has changes, but the list has none"_s);
@@ -219,7 +219,7 @@ private:
             if (run.sent<events::Forecast>().isEmpty()) // it is refused before any plan
                 return;
             views["review"] = summaryOf(run.review);
-            if (run.exit == 0 && std::ranges::any_of(run.review.rows, &desk::ChangeRow::exceedsList))
+            if (run.exit == 0 && std::ranges::any_of(run.review.rows, &runreview::ChangeRow::exceedsList))
                 m_found.faults.append(m_edit + u"the approval would ask again: "_s + views["review"]);
         });
         const QString text =

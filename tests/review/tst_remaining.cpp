@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/gatetext.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/gatetext.h"
+#include "core/runreview/reviewtext.h"
 #include "core/secrets/opener.h"
 #include "tests/review/texts.h"
 #include "tests/simulation/account.h"
@@ -71,17 +71,17 @@ private Q_SLOTS:
         m_lab->edit("instances:", "  - {name: kept, on_remove: retain}\n  - {name: spare}\ninstances:");
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
         CSIS_ENDS_WITH(m_lab->command("remove kept"), 0);
-        const desk::Review kept = m_lab->plan().review;
+        const runreview::Review kept = m_lab->plan().review;
         VERIFY_HAS(summaryOf(kept), "It stays in AWS");
         QVERIFY2(!summaryOf(kept).contains("destroys"_L1), qPrintable(summaryOf(kept)));
-        QCOMPARE(desk::GateText::result(kept), u"Gate passed: nothing is deleted."_s);
+        QCOMPARE(runreview::GateText::result(kept), u"Gate passed: nothing is deleted."_s);
 
         CSIS_ENDS_WITH(m_lab->command("remove spare"), 0);
         m_lab->edit("backup: true", "backup: true, encrypted: false");
-        const desk::Review blocked = m_lab->plan().review;
-        QCOMPARE(blocked.status, desk::Review::Status::Blocked);
-        VERIFY_HAS(desk::ReviewText::line(
-                       *std::ranges::find(blocked.rows, u"Storage spare"_s, &desk::ChangeRow::title)),
+        const runreview::Review blocked = m_lab->plan().review;
+        QCOMPARE(blocked.status, runreview::Review::Status::Blocked);
+        VERIFY_HAS(runreview::ReviewText::line(
+                       *std::ranges::find(blocked.rows, u"Storage spare"_s, &runreview::ChangeRow::title)),
                    "deleted after a snapshot");
     }
 
@@ -100,7 +100,7 @@ private Q_SLOTS:
         const QList<events::PendingItem> forecast = run.sent<events::Forecast>().first().items;
         QCOMPARE_GT(forecast.first().monthly, 300);
         QCOMPARE_LT(forecast.last().monthly, 0);
-        QCOMPARE(desk::ReviewText::headline(m_lab->plan().review), u"No changes"_s);
+        QCOMPARE(runreview::ReviewText::headline(m_lab->plan().review), u"No changes"_s);
     }
 
     void whatAPlanHoldsBeyondTheListAsksAgain()
@@ -137,11 +137,11 @@ private Q_SLOTS:
     void aPolicyIsAChangeWithoutAPlan()
     {
         m_lab->edit("backup: true", "backup: true, final_snapshot: false");
-        const desk::Review planned = m_lab->plan().review;
-        QCOMPARE(planned.status, desk::Review::Status::Planned);
+        const runreview::Review planned = m_lab->plan().review;
+        QCOMPARE(planned.status, runreview::Review::Status::Planned);
         VERIFY_HAS(summaryOf(planned), "final_snapshot: true → false, which lowers its protection");
-        QCOMPARE(m_lab->apply().review.status, desk::Review::Status::Applied);
-        QCOMPARE(m_lab->apply().review.status, desk::Review::Status::NoChanges);
+        QCOMPARE(m_lab->apply().review.status, runreview::Review::Status::Applied);
+        QCOMPARE(m_lab->apply().review.status, runreview::Review::Status::NoChanges);
     }
 
     void aRemovedKeyThatAwsKeepsIsNamed()
@@ -151,7 +151,7 @@ private Q_SLOTS:
         m_lab->edit(", iops: 4000", "");
         const SimulatedRun run = m_lab->apply();
         QCOMPARE(run.exit, 0);
-        QCOMPARE(desk::ReviewText::headline(run.review), u"Not everything is in effect"_s);
+        QCOMPARE(runreview::ReviewText::headline(run.review), u"Not everything is in effect"_s);
         VERIFY_HAS(conclusionOf(run),
                    "iops: 4000 → 3000, which cannot be applied. Without `iops`, AWS keeps");
     }
@@ -245,7 +245,7 @@ private Q_SLOTS:
         const SimulatedRun run = m_lab->apply();
         VERIFY_HAS(summaryOf(run.review), "member loses access to web, and");
         VERIFY_HAS(summaryOf(run.review), "When gpu starts: member loses access to gpu");
-        QCOMPARE(desk::ReviewText::headline(run.review), u"Applied, but not everything is in effect"_s);
+        QCOMPARE(runreview::ReviewText::headline(run.review), u"Applied, but not everything is in effect"_s);
         VERIFY_HAS(conclusionOf(run), "Instance gpu – is_enabled of member: true → false; remove the access "
                                       "of member and end their sessions. gpu is stopped.");
         QCOMPARE(run.sent<events::Remaining>().first().items.first().settings.first().consequence,
@@ -260,7 +260,7 @@ private Q_SLOTS:
     {
         m_lab->edit("name: member,", "name: member, enabled: false,");
         const SimulatedRun run = m_lab->apply();
-        QCOMPARE(desk::ReviewText::headline(run.review), u"Not everything is in effect"_s);
+        QCOMPARE(runreview::ReviewText::headline(run.review), u"Not everything is in effect"_s);
         for (const QString &text : {summaryOf(run.review), conclusionOf(run)})
             VERIFY_HAS(
                 text,
@@ -288,7 +288,7 @@ private Q_SLOTS:
         QCOMPARE(conclusionOf(run), inEffect);
         VERIFY_HAS(summaryOf(run.review), "Instance web: Replace – " + change);
         QCOMPARE(instanceNamed(u"web"_s).value(u"ami"), instanceNamed(u"fresh"_s).value(u"ami"));
-        QCOMPARE(m_lab->apply().review.status, desk::Review::Status::NoChanges);
+        QCOMPARE(m_lab->apply().review.status, runreview::Review::Status::NoChanges);
     }
 
     void anInstanceOnTheWrongImageIsNotReplacedUnasked()

@@ -165,7 +165,7 @@ private Q_SLOTS:
         for (const char *command : {"undelete storage data", "undelete instance gpu"})
             QCOMPARE(lab.command(command).err, QString());
         const SimulatedRun run = lab.plan();
-        QVERIFY2(run.review.status == desk::Review::Status::NoChanges && !run.review.leavesChanges(),
+        QVERIFY2(run.review.status == runreview::Review::Status::NoChanges && !run.review.leavesChanges(),
                  qPrintable(summaryOf(run.review) + run.error));
     }
 

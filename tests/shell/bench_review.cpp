@@ -39,7 +39,7 @@ private Q_SLOTS:
         qInfo("rows after the click: %.0f ms (target 100)", monotonicMilliseconds() - clicked);
         QCOMPARE(page->review()->review().rows.size(), 200);
 
-        const auto watch = [&](const char *phase, desk::Review::Status end) {
+        const auto watch = [&](const char *phase, runreview::Review::Status end) {
             LoopWatch loop;
             loop.restart();
             while (page->current()->state().isActive() &&
@@ -49,9 +49,9 @@ private Q_SLOTS:
                   loop.longestWork(), loop.longest().wall);
             awaitReview(studio, end);
         };
-        watch("planning", desk::Review::Status::AwaitingApproval);
+        watch("planning", runreview::Review::Status::AwaitingApproval);
         click(studio.window(), u"Apply"_s);
-        watch("applying", desk::Review::Status::Applied);
+        watch("applying", runreview::Review::Status::Applied);
     }
 };
 

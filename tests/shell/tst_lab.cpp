@@ -23,7 +23,7 @@ using namespace csis::test;
 class TestLab : public QObject
 {
     Q_OBJECT
-    using Status = desk::Review::Status;
+    using Status = runreview::Review::Status;
     using Column = test::RowFact;
     static constexpr int commandTimeout = 120'000;
 
@@ -32,7 +32,7 @@ class TestLab : public QObject
     bool m_failed = false;
 
     shell::MainWindow &window() { return m_studio->window(); }
-    const desk::Review &review() { return window().runsPage()->review()->review(); }
+    const runreview::Review &review() { return window().runsPage()->review()->review(); }
     QString project() const { return m_home.filePath(u"lab"_s); }
 
     static QString publicKey(QChar last)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/controller.h"
 #include "core/base/remedies.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/program.h"
 #include "widgets/editor/editorview.h"
@@ -42,7 +42,7 @@ using namespace Qt::StringLiterals;
 
 using namespace csis;
 using namespace csis::test;
-using Status = desk::Review::Status;
+using Status = runreview::Review::Status;
 
 namespace {
 
@@ -76,7 +76,7 @@ QByteArray asks(const QByteArray &root, const QByteArray &digest = "one")
            "read -r line; echo \"$line\" >> answers\n";
 }
 
-const desk::Review &reviewOf(Studio &studio)
+const runreview::Review &reviewOf(Studio &studio)
 {
     return studio.window().runsPage()->review()->review();
 }

@@ -172,7 +172,7 @@ private Q_SLOTS:
     {
         StateView state;
         QVERIFY(state.driftText().contains(u"Check for drift"_s));
-        desk::Review review;
+        runreview::Review review;
         review.gates = {{{gate::Outcome::Passed}, u"disks"_s}};
         state.setDrift(review);
         QCOMPARE(state.driftText(), u"The latest plan found no drift in disks."_s);

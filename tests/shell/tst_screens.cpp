@@ -28,7 +28,7 @@ class ScreensTest : public QObject
 {
     Q_OBJECT
 
-    using Status = desk::Review::Status;
+    using Status = runreview::Review::Status;
     static constexpr int patience = 60'000;
 
     shell::MainWindow &window() { return m_studio->window(); }
@@ -104,7 +104,7 @@ class ScreensTest : public QObject
     QStringList blockRules()
     {
         QStringList rules;
-        for (const desk::RunBlock &block : window().runsPage()->review()->review().blocks)
+        for (const runreview::RunBlock &block : window().runsPage()->review()->review().blocks)
             rules += block.rules;
         return rules;
     }
@@ -1160,7 +1160,7 @@ instances:
         if (refused == "show"_L1) // the gate's block has the cause, so its step needs none
             QVERIFY(std::ranges::all_of(
                 window().runsPage()->review()->review().blocks,
-                [](const desk::RunBlock &block) { return block.rules == QStringList{u"read"_s}; }));
+                [](const runreview::RunBlock &block) { return block.rules == QStringList{u"read"_s}; }));
     }
 
     void aRunCanBeStopped()

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/languages.h"
 #include "core/cost/costtext.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/wholerun.h"
 #include "widgets/editor/editorview.h"
@@ -33,7 +33,7 @@ using namespace Qt::StringLiterals;
 
 using namespace csis;
 using namespace csis::test;
-using Status = desk::Review::Status;
+using Status = runreview::Review::Status;
 using Column = test::RowFact;
 
 /// Performs the README tour with OpenTofu and the sandbox, then operates on what it deployed. The functions
@@ -52,7 +52,7 @@ class TestTour : public QObject
 
     QString currentLine() { return editor()->textCursor().block().text(); }
 
-    const desk::Review &review() { return window().runsPage()->review()->review(); }
+    const runreview::Review &review() { return window().runsPage()->review()->review(); }
 
     void readmeSays(const char *text)
     {
@@ -200,7 +200,7 @@ private Q_SLOTS:
         click(window(), u"Apply"_s);
         awaitStatus(Status::Applied);
         QCOMPARE(review().resources.size(), 7);
-        const desk::DeployedResource first = review().resources.first();
+        const runreview::DeployedResource first = review().resources.first();
         QVERIFY(first.id.startsWith("i-"_L1) && !first.address.isEmpty());
         CSIS_SHOWS(window(), first.id);
         CSIS_SHOWS(window(), first.address);
@@ -272,14 +272,14 @@ private Q_SLOTS:
         click(window(), u"Review 1 change"_s);
         awaitStatus(Status::Blocked);
         screenshot(u"blocked"_s);
-        QCOMPARE(review().totals.value(desk::ReviewAction::Replace), 1);
+        QCOMPARE(review().totals.value(runreview::ReviewAction::Replace), 1);
         CSIS_SHOWS(window(), u"Nothing was touched."_s);
         CHECK_TEXT(!visibleText(window()).contains(u"WHITELISTED"_s), "");
         click(window(), u"Plan details"_s);
         CSIS_SHOWS(window(), u"DESTROY NOT WHITELISTED"_s);
         CSIS_SHOWS(window(), u"forces replacement"_s);
         QVERIFY2(review().drift.isEmpty(),
-                 qPrintable(desk::ReviewText::markdown(review()).section(u"## Drift"_s, 1)));
+                 qPrintable(runreview::ReviewText::markdown(review()).section(u"## Drift"_s, 1)));
 
         press(window(), Qt::Key_1, Qt::ControlModifier);
         press(window(), Qt::Key_Z, Qt::ControlModifier | Qt::AltModifier);
@@ -314,7 +314,7 @@ private Q_SLOTS:
 
     void theCommandLinePrintsTheSameReview()
     {
-        QCOMPARE(runProgram({u"review"_s}, m_studio->tree()).out, desk::ReviewText::markdown(review()));
+        QCOMPARE(runProgram({u"review"_s}, m_studio->tree()).out, runreview::ReviewText::markdown(review()));
         clickTab(window(), u"Steps and logs"_s);
         screenshot(u"steps"_s);
         const QTreeWidget *runs = window().runsPage()->view()->history()->list();
@@ -380,7 +380,7 @@ private Q_SLOTS:
         QVERIFY(m_studio->settle());
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         approve();
-        const QString text = desk::ReviewText::markdown(review());
+        const QString text = runreview::ReviewText::markdown(review());
         CHECK_TEXT(text.contains("trainee"_L1), qPrintable(text));
         press(window(), Qt::Key_4, Qt::ControlModifier);
         awaitCell(u"data"_s, Column::Type, u"EBS 140 GiB"_s);

@@ -151,8 +151,8 @@ private Q_SLOTS:
         QVERIFY(isRaised(window, u"runs"_s));
         QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 20'000);
         QVERIFY(window.runsPage()->review()->isVisible());
-        const desk::Review &review = window.runsPage()->review()->review();
-        QCOMPARE(review.status, desk::Review::Status::Blocked);
+        const runreview::Review &review = window.runsPage()->review()->review();
+        QCOMPARE(review.status, runreview::Review::Status::Blocked);
         QCOMPARE(review.items.size(), 1);
         QVERIFY(review.approvable.isEmpty());
         QCOMPARE(window.runsPage()->current()->log(u"1"_s)->plainText(), u"Plan: 1 to add\n"_s);

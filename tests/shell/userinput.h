@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "tests/shell/sheets.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/look/textblock.h"
@@ -335,7 +335,7 @@ inline void confirmInRows(Studio &studio, const QString &confirmation)
 }
 
 /// Waits until the run has ended or needs the user, and then expects the status.
-inline void awaitReview(Studio &studio, desk::Review::Status status)
+inline void awaitReview(Studio &studio, runreview::Review::Status status)
 {
     const run::RunState &state = studio.window().runsPage()->current()->state();
     const auto review = [&] { return studio.window().runsPage()->review()->review(); };
@@ -346,12 +346,12 @@ inline void awaitReview(Studio &studio, desk::Review::Status status)
     QVERIFY(QTest::qWaitFor(
         [&] {
             return (state.asked && bar->isVisible() &&
-                    review().status == desk::Review::Status::AwaitingApproval && !review().loading) ||
+                    review().status == runreview::Review::Status::AwaitingApproval && !review().loading) ||
                    !state.isActive();
         },
         900'000));
     QTRY_VERIFY2(review().status == status && !review().loading,
-                 qPrintable(desk::ReviewText::markdown(review())));
+                 qPrintable(runreview::ReviewText::markdown(review())));
 }
 
 inline void dragOnMap(Studio &studio, const QString &from, const QString &to)

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
 #include "core/rules/verdict.h"
+#include "core/runreview/review.h"
 #include "tests/simulation/account.h"
 #include "tests/simulation/awsapi.h"
 #include "workers/pipeline/projectrun.h"
@@ -17,8 +17,8 @@ struct SimulatedRun : Printed
 {
     QString error;
     QList<events::Event> events;
-    QList<desk::Review> questions; ///< the review at each question that the first approval did not cover
-    desk::Review review;           ///< at its end
+    QList<runreview::Review> questions; ///< the review at each question that the first approval did not cover
+    runreview::Review review;           ///< at its end
 
     template<class Event> QList<Event> sent() const
     {

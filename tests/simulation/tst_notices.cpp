@@ -4,9 +4,9 @@
 // remedy is pasted into a shell. OpenTofu, Packer, AWS and Okta are simulated.
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
-#include "core/desk/reviewbuilder.h"
-#include "core/desk/reviewtext.h"
 #include "core/events/codec.h"
+#include "core/runreview/reviewbuilder.h"
+#include "core/runreview/reviewtext.h"
 #include "core/secrets/opener.h"
 #include "tests/simulation/lab.h"
 #include "tests/simulation/setups.h"
@@ -86,7 +86,7 @@ class NoticesTest : public QObject
     }
 
     /// The review of a run that Studio starts, in the pseudo-language.
-    desk::Review inStudio(const SimulatedProject &project, const QString &words)
+    runreview::Review inStudio(const SimulatedProject &project, const QString &words)
     {
         const Printed run = runProgram(words.split(u' ') << u"--events"_s << u"-"_s, project.request.root,
                                        {{QLatin1StringView(plainMessagesVariable), startedByStudio},
@@ -96,24 +96,24 @@ class NoticesTest : public QObject
         return reviewOf(run.out.toUtf8());
     }
 
-    desk::Review reviewOf(const QByteArray &lines)
+    runreview::Review reviewOf(const QByteArray &lines)
     {
         QCoreApplication::installTranslator(&m_translator);
-        desk::ReviewBuilder builder;
+        runreview::ReviewBuilder builder;
         for (const events::Event &event : events::Decoder().feed(lines))
             builder.addEvent(event);
-        const desk::Review review = builder.build();
+        const runreview::Review review = builder.build();
         QCoreApplication::removeTranslator(&m_translator);
         return review;
     }
 
-    desk::Review applyInStudio(const SimulatedProject &project, const QString &options = {})
+    runreview::Review applyInStudio(const SimulatedProject &project, const QString &options = {})
     {
         return inStudio(project, QString(u"apply --yes --no-readiness-check "_s + options).trimmed());
     }
 
     /// The review must have such a notice, with these words in a sentence that is fit for Studio.
-    void expect(const desk::Review &review, events::Notice kind, const char *words)
+    void expect(const runreview::Review &review, events::Notice kind, const char *words)
     {
         static const QRegularExpression unfinished(uR"(\{\w+\}|%\d|\S  \S| [.,]( |$))"_s);
         m_provoked.insert(kind);
@@ -136,13 +136,13 @@ class NoticesTest : public QObject
     // In a run that has nothing else to report.
     static void expectEffectOnResult(const events::Note &note)
     {
-        desk::ReviewBuilder builder;
+        runreview::ReviewBuilder builder;
         builder.addEvent({events::RunStarted{.options = {events::RunMode::Apply}}});
         builder.addEvent({note});
         builder.addEvent({events::RunFinished{events::RunVerdict::Ok}});
         const std::array headlines{u"No changes"_s, u"Not everything was checked"_s,
                                    u"Not everything is in effect"_s};
-        QCOMPARE(desk::ReviewText::headline(builder.build()), headlines.at(std::size_t(note.meaning)));
+        QCOMPARE(runreview::ReviewText::headline(builder.build()), headlines.at(std::size_t(note.meaning)));
     }
 
     static void git(const QString &folder, const QString &line)
@@ -239,7 +239,7 @@ private Q_SLOTS:
     {
         const SimulatedProject project(smallProject() + "config: {monthly_budget: 1, colour: red}\n");
         SimulatedAccount().refuse(u"DescribeParameters"_s, u"Refused"_s);
-        const desk::Review review = applyInStudio(project, u"--discard vol-0456"_s);
+        const runreview::Review review = applyInStudio(project, u"--discard vol-0456"_s);
         expect(review, ModulesCopied, "Copied the OpenTofu modules");
         expect(review, OverBudget, "$1");
         expect(review, Validation, "“colour” has no effect");
@@ -269,7 +269,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(sightings) && QDir().mkdir(sightings));
         git(project.request.root, u"config user.name test"_s);
         git(project.request.root, u"config user.email test@example.org"_s);
-        const desk::Review review = applyInStudio(project, u"--commit"_s);
+        const runreview::Review review = applyInStudio(project, u"--commit"_s);
         expect(review, Uncommitted, "The configuration has uncommitted changes.");
         expect(review, NotRecorded, "sightings-cloud.json");
     }
@@ -314,7 +314,7 @@ private Q_SLOTS:
         account.set(u"aws_instance"_s, instanceId("web"), u"root_block_device"_s, QJsonArray{root});
         project.edit("encrypted   = true", "encrypted = false", u"tfmodules/aws_instance/main.tf"_s);
         project.edit("backup: true", "backup: {keep_days: 60}");
-        const desk::Review review = inStudio(project, u"plan --no-readiness-check"_s);
+        const runreview::Review review = inStudio(project, u"plan --no-readiness-check"_s);
         expect(review, BackupsFailing, "The backup policy of storage data is in error");
         expect(review, BackupsExpireEarlier, "of storage data applies only to new snapshots");
         expect(review, ForeignTags, "Owner");
@@ -336,7 +336,7 @@ private Q_SLOTS:
         rewrite(project.path(u"meta-state/resources.yaml"_s),
                 uR"((?m)^    (contents|settings):.*\n(     .*\n)*)"_s);
         SimulatedAccount().refuse(u"DescribeInstanceAttribute"_s, u"UnauthorizedOperation"_s);
-        const desk::Review review = applyInStudio(project, u"storage"_s);
+        const runreview::Review review = applyInStudio(project, u"storage"_s);
         expect(review, InstanceUnread, "The accounts of instance 'web' were not checked");
         expect(review, SettingsUnknown, "web");
     }
@@ -380,7 +380,7 @@ private Q_SLOTS:
         CSIS_ENDS_WITH(applyInPipe(project), 0);
         project.edit("admin: true", "admin: false");
         SimulatedAccount().refuse(u"commands to gpu"_s, u"Refused"_s);
-        const desk::Review review = applyInStudio(project);
+        const runreview::Review review = applyInStudio(project);
         expect(review, WillRevoke, "this is revoked before anything else");
         expect(review, Revoked, "Revoked on web");
         expect(review, RevocationDeferred, "Not yet revoked on gpu");
@@ -451,7 +451,7 @@ private Q_SLOTS:
         project.edit("config:\n", "config:\n  bake_images: true\n", u"cfg/_config.yml"_s);
         QVERIFY(writeBytes(project.path(u".csis/bakes/token.json"_s),
                            R"({"runtime": "aws-ohio", "account": "210987654321", "region": "us-east-2"})"));
-        const desk::Review review = inStudio(project, u"bake --yes"_s);
+        const runreview::Review review = inStudio(project, u"bake --yes"_s);
         expect(review, Builds, "due: no build yet");
         expect(review, BakeLeftovers, "the credentials are not those of account 210987654321");
     }

@@ -22,7 +22,7 @@ class PassesTest : public QObject
                                                        run.questions.value(1).warnings().join(u'\n')));
         QCOMPARE(conclusionOf(run), inEffect);
         QVERIFY(run.review.drift.isEmpty());
-        QCOMPARE(project.plan().review.status, desk::Review::Status::NoChanges);
+        QCOMPARE(project.plan().review.status, runreview::Review::Status::NoChanges);
     }
 
     static constexpr auto firstSnapshot = "snap-00000000000000001"_L1;
@@ -218,7 +218,7 @@ private Q_SLOTS:
         project.edit("storages:\n", "storages:\n  - {name: fresh, size: 10}\n");
         SimulatedAccount().set(u"aws_instance"_s, instanceId("gpu"), u"subnet_id"_s, u"subnet-other"_s);
         const SimulatedRun run = project.apply();
-        QCOMPARE(run.review.status, desk::Review::Status::Blocked);
+        QCOMPARE(run.review.status, runreview::Review::Status::Blocked);
         QVERIFY(run.questions.isEmpty() && volumeOf("fresh").isEmpty());
     }
 

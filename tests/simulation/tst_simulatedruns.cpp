@@ -114,7 +114,7 @@ private Q_SLOTS:
         QVERIFY(writeBytes(project.path(), yaml));
         const SimulatedRun second = project.apply();
         CSIS_ENDS_WITH(second, 0);
-        QCOMPARE(second.review.status, desk::Review::Status::NoChanges);
+        QCOMPARE(second.review.status, runreview::Review::Status::NoChanges);
     }
 };
 

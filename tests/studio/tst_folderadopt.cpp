@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "tests/studio/folderuser.h"
 
 using namespace csis;
@@ -43,7 +43,7 @@ private Q_SLOTS:
         user.planAndAsk(u"Update 2"_s);
         user.expect(u"aws_vpc.main (%1)"_s.arg(vpc));
         keepPictures(user.window, u"folder-changes"_s);
-        QVERIFY(desk::ReviewText::markdown(user.window->review()->review()).contains("+ size = 7"_L1));
+        QVERIFY(runreview::ReviewText::markdown(user.window->review()->review()).contains("+ size = 7"_L1));
 
         click(*user.window, u"Apply"_s);
         QTRY_VERIFY_WITH_TIMEOUT(visibleText(*user.window).contains(u"Creating…"_s), 100'000);

@@ -304,7 +304,7 @@ void TestFolderWindow::aPlanCanBeStopped()
     QVERIFY(window().close());
     QTRY_VERIFY(m_user->logText().contains("interrupted"_L1));
     QVERIFY(writeBytes(m_user->folder.filePath(u"proceed"_s), {}));
-    QTRY_COMPARE(window().review()->review().status, desk::Review::Status::Stopped);
+    QTRY_COMPARE(window().review()->review().status, runreview::Review::Status::Stopped);
 }
 
 void TestFolderWindow::closingWaitsForTheApply()
@@ -318,7 +318,7 @@ void TestFolderWindow::closingWaitsForTheApply()
     QVERIFY(window().isVisible());
     QVERIFY(writeBytes(m_user->folder.filePath(u"proceed"_s), {}));
     QTRY_VERIFY(!window().isVisible());
-    QCOMPARE(window().review()->review().status, desk::Review::Status::Applied);
+    QCOMPARE(window().review()->review().status, runreview::Review::Status::Applied);
     QVERIFY(!m_user->logText().contains("interrupted"_L1));
 }
 

@@ -231,11 +231,11 @@ instances:
         activate(window);
         QVERIFY(m_studio->settle());
         click(*window.workspace()->messages(), u"Review"_s);
-        awaitReview(*m_studio, desk::Review::Status::AwaitingApproval);
+        awaitReview(*m_studio, runreview::Review::Status::AwaitingApproval);
         CSIS_SHOWS(window, u"idle_stop: none → 1h"_s);
         QTest::keyClicks(window.focusWidget(), u"spare"_s);
         click(window, u"Apply"_s);
-        awaitReview(*m_studio, desk::Review::Status::Applied);
+        awaitReview(*m_studio, runreview::Review::Status::Applied);
         press(window, Qt::Key_4, Qt::ControlModifier);
         QTRY_COMPARE_WITH_TIMEOUT(deployedCell(*m_studio, u"web"_s, RowFact::Routine),
                                   u"stops after 60 idle minutes"_s, 60'000);

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/languages.h"
 #include "core/base/remedies.h"
-#include "core/desk/reviewtext.h"
 #include "core/events/notices.h"
+#include "core/runreview/reviewtext.h"
 #include "tests/shell/userinput.h"
 #include "tests/studio/runningsandbox.h"
 #include "tests/support/screenwords.h"
@@ -16,7 +16,7 @@
 
 using namespace csis;
 using namespace csis::test;
-using Status = desk::Review::Status;
+using Status = runreview::Review::Status;
 
 /// Operations on a project with two volumes, with the real command line, OpenTofu and the emulator.
 class TestProjectFlows : public QObject
@@ -28,7 +28,7 @@ class TestProjectFlows : public QObject
     std::unique_ptr<RunningSandbox> m_aws;
 
     shell::MainWindow &window() { return m_studio->window(); }
-    const desk::Review &review() { return window().runsPage()->review()->review(); }
+    const runreview::Review &review() { return window().runsPage()->review()->review(); }
     QString volumeSizes()
     {
         return m_aws->query(u"[v['Size'] for v in ec2.describe_volumes()['Volumes']]"_s);
@@ -201,7 +201,7 @@ private Q_SLOTS:
         keepPictures(&window(), u"builder-unchanged"_s);
         expectTaggedAndRecordedVolumes();
         keepPictures(&window(), u"builder-state"_s);
-        QVERIFY2(review().drift.isEmpty(), qPrintable(desk::ReviewText::markdown(review())));
+        QVERIFY2(review().drift.isEmpty(), qPrintable(runreview::ReviewText::markdown(review())));
     }
 
     void migrateToStatelessFromTheQuickFix()

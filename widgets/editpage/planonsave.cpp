@@ -109,7 +109,7 @@ void PlanOnSave::startIfDue()
 
 void PlanOnSave::showResult()
 {
-    desk::ReviewBuilder builder = m_follower->review();
+    runreview::ReviewBuilder builder = m_follower->review();
     if (const auto project = m_workspace->configuration())
         builder.addNames(*project, m_workspace->verdict()->meta);
     m_view->showPlan(builder.build());

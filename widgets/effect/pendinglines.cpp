@@ -4,10 +4,10 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
-#include "core/desk/changerows.h"
-#include "core/desk/reviewtext.h"
 #include "core/review/changetext.h"
 #include "core/review/rowtext.h"
+#include "core/runreview/changerows.h"
+#include "core/runreview/reviewtext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -67,10 +67,11 @@ Effects effectsOf(const rules::Verdict &verdict, int most)
              std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity)->where});
     const QList<Pending> &pending = verdict.pending.items;
     const qsizetype shown = std::min<qsizetype>(pending.size(), most - effects.count);
-    const desk::Review rows = desk::ChangeRows::ofPending({pending.begin(), pending.begin() + shown});
-    for (const desk::ChangeRow &row : rows.rows)
+    const runreview::Review rows =
+        runreview::ChangeRows::ofPending({pending.begin(), pending.begin() + shown});
+    for (const runreview::ChangeRow &row : rows.rows)
         effects.lines.append(
-            lineOf(verdict, *verdict.pending.find(row.item), desk::ReviewText::plainText(row)));
+            lineOf(verdict, *verdict.pending.find(row.item), runreview::ReviewText::plainText(row)));
     effects.count += int(pending.size());
     for (const review::CommonChange &change : rows.commonChanges) {
         const Pending &first = *verdict.pending.find(change.item);

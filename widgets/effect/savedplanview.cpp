@@ -3,8 +3,8 @@
 #include "widgets/effect/savedplanview.h"
 
 #include "core/base/remedies.h"
-#include "core/desk/gatetext.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/gatetext.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 
@@ -35,9 +35,9 @@ QIcon verbIcon(review::Verb verb)
     }
 }
 
-QString headlineOf(const desk::Review &review)
+QString headlineOf(const runreview::Review &review)
 {
-    using enum desk::Review::Status;
+    using enum runreview::Review::Status;
     switch (review.status) {
     case NoChanges:
         return SavedPlanView::tr("OpenTofu plans no changes.");
@@ -114,25 +114,25 @@ void SavedPlanView::addLine(const QIcon &icon, const QString &text, const model:
     m_items.append(item);
 }
 
-void SavedPlanView::showPlan(const desk::Review &review)
+void SavedPlanView::showPlan(const runreview::Review &review)
 {
-    using desk::ReviewText;
+    using runreview::ReviewText;
     showNote(headlineOf(review));
     m_hasPlan = true;
-    for (const desk::RunBlock &block : review.blocks) {
-        if (!std::ranges::contains(review.rows, block.item, &desk::ChangeRow::item))
+    for (const runreview::RunBlock &block : review.blocks) {
+        if (!std::ranges::contains(review.rows, block.item, &runreview::ChangeRow::item))
             addLine(look::icon(u"error"_s, look::Role::Error),
                     (QStringList{block.heading.isEmpty() ? block.title : block.heading} << withoutCodeMarks(
                          (block.sentences.isEmpty() ? block.reasons : block.sentences).mid(0, 3).join(u'\n')))
                         .join(u'\n'));
     }
-    for (const desk::ChangeRow &row : review.rows)
-        addLine(row.state == desk::ChangeRow::State::Blocked ? look::icon(u"error"_s, look::Role::Error)
-                                                             : verbIcon(row.verb),
+    for (const runreview::ChangeRow &row : review.rows)
+        addLine(row.state == runreview::ChangeRow::State::Blocked ? look::icon(u"error"_s, look::Role::Error)
+                                                                  : verbIcon(row.verb),
                 ReviewText::plainText(row), row.item);
     for (const QString &change : review.commonTexts())
         addLine(verbIcon(review::Verb::Update), change);
-    if (const QString result = desk::GateText::result(review); !result.isEmpty())
+    if (const QString result = runreview::GateText::result(review); !result.isEmpty())
         addLine(look::icon(u"gate"_s, look::Role::Muted), result);
     m_list->setVisible(m_list->count() > 0);
 }

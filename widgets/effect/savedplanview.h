@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
 #include <QAction>
 #include <QLabel>
@@ -24,7 +24,7 @@ public:
     /// Shows a sentence instead of a plan.
     void showNote(const QString &text);
     void showPlanning();
-    void showPlan(const desk::Review &review);
+    void showPlan(const runreview::Review &review);
     /// Says that the plan does not include the latest edits.
     void setOutdated(bool outdated);
     QString headline() const { return m_headline->text(); }

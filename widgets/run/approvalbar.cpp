@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/approvalbar.h"
 
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/look/card.h"
 #include "widgets/look/look.h"
 
@@ -44,14 +44,14 @@ ApprovalBar::ApprovalBar(QWidget *parent)
         Q_EMIT declined();
     });
     connect(m_apply, &QPushButton::clicked, this, [this] {
-        const desk::Review shown = m_shown;
+        const runreview::Review shown = m_shown;
         dismiss();
         Q_EMIT approved(shown);
     });
     hide();
 }
 
-void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
+void ApprovalBar::ask(const runreview::Review &review, bool isOutdated)
 {
     const bool isNew = review.approvable != m_shown.approvable ||
                        review.nameQuestion.has_value() != m_shown.nameQuestion.has_value();
@@ -63,23 +63,24 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
     m_question->setText(
         review.sandbox
             ? tr("Apply the changes in %1 to the sandbox?").arg(roots)
-            : tr("Apply the changes in %1 to AWS (%2)?").arg(roots, desk::ReviewText::account(review)));
+            : tr("Apply the changes in %1 to AWS (%2)?").arg(roots, runreview::ReviewText::account(review)));
     const bool destroys =
         std::ranges::any_of(review.items,
-                            [this](const desk::ItemChanges &item) {
+                            [this](const runreview::ItemChanges &item) {
                                 return item.destroysData && m_shown.approvable.contains(item.root);
                             }) ||
         (review.expected && std::ranges::any_of(*review.expected, &events::PendingItem::isDeleted));
     if (review.kind == events::RunKind::Bootstrap)
         m_question->setText(
-            review.sandbox ? tr("Apply these changes to the sandbox?")
-                           : tr("Apply these changes to AWS (%1)?").arg(desk::ReviewText::account(review)));
+            review.sandbox
+                ? tr("Apply these changes to the sandbox?")
+                : tr("Apply these changes to AWS (%1)?").arg(runreview::ReviewText::account(review)));
     else if (review.asksToRevoke())
         m_question->setText(review.nameQuestion->prompt);
     else if (review.nameQuestion)
         m_question->setText(review.sandbox ? tr("Delete everything that is listed above from the sandbox?")
                                            : tr("Delete everything that is listed above from AWS (%1)?")
-                                                 .arg(desk::ReviewText::account(review)));
+                                                 .arg(runreview::ReviewText::account(review)));
     else if (review.expected && !review.expected->isEmpty())
         m_question->setText(m_question->text() + u' ' +
                             tr("Studio asks again if a later plan goes beyond this summary."));

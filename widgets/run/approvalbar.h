@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 #include "widgets/look/typedconfirmation.h"
 
 #include <QFrame>
@@ -22,7 +22,7 @@ class ApprovalBar : public QFrame
 public:
     explicit ApprovalBar(QWidget *parent = nullptr);
     /// An outdated plan can only be declined or made again.
-    void ask(const desk::Review &review, bool isOutdated = false);
+    void ask(const runreview::Review &review, bool isOutdated = false);
     /// Shows Apply disabled, while the plans are made.
     void awaitGate();
     void dismiss();
@@ -30,7 +30,7 @@ public:
     QLineEdit *confirmation() const { return m_confirmation->input(); }
 Q_SIGNALS:
     /// `shown` is the review that the question was about.
-    void approved(const csis::desk::Review &shown);
+    void approved(const csis::runreview::Review &shown);
     void declined();
     void planAgainAsked();
 
@@ -42,7 +42,7 @@ private:
     QPushButton *m_cancel;
     QPushButton *m_apply;
     QPushButton *m_planAgain = new QPushButton(tr("Plan again"));
-    desk::Review m_shown;
+    runreview::Review m_shown;
 };
 
 } // namespace csis::run

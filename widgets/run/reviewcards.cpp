@@ -3,9 +3,9 @@
 #include "widgets/run/reviewcards.h"
 
 #include "core/cost/costtext.h"
-#include "core/desk/gatetext.h"
-#include "core/desk/reviewtext.h"
 #include "core/gate/valuediff.h"
+#include "core/runreview/gatetext.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/look/card.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/textblock.h"
@@ -24,8 +24,8 @@ using namespace Qt::StringLiterals;
 
 namespace csis::run {
 
-using desk::ReviewAction;
-using desk::ReviewText;
+using runreview::ReviewAction;
+using runreview::ReviewText;
 
 namespace {
 
@@ -96,18 +96,18 @@ QString resourceHtml(const QString &action, look::Role role, const QString &addr
            attributeTable(attributes);
 }
 
-QString resourceLabel(const desk::ResourceChange &change)
+QString resourceLabel(const runreview::ResourceChange &change)
 {
     const QString label = change.id.isEmpty() ? change.address : u"%1 (%2)"_s.arg(change.address, change.id);
     return change.progress ? label + u" · "_s + ReviewText::progress(*change.progress) : label;
 }
 
 // Null until the apply has reached the item.
-QLabel *progressBadge(const desk::ItemChanges &item)
+QLabel *progressBadge(const runreview::ItemChanges &item)
 {
     using enum events::ResourceProgress::State;
     std::optional<events::ResourceProgress> shown;
-    for (const desk::ResourceChange &one : item.resources) {
+    for (const runreview::ResourceChange &one : item.resources) {
         if (one.progress && (!shown || shown->state == Done || one.progress->state == Failed))
             shown = one.progress;
     }
@@ -135,10 +135,10 @@ QToolButton *foldingButton(const QString &text, const QString &name, bool isOpen
     return button;
 }
 
-bool isSaidByRows(const events::Note &note, const desk::Review &review)
+bool isSaidByRows(const events::Note &note, const runreview::Review &review)
 {
     using enum events::Notice;
-    const bool isSettled = review.status > desk::Review::Status::Applying ||
+    const bool isSettled = review.status > runreview::Review::Status::Applying ||
                            std::ranges::contains(review.commonChanges, review::CommonChange::Topic::Access,
                                                  &review::CommonChange::topic);
     return note.isDetail || events::isOfKind(note, PendingInside) ||
@@ -146,7 +146,7 @@ bool isSaidByRows(const events::Note &note, const desk::Review &review)
 }
 
 // Without rows, the details are all that there is.
-bool hasDetailsToggle(const desk::Review &review)
+bool hasDetailsToggle(const runreview::Review &review)
 {
     return !review.rows.isEmpty() ||
            (review.isSingleFile && review.items.isEmpty() && !review.gates.isEmpty());
@@ -191,12 +191,12 @@ ReviewCards::ReviewCards(QWidget *parent) : QScrollArea(parent)
     connect(m_overview, &QPushButton::clicked, this, &ReviewCards::overviewAsked);
     connect(m_log, &QPushButton::clicked, this, [this] {
         const auto failure =
-            std::ranges::find_if_not(m_review.blocks, &QString::isEmpty, &desk::RunBlock::step);
+            std::ranges::find_if_not(m_review.blocks, &QString::isEmpty, &runreview::RunBlock::step);
         Q_EMIT logAsked(failure == m_review.blocks.end() ? QString() : failure->step);
     });
 }
 
-void ReviewCards::setReview(const desk::Review &review, bool remediesEnabled)
+void ReviewCards::setReview(const runreview::Review &review, bool remediesEnabled)
 {
     if (review.run != m_review.run) {
         m_expanded.clear();
@@ -244,13 +244,14 @@ void ReviewCards::rebuild()
     }
     // A block is explained in its row or its card.
     const bool isExplained = !showsDetails() && !std::ranges::all_of(m_review.gates, &events::Gate::passed);
-    if ((!desk::GateText::result(m_review).isEmpty() && !isExplained) ||
-        (!m_review.rows.isEmpty() && m_review.status == desk::Review::Status::Running && !isExplained))
+    if ((!runreview::GateText::result(m_review).isEmpty() && !isExplained) ||
+        (!m_review.rows.isEmpty() && m_review.status == runreview::Review::Status::Running && !isExplained))
         above->addWidget(gateCard());
     m_log->hide();
-    QList<std::pair<QStringList, QList<desk::Remedy>>> shown; // several root modules often have one cause
-    for (const desk::RunBlock &block : std::as_const(m_review.blocks)) {
-        const bool isInRow = std::ranges::contains(m_review.rows, block.item, &desk::ChangeRow::item);
+    QList<std::pair<QStringList, QList<runreview::Remedy>>>
+        shown; // several root modules often have one cause
+    for (const runreview::RunBlock &block : std::as_const(m_review.blocks)) {
+        const bool isInRow = std::ranges::contains(m_review.rows, block.item, &runreview::ChangeRow::item);
         if (isInRow && !block.step.isEmpty())
             m_log->show();
         if (!isInRow && (block.sentences.isEmpty() || !shown.contains({block.sentences, block.remedies})))
@@ -261,7 +262,8 @@ void ReviewCards::rebuild()
     m_summary->setReview(m_review, m_limit, m_remediesEnabled);
     m_summary->setVisible(!m_review.rows.isEmpty());
     m_overview->setText(m_review.sandbox ? tr("Show in the Overview") : tr("Connect from the Overview"));
-    m_overview->setVisible(!m_review.resources.isEmpty() && m_review.status == desk::Review::Status::Applied);
+    m_overview->setVisible(!m_review.resources.isEmpty() &&
+                           m_review.status == runreview::Review::Status::Applied);
 
     QLayout *below = renew(m_below);
     const qsizetype longest =
@@ -293,10 +295,10 @@ void ReviewCards::addDetails(QLayout *layout)
 {
     if (hasDetailsToggle(m_review))
         layout->addWidget(new look::TextBlock(sentencesHtml({m_review.notes.join(u' ')})));
-    QList<desk::ItemChanges> items = m_review.items;
-    items.removeIf([this](const desk::ItemChanges &item) {
+    QList<runreview::ItemChanges> items = m_review.items;
+    items.removeIf([this](const runreview::ItemChanges &item) {
         return !item.item.name.contains(m_filter, Qt::CaseInsensitive) &&
-               std::ranges::none_of(item.resources, [this](const desk::ResourceChange &one) {
+               std::ranges::none_of(item.resources, [this](const runreview::ResourceChange &one) {
                    return one.address.contains(m_filter, Qt::CaseInsensitive);
                });
     });
@@ -304,7 +306,7 @@ void ReviewCards::addDetails(QLayout *layout)
         layout->addWidget(new QLabel(tr("The filter hides %1 of %2 items.")
                                          .arg(m_review.items.size() - items.size())
                                          .arg(m_review.items.size())));
-    for (const desk::ItemChanges &item : items.mid(0, m_limit))
+    for (const runreview::ItemChanges &item : items.mid(0, m_limit))
         layout->addWidget(itemCard(item));
     if (!m_review.drift.isEmpty())
         layout->addWidget(driftCard());
@@ -327,10 +329,10 @@ QWidget *ReviewCards::detailsToggle()
     return toggle;
 }
 
-QWidget *ReviewCards::buttonsFor(const QList<desk::Remedy> &remedies)
+QWidget *ReviewCards::buttonsFor(const QList<runreview::Remedy> &remedies)
 {
-    QWidget *buttons = remedyButtons(remedies.mid(0, m_limit),
-                                     [this](const desk::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
+    QWidget *buttons = remedyButtons(
+        remedies.mid(0, m_limit), [this](const runreview::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
     buttons->setEnabled(m_remediesEnabled);
     return buttons;
 }
@@ -339,11 +341,11 @@ void ReviewCards::addNotes(QLayout *layout)
 {
     const auto add = [&](const QString &title, look::Role role, const QList<events::Note> &notes) {
         QStringList sentences;
-        QList<desk::Remedy> remedies;
+        QList<runreview::Remedy> remedies;
         for (const events::Note &note : notes) {
             sentences.append(note.advice.sentenceOr(note.message));
             for (const Remedy &remedy : note.advice.remedies) {
-                if (!remedies.contains(desk::Remedy{remedy}))
+                if (!remedies.contains(runreview::Remedy{remedy}))
                     remedies.append({remedy});
             }
         }
@@ -375,7 +377,7 @@ void ReviewCards::addNotes(QLayout *layout)
         add(tr("Notes"), look::Role::Info, others[Nothing].mid(0, m_limit));
 }
 
-QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
+QWidget *ReviewCards::blockCard(const runreview::RunBlock &block)
 {
     auto *card = m_review.needsPreparation()
                      ? new look::Card(u"cloud"_s, tr("This project needs something that the account lacks"),
@@ -401,12 +403,12 @@ QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
     return card;
 }
 
-QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
+QWidget *ReviewCards::itemCard(const runreview::ItemChanges &item)
 {
     QString title = ReviewText::item(item.item);
     if (m_review.kind == events::RunKind::Bootstrap) // all its resources are in one module
         title.remove(u"module.bootstrap."_s);
-    auto *card = new look::Card(item.item.kind.isEmpty() || item.item.kind == desk::resourceKind
+    auto *card = new look::Card(item.item.kind.isEmpty() || item.item.kind == runreview::resourceKind
                                     ? u"builder"_s
                                     : look::kindIcon(item.item.kind),
                                 title, item.applied ? look::Role::Muted : actionRole(item.action));
@@ -423,7 +425,7 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
     card->header()->addWidget(look::makeBadge(ReviewText::action(item.action), actionRole(item.action)));
     if (!item.notes.isEmpty())
         card->body()->addWidget(new look::TextBlock(sentencesHtml(item.notes)));
-    for (const desk::RunBlock &block : std::as_const(m_review.blocks)) {
+    for (const runreview::RunBlock &block : std::as_const(m_review.blocks)) {
         if (block.item == item.item && !block.root.isEmpty())
             card->body()->addWidget(
                 new look::TextBlock(monospaced(tinted(block.reasons.join(u'\n'), look::Role::Muted))));
@@ -449,7 +451,7 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
         if (!expanded)
             return;
         QString html;
-        for (const desk::ResourceChange &one : resources)
+        for (const runreview::ResourceChange &one : resources)
             html += resourceHtml(ReviewText::action(one.action), actionRole(one.action), resourceLabel(one),
                                  ReviewText::relevantAttributes(one));
         details->setHtml(html);
@@ -467,7 +469,7 @@ QWidget *ReviewCards::driftCard() const
 {
     auto *card = new look::Card(u"warning"_s, tr("Drift: changed outside this project"), look::Role::Warning);
     QString html;
-    for (const desk::ResourceDrift &drift : m_review.drift.mid(0, m_limit))
+    for (const runreview::ResourceDrift &drift : m_review.drift.mid(0, m_limit))
         html += resourceHtml(drift.deleted ? tr("Deleted") : tr("Changed"), look::Role::Warning,
                              drift.address, drift.attributes);
     card->body()->addWidget(new look::TextBlock(html));
@@ -476,14 +478,14 @@ QWidget *ReviewCards::driftCard() const
 
 QWidget *ReviewCards::gateCard()
 {
-    const QString result = desk::GateText::result(m_review);
+    const QString result = runreview::GateText::result(m_review);
     const bool hasPassed = std::ranges::all_of(m_review.gates, &events::Gate::passed);
     auto *card = result.isEmpty()
                      ? new look::Card(u"gate"_s, tr("The gate checks each plan before it is applied."),
                                       look::Role::Muted)
                      : new look::Card(u"gate"_s, result, hasPassed ? look::Role::Ok : look::Role::Destroy);
     if (m_showsGateDetails && !result.isEmpty())
-        card->body()->addWidget(new look::TextBlock(sentencesHtml(desk::GateText::findings(m_review))));
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(runreview::GateText::findings(m_review))));
     QToolButton *toggle = foldingButton(tr("Gate details"), u"gate-details"_s, m_showsGateDetails);
     toggle->setEnabled(!result.isEmpty());
     card->header()->addWidget(toggle);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 #include "widgets/look/look.h"
 #include "widgets/run/summarycard.h"
 
@@ -13,7 +13,7 @@
 
 namespace csis::run {
 
-look::Role actionRole(desk::ReviewAction action);
+look::Role actionRole(runreview::ReviewAction action);
 
 /// The body of a review: blocks, the gate's result, the rows, notes and the plan details.
 class ReviewCards : public QScrollArea
@@ -21,7 +21,7 @@ class ReviewCards : public QScrollArea
     Q_OBJECT
 public:
     explicit ReviewCards(QWidget *parent = nullptr);
-    void setReview(const desk::Review &review, bool remediesEnabled);
+    void setReview(const runreview::Review &review, bool remediesEnabled);
     /// Shows only the items whose name or addresses contain `text`.
     void setFilter(const QString &text);
     /// Whether resources and root modules are shown. Below a summary, that takes a click.
@@ -29,7 +29,7 @@ public:
 
 Q_SIGNALS:
     void detailsToggled();
-    void remedyChosen(const csis::desk::Remedy &remedy);
+    void remedyChosen(const csis::runreview::Remedy &remedy);
     void overviewAsked();
     void logAsked(const QString &step);
 
@@ -39,15 +39,15 @@ private:
     void addNotes(QLayout *layout);
     void addDetails(QLayout *layout);
     QLayout *renew(QWidget *&section);
-    QWidget *buttonsFor(const QList<desk::Remedy> &remedies);
-    QWidget *blockCard(const desk::RunBlock &block);
-    QWidget *itemCard(const desk::ItemChanges &item);
+    QWidget *buttonsFor(const QList<runreview::Remedy> &remedies);
+    QWidget *blockCard(const runreview::RunBlock &block);
+    QWidget *itemCard(const runreview::ItemChanges &item);
 
     QWidget *driftCard() const;
     QWidget *gateCard();
 
     static constexpr qsizetype pageSize = 30;
-    desk::Review m_review;
+    runreview::Review m_review;
     QWidget *m_above = new QWidget;
     SummaryCard *m_summary = new SummaryCard;
     QWidget *m_below = new QWidget;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/reviewpanel.h"
 
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/look/card.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
@@ -23,10 +23,10 @@ namespace csis::run {
 
 namespace {
 
-look::Role headlineRole(const desk::Review &review)
+look::Role headlineRole(const runreview::Review &review)
 {
-    using enum desk::Review::Status;
-    const desk::Review::Status status = review.status;
+    using enum runreview::Review::Status;
+    const runreview::Review::Status status = review.status;
     if ((status == AwaitingApproval && review.isOutdated) || review.leavesChanges())
         return look::Role::Warning;
     if ((status == Blocked && !review.needsPreparation()) || status == Failed || review.asksToDelete())
@@ -77,11 +77,12 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     connect(m_planAgain, &QPushButton::clicked, planAndApply, &QAction::trigger);
     auto *exportButton = new QPushButton(tr("Export"));
     auto *menu = new QMenu(exportButton);
-    menu->addAction(look::icon(u"copy"_s), tr("Copy as Markdown"), this,
-                    [this] { QGuiApplication::clipboard()->setText(desk::ReviewText::markdown(m_review)); })
+    menu->addAction(
+            look::icon(u"copy"_s), tr("Copy as Markdown"), this,
+            [this] { QGuiApplication::clipboard()->setText(runreview::ReviewText::markdown(m_review)); })
         ->setObjectName(u"copy-review"_s);
     menu->addAction(look::icon(u"save"_s), tr("Save as Markdown…"), this, [this] {
-        Q_EMIT saveAsked(u"review.md"_s, desk::ReviewText::markdown(m_review).toUtf8());
+        Q_EMIT saveAsked(u"review.md"_s, runreview::ReviewText::markdown(m_review).toUtf8());
     });
     exportButton->setMenu(menu);
 
@@ -107,23 +108,23 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     return header;
 }
 
-void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
+void ReviewPanel::setReview(const runreview::Review &review, bool remediesEnabled)
 {
-    using desk::ReviewText;
+    using runreview::ReviewText;
     // A filter must not hide any change that the user is asked to approve.
     if (review.run != m_review.run || review.approvable != m_review.approvable)
         m_filter->clear();
     m_review = review;
     showHeadline();
     showProgress();
-    m_stack->setCurrentIndex(review.status == desk::Review::Status::None ? 0 : 1);
+    m_stack->setCurrentIndex(review.status == runreview::Review::Status::None ? 0 : 1);
     const look::Look &theme = look::Look::instance();
     const QString style = u"QProgressBar{border:0;background:%1}QProgressBar::chunk{background:%2}"_s.arg(
         theme.line().name(), theme.colour(look::Role::Accent).name());
     if (m_progress->styleSheet() != style)
         m_progress->setStyleSheet(style);
     m_target->setTarget(review.sandbox ? Target::Sandbox : Target::Cloud, ReviewText::account(review));
-    m_planAgain->setVisible(remediesEnabled && review.status == desk::Review::Status::Planned &&
+    m_planAgain->setVisible(remediesEnabled && review.status == runreview::Review::Status::Planned &&
                             review.kind != events::RunKind::Bootstrap &&
                             review.kind != events::RunKind::Bake);
     while (m_totals->count() > 1)
@@ -133,13 +134,13 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     for (const auto &[action, count] : totals.asKeyValueRange())
         m_totals->insertWidget(m_totals->count() - 1,
                                look::makeBadge(ReviewText::total(action, count), actionRole(action)));
-    desk::Review withoutSources = review;
+    runreview::Review withoutSources = review;
     withoutSources.priceSources.clear();
     m_cost->setText((ReviewText::costSummary(withoutSources, costInWords) + u' ' + m_costNote).trimmed());
     m_cost->setToolTip(Qt::convertFromPlainText(review.priceSources.join(u'\n'), Qt::WhiteSpaceNormal));
     // The line is there from the start, so that the rows do not move.
     const bool awaitsCost =
-        !review.cost && !review.rows.isEmpty() && review.status <= desk::Review::Status::Applying;
+        !review.cost && !review.rows.isEmpty() && review.status <= runreview::Review::Status::Applying;
     if (awaitsCost)
         m_cost->setText(tr("Estimating the cost…"));
     m_cost->setVisible((review.cost || awaitsCost) && !isCalledOff(review));
@@ -168,7 +169,7 @@ void ReviewPanel::showHeadline()
     QPalette colours;
     colours.setColor(QPalette::WindowText, look::Look::instance().colour(headlineRole(m_review)));
     m_headline->setPalette(colours);
-    m_headline->setText(desk::ReviewText::headline(m_review));
+    m_headline->setText(runreview::ReviewText::headline(m_review));
 }
 
 void ReviewPanel::setProgress(bool active, int done, int total)
@@ -181,9 +182,9 @@ void ReviewPanel::setProgress(bool active, int done, int total)
 void ReviewPanel::showProgress()
 {
     auto [done, total] = m_steps;
-    if (m_review.status == desk::Review::Status::Applying) {
+    if (m_review.status == runreview::Review::Status::Applying) {
         done = total = 0;
-        for (const desk::ItemChanges &item : std::as_const(m_review.items)) {
+        for (const runreview::ItemChanges &item : std::as_const(m_review.items)) {
             total += int(item.resources.size());
             done += int(item.finishedResources());
         }

@@ -26,7 +26,7 @@ class ReviewPanel : public QWidget
 public:
     /// `planAndApply` is offered when there is no run yet, and after a run that only planned.
     explicit ReviewPanel(QAction *planAndApply, QWidget *parent = nullptr);
-    void setReview(const desk::Review &review, bool remediesEnabled);
+    void setReview(const runreview::Review &review, bool remediesEnabled);
     /// Shows a progress bar while `active`. A total of zero means unknown. During an apply, the bar counts
     /// resources instead.
     void setProgress(bool active, int done, int total);
@@ -34,7 +34,7 @@ public:
     void setNotice(const QString &text);
     /// A sentence that follows the cost of the next review.
     void setCostNote(const QString &text) { m_costNote = text; }
-    const desk::Review &review() const { return m_review; }
+    const runreview::Review &review() const { return m_review; }
     ReviewCards *cards() const { return m_cards; }
     ApprovalBar *approval() const { return m_approval; }
 Q_SIGNALS:
@@ -47,7 +47,7 @@ private:
     void showHeadline();
     void showProgress();
 
-    desk::Review m_review;
+    runreview::Review m_review;
     QString m_costNote;
     std::pair<int, int> m_steps; ///< done and total
     QStackedLayout *m_stack;

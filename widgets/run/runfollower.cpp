@@ -159,7 +159,7 @@ void RunFollower::stopStage(const QString &stage)
     refresh();
 }
 
-void RunFollower::setPlanDetails(const QString &root, const desk::PlanDetails &details)
+void RunFollower::setPlanDetails(const QString &root, const runreview::PlanDetails &details)
 {
     m_review.setPlanDetails(root, details);
     Q_EMIT reviewChanged();

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/reviewbuilder.h"
+#include "core/runreview/reviewbuilder.h"
 #include "core/events/codec.h"
 #include "widgets/log/linestore.h"
 #include "widgets/run/runchoice.h"
@@ -38,8 +38,8 @@ public:
     void setEndCondition(std::function<bool()> isReady) { m_isReadyToEnd = std::move(isReady); }
     void resume() { m_work.start(); }
     void answered(bool yes);
-    void setPlanDetails(const QString &root, const desk::PlanDetails &details);
-    const desk::ReviewBuilder &review() const { return m_review; }
+    void setPlanDetails(const QString &root, const runreview::PlanDetails &details);
+    const runreview::ReviewBuilder &review() const { return m_review; }
     /// Grows with each change of review().
     quint64 reviewRevision() const { return m_reviewRevision; }
 
@@ -69,7 +69,7 @@ private:
     RunChoice m_choice;
     events::Decoder m_reader;
     RunState m_state;
-    desk::ReviewBuilder m_review;
+    runreview::ReviewBuilder m_review;
     quint64 m_reviewRevision = 0;
     QByteArray m_errorTail;
     RunModel m_model;

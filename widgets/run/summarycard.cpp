@@ -3,7 +3,7 @@
 #include "widgets/run/summarycard.h"
 
 #include "core/cost/costtext.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/look/icons.h"
 
 #include <QElapsedTimer>
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace csis::run {
 namespace {
 
-using RowState = desk::ChangeRow::State;
+using RowState = runreview::ChangeRow::State;
 
 constexpr int verbColumnWidth = 96;
 
@@ -50,12 +50,12 @@ QString tableRow(const QString &label, const QString &text, const QString &right
 }
 
 // Red and the present tense are for what will happen.
-QString rowHtml(const desk::ChangeRow &row)
+QString rowHtml(const runreview::ChangeRow &row)
 {
     using enum review::ChangeLine::Weight;
     const bool isOff = row.state == RowState::Blocked || row.state == RowState::NotApplied;
     QStringList lines{u"<b>%1</b>"_s.arg(row.title.toHtmlEscaped())};
-    if (const QString description = desk::ReviewText::description(row); !description.isEmpty())
+    if (const QString description = runreview::ReviewText::description(row); !description.isEmpty())
         lines.first() += u": "_s + description.toHtmlEscaped();
     bool isConditional = false;
     for (const review::ChangeLine &line : row.lines) {
@@ -76,7 +76,7 @@ QString rowHtml(const desk::ChangeRow &row)
                                              ? look::Role::Error
                                              : look::Role::Warning));
     return tableRow(
-        inColor(desk::ReviewText::verb(row),
+        inColor(runreview::ReviewText::verb(row),
                 isOff || !row.isApplicable ? look::Role::Muted : verbRole(row.verb)),
         lines.join(u"<br>"_s),
         u"<td align=\"right\" width=\"%3\">%1</td><td align=\"right\" width=\"116\">%2</td>"_s.arg(
@@ -86,10 +86,10 @@ QString rowHtml(const desk::ChangeRow &row)
 
 } // namespace
 
-bool isCalledOff(const desk::Review &review)
+bool isCalledOff(const runreview::Review &review)
 {
-    return review.status == desk::Review::Status::Blocked ||
-           review.status == desk::Review::Status::Cancelled || review.asksToRevoke();
+    return review.status == runreview::Review::Status::Blocked ||
+           review.status == runreview::Review::Status::Cancelled || review.asksToRevoke();
 }
 
 QString costInWords(const cost::Difference &change)
@@ -112,8 +112,8 @@ QString withCodeSpans(const QString &text)
     return forStudio(text).toHtmlEscaped().replace(u'\n', u"<br>"_s).replace(code, u"<code>\\1</code>"_s);
 }
 
-QWidget *remedyButtons(const QList<desk::Remedy> &remedies,
-                       const std::function<void(const desk::Remedy &)> &chosen)
+QWidget *remedyButtons(const QList<runreview::Remedy> &remedies,
+                       const std::function<void(const runreview::Remedy &)> &chosen)
 {
     constexpr int rowWidth = 520;
     auto *buttons = new QWidget;
@@ -121,7 +121,7 @@ QWidget *remedyButtons(const QList<desk::Remedy> &remedies,
     rows->setContentsMargins(0, 0, 0, 0);
     QHBoxLayout *row = nullptr;
     int used = 0;
-    for (const desk::Remedy &remedy : remedies) {
+    for (const runreview::Remedy &remedy : remedies) {
         auto *button = new QPushButton(look::icon(u"fix"_s, look::Role::Accent),
                                        QString(remedy.title).replace(u'&', u"&&"_s));
         QObject::connect(button, &QPushButton::clicked, buttons, [chosen, remedy] { chosen(remedy); });
@@ -151,19 +151,19 @@ SummaryCard::SummaryCard() : Card(u"effect"_s, tr("Summary"), look::Role::Accent
     });
 }
 
-void SummaryCard::setReview(const desk::Review &review, qsizetype limit, bool remediesEnabled)
+void SummaryCard::setReview(const runreview::Review &review, qsizetype limit, bool remediesEnabled)
 {
     m_rows.clear();
-    for (desk::ChangeRow row : review.rows) {
+    for (runreview::ChangeRow row : review.rows) {
         const bool needsAttention = row.weight() != review::ChangeLine::Weight::Routine ||
                                     row.verb <= review::Verb::Archive || !row.advice.isEmpty() ||
                                     !row.remedies.isEmpty() || row.state == RowState::Blocked;
         if (m_rows.size() >= limit && !needsAttention)
             continue;
         // An edit is possible while the run waits for its approval.
-        row.remedies.removeIf([&](const desk::Remedy &remedy) {
+        row.remedies.removeIf([&](const runreview::Remedy &remedy) {
             return !remediesEnabled && (remedy.kind != Remedy::Kind::EditItem ||
-                                        review.status != desk::Review::Status::AwaitingApproval);
+                                        review.status != runreview::Review::Status::AwaitingApproval);
         });
         m_rows.append(row);
     }
@@ -171,7 +171,7 @@ void SummaryCard::setReview(const desk::Review &review, qsizetype limit, bool re
     for (const review::CommonChange &change : review.commonChanges)
         byTopic[change.topic].append(change.text);
     QString footer;
-    if (!byTopic.isEmpty() && review.status > desk::Review::Status::Applied)
+    if (!byTopic.isEmpty() && review.status > runreview::Review::Status::Applied)
         footer = tableRow({}, tr("Once everything is applied:"));
     for (const auto &[topic, texts] : byTopic.asKeyValueRange())
         footer += tableRow(inColor(review::CommonChanges::title(topic), look::Role::Info),
@@ -203,7 +203,7 @@ void SummaryCard::showSomeRows()
     }
 }
 
-void SummaryCard::showRow(ShownRow &shown, const desk::ChangeRow &row)
+void SummaryCard::showRow(ShownRow &shown, const runreview::ChangeRow &row)
 {
     if (!shown.widget) {
         auto *column = new QVBoxLayout(shown.widget = new QWidget);
@@ -213,7 +213,7 @@ void SummaryCard::showRow(ShownRow &shown, const desk::ChangeRow &row)
         m_list->addWidget(shown.widget);
     }
     shown.text->setHtml(rowHtml(row));
-    shown.text->setAccessibleName(u"%1, %2"_s.arg(desk::ReviewText::heading(row), row.status));
+    shown.text->setAccessibleName(u"%1, %2"_s.arg(runreview::ReviewText::heading(row), row.status));
     if (std::exchange(shown.row, row).remedies == row.remedies)
         return;
     // One of the old buttons may be delivering its click right now.
@@ -224,7 +224,7 @@ void SummaryCard::showRow(ShownRow &shown, const desk::ChangeRow &row)
     if (row.remedies.isEmpty())
         return;
     shown.buttons =
-        remedyButtons(row.remedies, [this](const desk::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
+        remedyButtons(row.remedies, [this](const runreview::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
     shown.buttons->setContentsMargins(verbColumnWidth, 0, 0, 0);
     shown.widget->layout()->addWidget(shown.buttons);
 }

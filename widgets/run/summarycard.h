@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 #include "widgets/look/card.h"
 #include "widgets/look/textblock.h"
 
@@ -20,10 +20,10 @@ public:
     SummaryCard();
 
     /// Shows `limit` routine rows at most. What cannot be undone or needs attention is never left out.
-    void setReview(const desk::Review &review, qsizetype limit, bool remediesEnabled);
+    void setReview(const runreview::Review &review, qsizetype limit, bool remediesEnabled);
 
 Q_SIGNALS:
-    void remedyChosen(const csis::desk::Remedy &remedy);
+    void remedyChosen(const csis::runreview::Remedy &remedy);
 
 private:
     struct ShownRow
@@ -31,25 +31,25 @@ private:
         QWidget *widget = nullptr;
         look::TextBlock *text = nullptr;
         QWidget *buttons = nullptr;
-        desk::ChangeRow row = {};
+        runreview::ChangeRow row = {};
     };
 
     void showSomeRows();
-    void showRow(ShownRow &shown, const desk::ChangeRow &row);
+    void showRow(ShownRow &shown, const runreview::ChangeRow &row);
 
     QVBoxLayout *m_list = new QVBoxLayout;
     look::TextBlock *m_footer = new look::TextBlock({});
     QString m_footerHtml;
-    QList<desk::ChangeRow> m_rows;
+    QList<runreview::ChangeRow> m_rows;
     QList<ShownRow> m_shown;
     QTimer m_more; ///< many rows take several turns of the event loop
 };
 
 /// A button for each remedy, in as many lines as they need.
-QWidget *remedyButtons(const QList<desk::Remedy> &remedies,
-                       const std::function<void(const desk::Remedy &)> &chosen);
+QWidget *remedyButtons(const QList<runreview::Remedy> &remedies,
+                       const std::function<void(const runreview::Remedy &)> &chosen);
 /// Whether the run was blocked or cancelled, so that the rest of its changes will not happen.
-bool isCalledOff(const desk::Review &review);
+bool isCalledOff(const runreview::Review &review);
 /// A change of cost, with words for what has no amount.
 QString costInWords(const cost::Difference &change);
 /// Escapes a sentence from a run, in which backticks mark code.

@@ -13,11 +13,11 @@ ReviewCache::Key ReviewCache::keyOf(const Source &source)
             state.phase == run::RunState::Phase::Idle, state.id, source.follower};
 }
 
-std::function<desk::Review()> ReviewCache::builderOf(const Source &source)
+std::function<runreview::Review()> ReviewCache::builderOf(const Source &source)
 {
     return [builder = source.follower->review(), expected = source.expected,
             verdict = source.follower->state().started ? source.verdict : nullptr] {
-        desk::ReviewBuilder named = builder;
+        runreview::ReviewBuilder named = builder;
         if (verdict && verdict->loaded.configuration)
             named.addNames(*verdict->loaded.configuration, verdict->meta);
         named.expect(expected);
@@ -25,7 +25,7 @@ std::function<desk::Review()> ReviewCache::builderOf(const Source &source)
     };
 }
 
-const desk::Review &ReviewCache::current(const Source &source)
+const runreview::Review &ReviewCache::current(const Source &source)
 {
     if (const Key key = keyOf(source); key != m_key) {
         m_review = builderOf(source)();

@@ -24,13 +24,13 @@ public:
     using QObject::QObject;
 
     /// The review as it is now. Unless that is known, it is built in this thread.
-    const desk::Review &current(const Source &source);
+    const runreview::Review &current(const Source &source);
     /// Whether current() would return at once.
     bool isCurrent(const Source &source) const { return keyOf(source) == m_key; }
     /// The same, but if not, it starts to build the review, and built() follows.
     bool prepare(const Source &source);
     /// The review that was built last. Later events may be missing from it.
-    const desk::Review &latest() const { return m_review; }
+    const runreview::Review &latest() const { return m_review; }
     /// Whether latest() is of the run that this follower has now.
     bool isOfRun(const run::RunFollower *follower) const;
 
@@ -51,10 +51,10 @@ private:
 
     static Key keyOf(const Source &source);
     /// The function copies what it needs, so that any thread can call it.
-    static std::function<desk::Review()> builderOf(const Source &source);
+    static std::function<runreview::Review()> builderOf(const Source &source);
 
     Key m_key;
-    desk::Review m_review;
+    runreview::Review m_review;
     quint64 m_stored = 0; ///< counts the reviews, so that a slow build does not replace a newer one
     bool m_isBuilding = false;
 };

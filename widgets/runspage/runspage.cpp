@@ -5,8 +5,8 @@
 #include "core/aws/accountsettings.h"
 #include "core/base/remedies.h"
 #include "core/config/projectedit.h"
-#include "core/desk/remedylocation.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/remedylocation.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/log/logpanel.h"
 #include "widgets/look/look.h"
 #include "widgets/operations/guided.h"
@@ -32,45 +32,45 @@ namespace csis::shell {
 
 namespace {
 
-QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
+QList<desk::MapMark> planMarksOf(const runreview::Review &review, bool outdated)
 {
     using desk::MapStatus;
-    using desk::ReviewAction;
+    using runreview::ReviewAction;
     static const QMap<ReviewAction, MapStatus> statuses{{ReviewAction::Destroy, MapStatus::Removed},
                                                         {ReviewAction::Replace, MapStatus::Replaced},
                                                         {ReviewAction::Create, MapStatus::New}};
     QList<desk::MapMark> marks;
     QSet<model::ItemRef> applied;
-    for (const desk::ItemChanges &item : review.items) {
+    for (const runreview::ItemChanges &item : review.items) {
         if (item.applied)
             applied.insert(item.item);
         else if (!outdated && !item.item.kind.isEmpty())
             marks.append({item.item, statuses.value(item.action, MapStatus::Changed),
-                          RunsPage::tr("Latest plan: %1").arg(desk::ReviewText::action(item.action))});
+                          RunsPage::tr("Latest plan: %1").arg(runreview::ReviewText::action(item.action))});
     }
-    for (const desk::ResourceDrift &drift : review.drift) {
+    for (const runreview::ResourceDrift &drift : review.drift) {
         // A state also lags after a stopped or failed apply, and has values that AWS computes. No plan
         // reverts those.
-        const auto row = std::ranges::find(review.rows, drift.item, &desk::ChangeRow::item);
+        const auto row = std::ranges::find(review.rows, drift.item, &runreview::ChangeRow::item);
         if (!applied.contains(drift.item) &&
             (drift.deleted || (row != review.rows.end() && row->exceedsList)))
             marks.append({drift.item, MapStatus::Drifted,
                           RunsPage::tr("%1 changed outside this project.")
-                              .arg(desk::ReviewText::item(drift.item, review.isSingleFile))});
+                              .arg(runreview::ReviewText::item(drift.item, review.isSingleFile))});
     }
     return marks;
 }
 
-desk::Review withProcessState(desk::Review review, const run::RunFollower *follower)
+runreview::Review withProcessState(runreview::Review review, const run::RunFollower *follower)
 {
     review.sandbox = follower->choice().target == run::Target::Sandbox;
     if (!follower->state().isActive())
         return review;
-    if (review.status == desk::Review::Status::None)
-        review.status = desk::Review::Status::Running;
+    if (review.status == runreview::Review::Status::None)
+        review.status = runreview::Review::Status::Running;
     // A shutdown goes on after its run, with the images and the account's preparation.
     if (follower->choice().isShutdown && follower->state().finished && follower->state().finished->exit == 0)
-        review.status = desk::Review::Status::Applying;
+        review.status = runreview::Review::Status::Applying;
     return review;
 }
 
@@ -229,7 +229,7 @@ void RunsPage::connectCurrentRun()
         refreshActions();
     });
     connect(m_runView, &run::RunView::saveLogAsked, m_workspace, &Workspace::saveBytesAsked);
-    connect(m_review->approval(), &run::ApprovalBar::approved, this, [this](const desk::Review &shown) {
+    connect(m_review->approval(), &run::ApprovalBar::approved, this, [this](const runreview::Review &shown) {
         m_workspace->message(Topic::Run)->dismiss();
         const std::optional<events::Ask> asked = m_follower->state().asked;
         if (asked && shown.nameQuestion) {
@@ -440,7 +440,7 @@ void RunsPage::answerIfDecided()
     }
     if (m_evaluated == asked->id || !m_currentReview.prepare(sourceOf(m_follower)))
         return;
-    const desk::Review review = reviewOf(m_follower);
+    const runreview::Review review = reviewOf(m_follower);
     if (m_approval && review.loading)
         return;
     m_evaluated = asked->id;
@@ -464,7 +464,7 @@ ReviewCache &RunsPage::cacheOf(const run::RunFollower *follower)
     return follower == m_follower ? m_currentReview : m_pastReview;
 }
 
-desk::Review RunsPage::reviewOf(const run::RunFollower *follower)
+runreview::Review RunsPage::reviewOf(const run::RunFollower *follower)
 {
     return withProcessState(cacheOf(follower).current(sourceOf(follower)), follower);
 }
@@ -472,29 +472,31 @@ desk::Review RunsPage::reviewOf(const run::RunFollower *follower)
 void RunsPage::reportResult()
 {
     using enum look::MessageBar::Kind;
-    const desk::Review review = reviewOf(m_follower);
-    const bool failed =
-        review.status == desk::Review::Status::Failed || review.status == desk::Review::Status::Blocked;
-    for (const desk::RunBlock &block : review.blocks) {
+    const runreview::Review review = reviewOf(m_follower);
+    const bool failed = review.status == runreview::Review::Status::Failed ||
+                        review.status == runreview::Review::Status::Blocked;
+    for (const runreview::RunBlock &block : review.blocks) {
         if (block.isFailure() && !block.item.kind.isEmpty() &&
             m_follower->choice().target == m_workspace->target())
             m_workspace->live()->setActivity(
                 {block.item}, {tr("apply failed"), LiveStatus::Activity::Phase::Failed, block.title});
     }
-    const QString result = tr("Run result: %1.").arg(desk::ReviewText::headline(review));
+    const QString result = tr("Run result: %1.").arg(runreview::ReviewText::headline(review));
     m_workspace->message(Topic::Run)->dismiss();
     if (m_follower->choice().isShutdown && m_follower->state().exitCode == 0)
         m_workspace->message(Topic::Run)
             ->showMessage(Ok, tr("The deletion has finished. The Overview lists what is still billed."),
                           {m_workspace->action(u"view.state"_s)});
-    else if (review.kind == events::RunKind::Bootstrap && review.status == desk::Review::Status::Applied &&
-             m_workspace->verdict() && !m_workspace->verdict()->pending.items.isEmpty())
+    else if (review.kind == events::RunKind::Bootstrap &&
+             review.status == runreview::Review::Status::Applied && m_workspace->verdict() &&
+             !m_workspace->verdict()->pending.items.isEmpty())
         m_workspace->message(Topic::Run)
             ->showMessage(Info,
                           tr("That changed only the account. The project's own changes are not applied yet."),
                           {m_workspace->action(u"run.apply"_s)});
     else if (failed && !review.sandbox && review.accounts.isEmpty() && review.gates.isEmpty() &&
-             std::ranges::all_of(review.blocks, &QList<desk::Remedy>::isEmpty, &desk::RunBlock::remedies))
+             std::ranges::all_of(review.blocks, &QList<runreview::Remedy>::isEmpty,
+                                 &runreview::RunBlock::remedies))
         m_workspace->message(Topic::Run)
             ->showMessage(
                 Error,
@@ -506,7 +508,7 @@ void RunsPage::reportResult()
         m_workspace->showStatus(result);
 }
 
-void RunsPage::applyRemedy(const desk::Remedy &remedy)
+void RunsPage::applyRemedy(const runreview::Remedy &remedy)
 {
     using enum gate::Remedy::Kind;
     switch (remedy.kind) {
@@ -539,7 +541,7 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
     }
 }
 
-void RunsPage::editItem(const desk::Remedy &remedy)
+void RunsPage::editItem(const runreview::Remedy &remedy)
 {
     const auto project = m_workspace->configuration();
     if (!project || !project->item(remedy.item)) {
@@ -547,7 +549,7 @@ void RunsPage::editItem(const desk::Remedy &remedy)
         return;
     }
     const auto showField = [this, remedy, project] {
-        m_workspace->showSource(desk::locationOf(remedy, *project));
+        m_workspace->showSource(runreview::locationOf(remedy, *project));
         Q_EMIT m_workspace->fieldNeeded(remedy.attributes.value(0));
     };
     if (remedy.value.isEmpty()) {
@@ -659,7 +661,7 @@ void RunsPage::takeBuiltReview()
     answerIfDecided();
 }
 
-void RunsPage::showReview(desk::Review review)
+void RunsPage::showReview(runreview::Review review)
 {
     const run::RunFollower *shown = m_runView->follower();
     const bool isCurrent = shown == m_follower;
@@ -667,8 +669,8 @@ void RunsPage::showReview(desk::Review review)
     const bool sameTarget = shown->choice().target == m_workspace->target();
     // A question that the approval may cover is not put to the user.
     const bool asks = isOwn && shown->state().asked && m_evaluated == shown->state().asked->id;
-    if (isOwn && !asks && review.status == desk::Review::Status::AwaitingApproval)
-        review.status = desk::Review::Status::Running;
+    if (isOwn && !asks && review.status == runreview::Review::Status::AwaitingApproval)
+        review.status = runreview::Review::Status::Running;
     m_shownOutdated = isOutdated();
     QString notice;
     if (!review.gates.isEmpty() && !isCurrent)
@@ -679,7 +681,7 @@ void RunsPage::showReview(desk::Review review)
         review.news = m_approval->news(*shown->state().asked, review);
     m_review->setNotice(notice);
     const bool plansAccount = std::ranges::any_of(
-        review.items, [](const desk::ItemChanges &one) { return one.item.kind == aws::accountsKind; });
+        review.items, [](const runreview::ItemChanges &one) { return one.item.kind == aws::accountsKind; });
     m_review->setCostNote(m_workspace->views() && review.kind == events::RunKind::Project && !plansAccount
                               ? endpointsNote(m_workspace->views()->cost)
                               : QString());
@@ -687,7 +689,7 @@ void RunsPage::showReview(desk::Review review)
     if (asks)
         m_review->approval()->ask(review, m_shownOutdated);
     else if (isOwn && m_requested.mode == run::Mode::Apply && !m_pending.isEmpty() && !m_approval &&
-             !m_declined && review.blocks.isEmpty() && review.status == desk::Review::Status::Running)
+             !m_declined && review.blocks.isEmpty() && review.status == runreview::Review::Status::Running)
         m_review->approval()->awaitGate();
     else
         m_review->approval()->dismiss();

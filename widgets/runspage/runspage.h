@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/approval.h"
 #include "core/desk/mapgraph.h"
 #include "core/desk/pastrun.h"
+#include "core/runreview/approval.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/operations/resourceoperations.h"
 #include "widgets/run/reviewpanel.h"
@@ -45,7 +45,7 @@ Q_SIGNALS:
     /// Asks to read a run into past(). An empty ID means none.
     void pastRunAsked(const QString &id);
     /// What the current run's plans say about the selected target.
-    void planFindingsChanged(const QList<csis::desk::MapMark> &marks, const csis::desk::Review &review);
+    void planFindingsChanged(const QList<csis::desk::MapMark> &marks, const csis::runreview::Review &review);
 
 private:
     void makeActions();
@@ -59,10 +59,10 @@ private:
     void answerIfDecided();
     ReviewCache::Source sourceOf(const run::RunFollower *follower) const;
     ReviewCache &cacheOf(const run::RunFollower *follower);
-    desk::Review reviewOf(const run::RunFollower *follower);
+    runreview::Review reviewOf(const run::RunFollower *follower);
     void reportResult();
-    void applyRemedy(const desk::Remedy &remedy);
-    void editItem(const desk::Remedy &remedy);
+    void applyRemedy(const runreview::Remedy &remedy);
+    void editItem(const runreview::Remedy &remedy);
     void confirmMigration(const QString &root);
     void notify(look::MessageBar::Kind kind, const QString &text);
     void showCurrentRun();
@@ -70,7 +70,7 @@ private:
     void refreshReview();
     void refreshReviewWhenBuilt();
     void takeBuiltReview();
-    void showReview(desk::Review review);
+    void showReview(runreview::Review review);
     void refreshActions();
 
     Workspace *m_workspace;
@@ -84,7 +84,7 @@ private:
     ReviewCache m_pastReview;
     QTimer m_refreshSoon;
     run::RunChoice m_requested; ///< the current run, with the remedies chosen so far
-    std::optional<desk::Approval> m_approval;
+    std::optional<runreview::Approval> m_approval;
     QString m_evaluated;                  ///< the ID of the question that `m_approval` has been tried on
     QList<events::PendingItem> m_pending; ///< at the start of the current run
     bool m_declined = false;

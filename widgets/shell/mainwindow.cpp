@@ -214,7 +214,7 @@ void MainWindow::connectPages()
                 showPage(m_editPage);
         });
     connect(m_runsPage, &RunsPage::planFindingsChanged, this,
-            [this](const QList<desk::MapMark> &marks, const desk::Review &review) {
+            [this](const QList<desk::MapMark> &marks, const runreview::Review &review) {
                 mapPage()->setPlanMarks(marks);
                 m_overview->metaState()->setDrift(review);
             });

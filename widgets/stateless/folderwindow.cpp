@@ -271,7 +271,7 @@ bool FolderWindow::isApplying() const
 {
     const run::StepRow *step = m_follower->state().running();
     return isBusy() && ((step && step->planned.kind == events::StepKind::Apply) ||
-                        m_follower->review().build().status == desk::Review::Status::Applying);
+                        m_follower->review().build().status == runreview::Review::Status::Applying);
 }
 
 void FolderWindow::stop()
@@ -314,7 +314,7 @@ void FolderWindow::finishRun()
         if (std::ranges::any_of(m_follower->review().validationErrors(), needsRecords) && !m_hasRecords &&
             !m_runOptions.initRecords && m_afterCheck != Action::Destroy)
             offerRecords();
-        if (m_follower->review().build().status == desk::Review::Status::Applied) {
+        if (m_follower->review().build().status == runreview::Review::Status::Applied) {
             const QSignalBlocker blocker(m_form); // the plan that was applied is not out of date
             m_form->setInitsRecords(false);
             if (m_action == Action::ImportState)
@@ -392,8 +392,8 @@ void FolderWindow::finishCheck(const desk::StatelessCheck &result)
 
 void FolderWindow::offerDecisions()
 {
-    const desk::Review review = m_follower->review().build();
-    const bool isApplied = review.status == desk::Review::Status::Applied;
+    const runreview::Review review = m_follower->review().build();
+    const bool isApplied = review.status == runreview::Review::Status::Applied;
     if (isApplied) {
         m_blocked->removeApplied();
         m_adoption->decisions()->removeApplied();
@@ -410,7 +410,7 @@ void FolderWindow::offerDecisions()
                    tr("Blocked: a resource with the same name already exists. Adopt it or use another name, "
                       "then plan again."),
                    m_adoption);
-    else if (review.status == desk::Review::Status::Blocked && m_blocked->topLevelItemCount() > 0)
+    else if (review.status == runreview::Review::Status::Blocked && m_blocked->topLevelItemCount() > 0)
         showResult(Kind::Error, tr("The gate blocked this plan. Allow each blocked change or edit the "
                                    "configuration, then plan again."));
 }
@@ -420,12 +420,12 @@ void FolderWindow::refreshReview()
     m_refreshSoon.stop();
     const run::RunState &state = m_follower->state();
     const bool hasReview = m_action != Action::Check && m_action != Action::ExportState;
-    desk::Review review = hasReview ? m_follower->review().build() : desk::Review();
+    runreview::Review review = hasReview ? m_follower->review().build() : runreview::Review();
     review.sandbox = !m_runOptions.sandboxProject.isEmpty();
-    if (review.status == desk::Review::Status::None && isBusy() && hasReview)
-        review.status = desk::Review::Status::Running;
+    if (review.status == runreview::Review::Status::None && isBusy() && hasReview)
+        review.status = runreview::Review::Status::Running;
     // The others are offered as decisions, so that several can be chosen for one plan.
-    for (desk::RunBlock &block : review.blocks) {
+    for (runreview::RunBlock &block : review.blocks) {
         block.remedies.removeIf(
             [](const Remedy &one) { return one.kind != Remedy::Kind::RunAgain && one.task != task::retag; });
     }

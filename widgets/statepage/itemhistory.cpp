@@ -3,9 +3,9 @@
 #include "widgets/statepage/itemhistory.h"
 
 #include "core/base/remedies.h"
-#include "core/desk/changerows.h"
-#include "core/desk/reviewtext.h"
 #include "core/review/accesstext.h"
+#include "core/runreview/changerows.h"
+#include "core/runreview/reviewtext.h"
 #include "widgets/run/historyview.h"
 #include "widgets/run/runname.h"
 #include "widgets/statepage/statetables.h"
@@ -22,7 +22,8 @@ QString historyLine(const events::PendingItem &change, const model::ItemRef &sub
         own.access.removeIf([&subject](const AccessChange &one) { return one.user != subject.name; });
         return review::AccessText::sentences({own}).join(u' ');
     }
-    return withoutCodeMarks(desk::ReviewText::line(desk::ChangeRows::ofPending({change}).rows.first()));
+    return withoutCodeMarks(
+        runreview::ReviewText::line(runreview::ChangeRows::ofPending({change}).rows.first()));
 }
 
 } // namespace

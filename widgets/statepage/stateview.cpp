@@ -224,7 +224,7 @@ QString StateView::mayText() const
     return m_may->text();
 }
 
-void StateView::setDrift(const desk::Review &review)
+void StateView::setDrift(const runreview::Review &review)
 {
     QStringList changed;
     QStringList gone;
@@ -233,7 +233,7 @@ void StateView::setDrift(const desk::Review &review)
         if (gate.verdict != gate::Outcome::NotEvaluated) // otherwise it says nothing of the world
             roots.append(gate.root);
     }
-    for (const desk::ResourceDrift &drift : review.drift)
+    for (const runreview::ResourceDrift &drift : review.drift)
         (drift.deleted ? gone : changed).append(drift.address);
     if (roots.isEmpty()) {
         m_drift->setText(tr("To compare these records with the account, choose Check for drift or run a plan."));

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 #include "core/rules/verdict.h"
 #include "widgets/operations/guided.h"
 #include "widgets/statepage/statetables.h"
@@ -35,7 +35,7 @@ public:
     QTableWidget *instances() const { return table(QStringLiteral("instances")); }
     QTableWidget *runs() const { return table(QStringLiteral("runs")); }
     /// What plans of the run in sight saw of the world beside the records.
-    void setDrift(const desk::Review &review);
+    void setDrift(const runreview::Review &review);
     model::ItemRef currentItem() const { return currentRow() ? currentRow()->thing : model::ItemRef(); }
     void showTable(const QString &id);
     QString detailsText() const;

@@ -40,7 +40,7 @@ QMap<QString, QString> runFolders(const QString &directory, const QString &root 
 
 } // namespace
 
-PlanDetails readPlanDetails(const QString &path)
+runreview::PlanDetails readPlanDetails(const QString &path)
 {
     constexpr qint64 sizeLimit = 256LL * 1024 * 1024;
     QFile file(path);
@@ -48,10 +48,10 @@ PlanDetails readPlanDetails(const QString &path)
         return {{}, {}, file.errorString()};
     if (file.size() > sizeLimit)
         return {{}, {}, QCoreApplication::translate("csis::desk", "the plan is larger than 256 MB")};
-    return parsePlanDetails(file.readAll(), cloud::cachedPrices());
+    return runreview::parsePlanDetails(file.readAll(), cloud::cachedPrices());
 }
 
-Result<ReviewBuilder> readRun(const QString &project, const QString &id)
+Result<runreview::ReviewBuilder> readRun(const QString &project, const QString &id)
 {
     QMap<QString, QString> runs = runFolders(project + u"/.csis/runs"_s);
     runs.insert(runFolders(runs::statelessRunsDirectory(), project));
@@ -71,7 +71,7 @@ Result<ReviewBuilder> readRun(const QString &project, const QString &id)
         return failure(u"review.unreadable"_s, QCoreApplication::translate("csis::desk", "Cannot read %1: %2")
                                                    .arg(file.fileName(), file.errorString()));
 
-    ReviewBuilder builder;
+    runreview::ReviewBuilder builder;
     events::Decoder decoder;
     while (!file.atEnd()) {
         for (const events::Event &event : decoder.feed(file.readLine().trimmed() + '\n')) {

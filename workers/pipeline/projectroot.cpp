@@ -7,7 +7,6 @@
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/tofustate.h"
-#include "core/desk/failurecause.h"
 #include "core/events/codec.h"
 #include "core/gate/datalesstypes.h"
 #include "core/gate/receipts.h"
@@ -15,6 +14,7 @@
 #include "core/meta/applied.h"
 #include "core/operations/foreigntags.h"
 #include "core/operations/verification.h"
+#include "core/runreview/failurecause.h"
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/effectkind.h"
 #include "workers/files/materialize.h"
@@ -268,7 +268,7 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
     if (const std::optional<StateLock> lock = StateLock::in(log);
         lock && m_recorder.backend().isShared() && !m_root.location.startsWith("local:"_L1))
         m_context.block(lockBlock(name(), *lock));
-    for (const auto &error : desk::FailureCause::errorsIn(log)) {
+    for (const auto &error : runreview::FailureCause::errorsIn(log)) {
         const QString module = moduleCallOf(error.address);
         const QList<events::PendingItem> &pending = m_context.forecast.items;
         const auto failed = std::ranges::find(

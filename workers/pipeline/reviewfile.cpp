@@ -4,9 +4,9 @@
 
 #include "core/aws/removalrecords.h"
 #include "core/base/text.h"
-#include "core/desk/approval.h"
-#include "core/desk/gatereview.h"
 #include "core/events/codec.h"
+#include "core/runreview/approval.h"
+#include "core/runreview/gatereview.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
@@ -17,13 +17,13 @@ namespace {
 
 QStringList unexpectedItems(const RunContext &context, const events::Gate &gate, const QString &planJson)
 {
-    desk::GateReview review;
+    runreview::GateReview review;
     for (const events::PendingItem &item : context.forecast.items)
         review.addName(item.kind, item.name);
     QStringList names;
-    for (const desk::ItemChanges &item : review.itemsOf(
-             desk::RootReport{.gate = gate, .details = desk::parsePlanDetails(contentsOf(planJson))})) {
-        if (!desk::isExpected(context.forecast.items, item))
+    for (const runreview::ItemChanges &item : review.itemsOf(runreview::RootReport{
+             .gate = gate, .details = runreview::parsePlanDetails(contentsOf(planJson))})) {
+        if (!runreview::isExpected(context.forecast.items, item))
             names.append(item.item.name);
     }
     return names;

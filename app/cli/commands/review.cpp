@@ -3,7 +3,7 @@
 #include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "core/base/result.h"
-#include "core/desk/shortreview.h"
+#include "core/runreview/shortreview.h"
 #include "workers/desk/reviewfiles.h"
 #include "workers/files/system.h"
 #include "workers/runs/machines.h"
@@ -37,7 +37,7 @@ public:
     {
         runs::TreeOptions options;
         options.root = QDir(global.rootDir).absolutePath();
-        Result<desk::ReviewBuilder> run = desk::readRun(options.root, m_run);
+        Result<runreview::ReviewBuilder> run = desk::readRun(options.root, m_run);
         if (!run) {
             complain(run.error().message);
             return 1;
@@ -47,7 +47,7 @@ public:
         if (const auto project = runs::loadTree(options, files::SystemClock().now());
             project && project->configuration)
             run->addNames(*project->configuration, project->meta);
-        const Result<QString> text = desk::markdownWithin(run->build(), m_maxBytes);
+        const Result<QString> text = runreview::markdownWithin(run->build(), m_maxBytes);
         if (!text) {
             complain(text.error().message);
             return 1;

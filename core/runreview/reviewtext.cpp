@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
-#include "core/desk/gatetext.h"
 #include "core/gate/valuediff.h"
 #include "core/review/changetext.h"
+#include "core/runreview/gatetext.h"
 
 #include <QRegularExpression>
 
@@ -15,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 
 namespace {
 
@@ -459,4 +459,4 @@ QString ReviewText::markdown(const Review &review)
     return parts.join(u"\n\n"_s) + u'\n';
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

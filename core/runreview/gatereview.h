@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/plandetails.h"
-#include "core/desk/review.h"
+#include "core/runreview/plandetails.h"
+#include "core/runreview/review.h"
 
 #include <QCoreApplication>
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// What a run has reported about one root module.
 struct RootReport
@@ -31,7 +31,7 @@ struct RootReport
 /// Turns gate results into the items, blocks and remedies of a review. No decision reads a message.
 class GateReview
 {
-    Q_DECLARE_TR_FUNCTIONS(csis::desk::GateReview)
+    Q_DECLARE_TR_FUNCTIONS(csis::runreview::GateReview)
 public:
     void setKind(events::RunKind kind) { m_kind = kind; }
     /// Resource addresses contain HCL labels. This supplies a YAML name that one was derived from.
@@ -57,4 +57,4 @@ private:
     QHash<model::ItemRef, QString> m_names; ///< by kind and HCL label
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

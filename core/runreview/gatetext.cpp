@@ -1,17 +1,17 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/gatetext.h"
+#include "core/runreview/gatetext.h"
 
-#include "core/desk/gatereview.h"
-#include "core/desk/reviewtext.h"
 #include "core/gate/datalesstypes.h"
 #include "core/review/changetext.h"
+#include "core/runreview/gatereview.h"
+#include "core/runreview/reviewtext.h"
 
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 namespace {
 
 QString namesWhere(const Review &review, const std::function<bool(const ItemChanges &)> &isWanted)
@@ -256,4 +256,4 @@ QString GateText::cause(const gate::Block &block, const events::Change &change, 
     return byRule.value(block.id, block.message);
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

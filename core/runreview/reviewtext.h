@@ -3,16 +3,16 @@
 #pragma once
 
 #include "core/cost/costtext.h"
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
 #include <QCoreApplication>
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// The wording of a review, shared by Studio and the Markdown export.
 class ReviewText
 {
-    Q_DECLARE_TR_FUNCTIONS(csis::desk::ReviewText)
+    Q_DECLARE_TR_FUNCTIONS(csis::runreview::ReviewText)
 public:
     static QString headline(Review::Status status);
     /// Unlike the status alone, this does not call an outdated plan ready.
@@ -56,4 +56,4 @@ public:
     static QString markdown(const Review &review);
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -1,17 +1,17 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/unlistedchanges.h"
+#include "core/runreview/unlistedchanges.h"
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/membertags.h"
 #include "core/aws/settingstable.h"
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 namespace {
 
 /// Where a tracked setting shows in a plan.
@@ -204,4 +204,4 @@ QList<SettingChange> unlistedChanges(const ItemChanges &planned, const events::P
     return found;
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

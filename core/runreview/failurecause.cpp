@@ -1,16 +1,16 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/failurecause.h"
+#include "core/runreview/failurecause.h"
 
-#include "core/desk/reviewtext.h"
 #include "core/live/refusals.h"
 #include "core/model/registry.h"
+#include "core/runreview/reviewtext.h"
 
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 namespace {
 
 /// How AWS and its provider refer to a setting in an error.
@@ -124,4 +124,4 @@ QList<RunBlock> FailureCause::explain(const RunBlock &failure, const QString &er
     return blocks.isEmpty() ? QList{failure} : blocks;
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

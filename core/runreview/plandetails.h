@@ -8,7 +8,7 @@
 
 #include <QHash>
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// The parts of a saved plan that a run's events do not carry. Sensitive values are left out.
 struct PlanDetails
@@ -23,4 +23,4 @@ struct PlanDetails
 /// Reads the output of `show -json`.
 PlanDetails parsePlanDetails(const QByteArray &json, const cost::PriceBook &prices = {});
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -3,15 +3,15 @@
 #pragma once
 
 #include "core/config/configuration.h"
-#include "core/desk/gatereview.h"
 #include "core/meta/records.h"
+#include "core/runreview/gatereview.h"
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// Collects the events of a run and turns them into a Review. Copies are cheap.
 class ReviewBuilder
 {
-    Q_DECLARE_TR_FUNCTIONS(csis::desk::ReviewBuilder)
+    Q_DECLARE_TR_FUNCTIONS(csis::runreview::ReviewBuilder)
 public:
     /// Returns true if the event may have changed the review.
     bool addEvent(const events::Event &event);
@@ -93,4 +93,4 @@ private:
     QList<RunBlock> m_failures;
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -3,14 +3,14 @@
 #pragma once
 
 #include "core/base/placeholders.h"
-#include "core/desk/gatereview.h"
+#include "core/runreview/gatereview.h"
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// Finds the item and the YAML key that an error of OpenTofu is about.
 class FailureCause
 {
-    Q_DECLARE_TR_FUNCTIONS(csis::desk::FailureCause)
+    Q_DECLARE_TR_FUNCTIONS(csis::runreview::FailureCause)
 
 public:
     /// An error of an apply that names its resource.
@@ -32,4 +32,4 @@ public:
                                    const GateReview &names);
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

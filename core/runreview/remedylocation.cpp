@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/remedylocation.h"
+#include "core/runreview/remedylocation.h"
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 
 Location locationOf(const Remedy &remedy, const config::Configuration &configuration)
 {
@@ -28,4 +28,4 @@ Location locationOf(const Remedy &remedy, const config::Configuration &configura
     return configuration.locate(remedy.item, remedy.attributes.value(0));
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/reviewtext.h"
-#include "core/desk/shortreview.h"
+#include "core/runreview/reviewtext.h"
+#include "core/runreview/shortreview.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
@@ -11,7 +11,7 @@ using namespace csis;
 
 namespace {
 
-desk::ItemChanges changedInstance(const QString &name, desk::ReviewAction action)
+runreview::ItemChanges changedInstance(const QString &name, runreview::ReviewAction action)
 {
     gate::Attribute script;
     script.path = u"user_data"_s;
@@ -33,28 +33,28 @@ class TestShortReview : public QObject
 private Q_SLOTS:
     void detailsGoFirstAndDestroysStay()
     {
-        desk::Review review;
+        runreview::Review review;
         review.blocks = {{u"Blocked"_s, {u"the reason"_s}}};
-        review.items = {changedInstance(u"old"_s, desk::ReviewAction::Destroy),
-                        changedInstance(u"edited"_s, desk::ReviewAction::Update)};
+        review.items = {changedInstance(u"old"_s, runreview::ReviewAction::Destroy),
+                        changedInstance(u"edited"_s, runreview::ReviewAction::Update)};
         for (int i = 0; i < 30; ++i)
-            review.items.append(changedInstance(u"new%1"_s.arg(i), desk::ReviewAction::Create));
+            review.items.append(changedInstance(u"new%1"_s.arg(i), runreview::ReviewAction::Create));
 
         // Each limit is one byte below the previous result, which loses the next of these.
         QStringList expected{u"script-of-new0"_s, u"script-of-edited"_s, u"Instance edited"_s,
                              u"Destroy: Instance old"_s, u"the reason"_s};
-        QString text = desk::ReviewText::markdown(review);
-        QCOMPARE(desk::markdownWithin(review, text.toUtf8().size()).value_or(QString()), text);
+        QString text = runreview::ReviewText::markdown(review);
+        QCOMPARE(runreview::markdownWithin(review, text.toUtf8().size()).value_or(QString()), text);
         for (int stage = 0; stage < 3; ++stage) {
             const qsizetype limit = text.toUtf8().size() - 1;
-            text = desk::markdownWithin(review, limit).value_or(QString());
+            text = runreview::markdownWithin(review, limit).value_or(QString());
             QVERIFY(text.toUtf8().size() <= limit);
             QCOMPARE(text.count(u"This review is shortened"_s), 1);
             QVERIFY(!text.contains(expected.takeFirst()));
             for (const QString &kept : std::as_const(expected))
                 QVERIFY2(text.contains(kept), qPrintable(kept));
         }
-        QVERIFY(!desk::markdownWithin(review, text.toUtf8().size() - 1));
+        QVERIFY(!runreview::markdownWithin(review, text.toUtf8().size() - 1));
     }
 };
 

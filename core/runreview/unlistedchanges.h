@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// What the plan of an item holds beyond its pending changes, such as the repair of a change made in AWS.
 /// Each has its YAML key if there is one, and else the name of the attribute or resource. The review shows
@@ -17,4 +17,4 @@ bool isImpliedExposure(const QString &rule, const events::PendingItem &listed);
 /// The YAML key whose value is exactly this attribute; empty if there is none.
 QString keyOfAttribute(const ResourceChange &change, const QString &path);
 
-} // namespace csis::desk
+} // namespace csis::runreview

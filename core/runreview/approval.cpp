@@ -1,18 +1,18 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/approval.h"
+#include "core/runreview/approval.h"
 
-#include "core/desk/reviewtext.h"
-#include "core/desk/unlistedchanges.h"
 #include "core/gate/datalesstypes.h"
 #include "core/gate/guards.h"
 #include "core/model/internalports.h"
+#include "core/runreview/reviewtext.h"
+#include "core/runreview/unlistedchanges.h"
 
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 namespace {
 
 using ExpectedItem = events::PendingItem;
@@ -197,4 +197,4 @@ QStringList Approval::news(const events::Ask &question, const Review &now) const
     return lines;
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -2,17 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
 #include <QCoreApplication>
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// Makes the rows of a review. The pending changes give each row its place and its words. The plans add what
 /// those lack, and the apply adds the progress and the result.
 class ChangeRows
 {
-    Q_DECLARE_TR_FUNCTIONS(csis::desk::ChangeRows)
+    Q_DECLARE_TR_FUNCTIONS(csis::runreview::ChangeRows)
 
 public:
     /// Fills `rows` and `commonChanges`. The rest of the review must be complete.
@@ -58,4 +58,4 @@ private:
     review::CommonChanges m_common;
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

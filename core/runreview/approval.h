@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// Whether an item's plan does only what a forecast has announced.
 bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &planned);
@@ -27,4 +27,4 @@ private:
     QSet<QString> m_asked;
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

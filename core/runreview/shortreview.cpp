@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/shortreview.h"
+#include "core/runreview/shortreview.h"
 
-#include "core/desk/reviewtext.h"
+#include "core/runreview/reviewtext.h"
 
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 namespace {
 
 bool isRoutine(const ItemChanges &item)
@@ -81,4 +81,4 @@ Result<QString> markdownWithin(Review review, qsizetype maxBytes)
             .arg(maxBytes));
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

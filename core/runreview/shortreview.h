@@ -3,12 +3,12 @@
 #pragma once
 
 #include "core/base/result.h"
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// A review's Markdown in at most `maxBytes` of UTF-8. It drops attributes first, then changes without
 /// consequences, and says what it dropped. Error "review.too-large" if the blocks and destroys do not fit.
 Result<QString> markdownWithin(Review review, qsizetype maxBytes);
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -12,7 +12,7 @@
 #include <QDateTime>
 #include <QMap>
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// The kind of an item that is a single resource, named by its address. Runs without a project have only
 /// these.
@@ -256,4 +256,4 @@ struct Review
     }
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/review.h"
+#include "core/runreview/review.h"
 
 #include <QCoreApplication>
 
-namespace csis::desk {
+namespace csis::runreview {
 
 /// Whether the resource is the storage or instance itself, unlike an attachment or a policy.
 bool holdsData(const gate::Change &change);
@@ -14,7 +14,7 @@ bool holdsData(const gate::Change &change);
 /// What the gate found, by item and without addresses.
 class GateText
 {
-    Q_DECLARE_TR_FUNCTIONS(csis::desk::GateText)
+    Q_DECLARE_TR_FUNCTIONS(csis::runreview::GateText)
 
 public:
     /// As in "Gate passed: deletes only scratch, which you requested." Empty until a plan was evaluated.
@@ -35,4 +35,4 @@ private:
     static QString destroyCause(const events::Change &change, const model::ItemRef &item);
 };
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/plandetails.h"
+#include "core/runreview/plandetails.h"
 
 #include <QJsonObject>
 #include <QJsonValue>
@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 
 namespace {
 
@@ -80,4 +80,4 @@ PlanDetails parsePlanDetails(const QByteArray &json, const cost::PriceBook &pric
     return details;
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

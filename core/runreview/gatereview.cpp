@@ -1,20 +1,20 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/gatereview.h"
+#include "core/runreview/gatereview.h"
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
-#include "core/desk/gatetext.h"
 #include "core/gate/datalesstypes.h"
+#include "core/runreview/gatetext.h"
 
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 namespace {
 
 std::optional<ReviewAction> reviewActionOf(const gate::Change &change)
@@ -307,4 +307,4 @@ Remedy GateReview::unmountRemedy(const QString &instance, const QString &storage
             storage};
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

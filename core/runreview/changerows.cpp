@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/changerows.h"
+#include "core/runreview/changerows.h"
 
 #include "core/aws/accountsettings.h"
 #include "core/base/remedies.h"
-#include "core/desk/approval.h"
-#include "core/desk/gatetext.h"
-#include "core/desk/reviewtext.h"
-#include "core/desk/unlistedchanges.h"
 #include "core/review/changetext.h"
+#include "core/runreview/approval.h"
+#include "core/runreview/gatetext.h"
+#include "core/runreview/reviewtext.h"
+#include "core/runreview/unlistedchanges.h"
 
 #include <algorithm>
 #include <array>
@@ -16,7 +16,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 namespace {
 
 using review::ChangeLine;
@@ -526,4 +526,4 @@ void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
         addReverts(row, subject.pending);
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview

@@ -1,20 +1,20 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/approval.h"
-#include "core/desk/changerows.h"
-#include "core/desk/failurecause.h"
-#include "core/desk/gatereview.h"
-#include "core/desk/reviewbuilder.h"
-#include "core/desk/reviewtext.h"
-#include "core/desk/unlistedchanges.h"
+#include "core/runreview/approval.h"
+#include "core/runreview/changerows.h"
+#include "core/runreview/failurecause.h"
+#include "core/runreview/gatereview.h"
+#include "core/runreview/reviewbuilder.h"
+#include "core/runreview/reviewtext.h"
+#include "core/runreview/unlistedchanges.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace csis;
-using desk::Review;
-using desk::ReviewAction;
+using runreview::Review;
+using runreview::ReviewAction;
 
 namespace {
 
@@ -25,7 +25,7 @@ events::Ask questionAbout(const QString &root, const QString &digest = u"d"_s)
     return {u"id"_s, root, digest, {}};
 }
 
-void addPlan(Review &review, const desk::ItemChanges &item)
+void addPlan(Review &review, const runreview::ItemChanges &item)
 {
     review.items.append(item);
     review.gates.emplaceBack().root = item.root;
@@ -79,7 +79,7 @@ class TestApproval : public QObject
 private Q_SLOTS:
     void aLaterPlanWithinTheSummaryIsCoveredOnce()
     {
-        desk::Approval approval(firstReview());
+        runreview::Approval approval(firstReview());
         QVERIFY(approval.cover(questionAbout(u"disks"_s), firstReview()));
         QVERIFY(approval.cover(questionAbout(u"machines"_s), secondReview()));
         QVERIFY(!approval.cover(questionAbout(u"machines"_s), secondReview()));
@@ -104,7 +104,7 @@ private Q_SLOTS:
             {"no gate", [](Review &now) { now.gates.clear(); }},
             {"a shared resource", [](Review &now) { now.items[0].item = {}; }}};
         for (const auto &[name, alter] : alterations.asKeyValueRange()) {
-            desk::Approval approval(firstReview());
+            runreview::Approval approval(firstReview());
             Review now = secondReview();
             alter(now);
             QVERIFY2(!approval.cover(questionAbout(u"machines"_s), now), name.constData());
@@ -114,22 +114,22 @@ private Q_SLOTS:
     void aShownPlanIsCoveredOnlyAsItWasShown()
     {
         Review shown = firstReview();
-        QVERIFY(!desk::Approval(shown).cover(questionAbout(u"disks"_s, u"other"_s), shown));
+        QVERIFY(!runreview::Approval(shown).cover(questionAbout(u"disks"_s, u"other"_s), shown));
         shown.items[0].destroysData = true;
-        QVERIFY(desk::Approval(shown).cover(questionAbout(u"disks"_s), shown));
+        QVERIFY(runreview::Approval(shown).cover(questionAbout(u"disks"_s), shown));
         shown.expected.reset();
-        QVERIFY(!desk::Approval(shown).cover(questionAbout(u"machines"_s), secondReview()));
+        QVERIFY(!runreview::Approval(shown).cover(questionAbout(u"machines"_s), secondReview()));
     }
 
     void aRowHasOneLineForPipes()
     {
         Review review = firstReview();
-        desk::ChangeRows::addTo(review, {review.expected.value_or(QList<events::PendingItem>())});
+        runreview::ChangeRows::addTo(review, {review.expected.value_or(QList<events::PendingItem>())});
         QCOMPARE(review.rows.size(), 2);
-        QCOMPARE(desk::ReviewText::line(review.rows[0]),
+        QCOMPARE(runreview::ReviewText::line(review.rows[0]),
                  u"Instance web: Create – t3.large (+$60.00/month)."_s);
         QVERIFY(!review.rows[0].isPlanned);
-        QCOMPARE(desk::ReviewText::line(review.rows[1]),
+        QCOMPARE(runreview::ReviewText::line(review.rows[1]),
                  u"Storage data: Update. size: 20 → 100. The volume cannot shrink again."_s);
         QVERIFY(review.rows[1].isPlanned && review.rows[1].exceedsList);
         QCOMPARE(review.commonTexts(), QStringList{u"owner gains sudo on web."_s});
@@ -144,16 +144,16 @@ private Q_SLOTS:
             .action = events::PendingItem::Action::Replace,
             .settings = {{u"availability_zone"_s, u"us-east-1a"_s, u"us-east-1b"_s}}};
         const auto isCovered = [&](const QString &zone) {
-            const desk::ResourceChange instance{
+            const runreview::ResourceChange instance{
                 .address = u"module.instance_web.aws_instance.this"_s,
-                .action = desk::ReviewAction::Replace,
+                .action = runreview::ReviewAction::Replace,
                 .attributes = {{.path = u"availability_zone"_s, .after = zone, .unknown = zone.isEmpty()}},
                 .type = u"aws_instance"_s};
-            return desk::isExpected({move}, {.item = move.ref(),
-                                             .root = move.root,
-                                             .action = instance.action,
-                                             .resources = {instance},
-                                             .destroysData = true});
+            return runreview::isExpected({move}, {.item = move.ref(),
+                                                  .root = move.root,
+                                                  .action = instance.action,
+                                                  .resources = {instance},
+                                                  .destroysData = true});
         };
         QVERIFY(isCovered({}));
         QVERIFY(!isCovered(u"us-east-1c"_s));
@@ -163,21 +163,21 @@ private Q_SLOTS:
     {
         events::PendingItem listed{
             .root = u"machines"_s, .kind = u"instances"_s, .name = u"web"_s, .attached = {u"data"_s}};
-        desk::ItemChanges planned{.item = listed.ref(),
-                                  .root = listed.root,
-                                  .action = desk::ReviewAction::Update,
-                                  .resources = {{.address = u"module.instance_web.aws_instance.this"_s,
-                                                 .attributes = {{u"vpc_security_group_ids[1]"_s,
-                                                                 gate::Attribute::Kind::Added,
-                                                                 {},
-                                                                 u"sg-2"_s}},
-                                                 .type = u"aws_instance"_s}}};
+        runreview::ItemChanges planned{.item = listed.ref(),
+                                       .root = listed.root,
+                                       .action = runreview::ReviewAction::Update,
+                                       .resources = {{.address = u"module.instance_web.aws_instance.this"_s,
+                                                      .attributes = {{u"vpc_security_group_ids[1]"_s,
+                                                                      gate::Attribute::Kind::Added,
+                                                                      {},
+                                                                      u"sg-2"_s}},
+                                                      .type = u"aws_instance"_s}}};
         planned.isExposed = true;
         planned.exposures = {u"security-groups"_s};
-        QVERIFY(!desk::isExpected({listed}, planned));
-        QCOMPARE(desk::unlistedChanges(planned, listed).size(), 1);
+        QVERIFY(!runreview::isExpected({listed}, planned));
+        QCOMPARE(runreview::unlistedChanges(planned, listed).size(), 1);
         listed.joinsGroups = true;
-        QVERIFY(desk::isExpected({listed}, planned));
+        QVERIFY(runreview::isExpected({listed}, planned));
     }
 
     void aRowNamesWhatOnlyThePlanHas()
@@ -185,19 +185,19 @@ private Q_SLOTS:
         using enum gate::Attribute::Kind;
         const auto updated = [](const QString &address, const QString &type,
                                 const QList<gate::Attribute> &attributes) {
-            return desk::ResourceChange{.address = address, .attributes = attributes, .type = type};
+            return runreview::ResourceChange{.address = address, .attributes = attributes, .type = type};
         };
         Review review = firstReview();
         const QString root = review.items[0].root;
         review.items = {{{{}, root},
                          root,
-                         desk::ReviewAction::Update,
+                         runreview::ReviewAction::Update,
                          {updated(u"aws_security_group.csis_instances"_s, u"aws_security_group"_s,
                                   {{u"ingress[0].from_port"_s, Changed, u"80"_s, u"22"_s},
                                    {u"ingress[1].from_port"_s, Removed, u"22"_s, {}}})}},
                         {{u"instances"_s, u"web"_s},
                          root,
-                         desk::ReviewAction::Update,
+                         runreview::ReviewAction::Update,
                          {updated(u"module.instance_web.aws_instance.this"_s, u"aws_instance"_s,
                                   {{u"monitoring"_s, Changed, u"true"_s, u"false"_s},
                                    {u"tags.team"_s, Removed, u"a"_s, {}}})}}};
@@ -208,9 +208,9 @@ private Q_SLOTS:
         review.items[0].resources[0].ports.closed = {u"80"_s};
         review.gates[0].sideEffects = {
             {.kind = events::EffectKind::Retire, .item = listed.ref(), .text = u"Retire it."_s}};
-        desk::ChangeRows::addTo(review, {{listed}});
+        runreview::ChangeRows::addTo(review, {{listed}});
         QStringList texts;
-        for (const desk::ChangeRow &row : std::as_const(review.rows)) {
+        for (const runreview::ChangeRow &row : std::as_const(review.rows)) {
             for (const auto &line : row.lines)
                 texts.append(line.text);
         }
@@ -231,7 +231,7 @@ private Q_SLOTS:
             change.type = u"aws_ebs_volume"_s;
             change.actions = {u"delete"_s, u"create"_s};
             change.actionReason = u"replace_because_tainted"_s;
-            desk::ReviewBuilder builder;
+            runreview::ReviewBuilder builder;
             builder.addEvent({events::Forecast{{{plan.root, u"storages"_s, u"data"_s, expected}}}});
             builder.addEvent({plan});
             const Review review = builder.build();
@@ -242,10 +242,10 @@ private Q_SLOTS:
 
     void aFailureNamesTheItemAndField()
     {
-        desk::GateReview names;
+        runreview::GateReview names;
         names.addName(u"instances"_s, u"gpu-1"_s);
-        const desk::RunBlock block =
-            desk::FailureCause::explain(
+        const runreview::RunBlock block =
+            runreview::FailureCause::explain(
                 {u"apply failed"_s, {}},
                 u"Error: creating EC2 Instance: operation error EC2: RunInstances, https response error "
                 u"StatusCode: "

@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/desk/reviewbuilder.h"
+#include "core/runreview/reviewbuilder.h"
 
 #include "core/aws/accountsettings.h"
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
-#include "core/desk/changerows.h"
-#include "core/desk/failurecause.h"
 #include "core/review/changetext.h"
 #include "core/rules/rules.h"
+#include "core/runreview/changerows.h"
+#include "core/runreview/failurecause.h"
 
 #include <QRegularExpression>
 
@@ -17,7 +17,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace csis::desk {
+namespace csis::runreview {
 
 namespace {
 
@@ -559,4 +559,4 @@ Review ReviewBuilder::build() const
     return review;
 }
 
-} // namespace csis::desk
+} // namespace csis::runreview
