@@ -341,8 +341,7 @@ private Q_SLOTS:
         QVERIFY(m_studio->settle());
         const cost::Estimate estimate = window().workspace()->views()->cost;
         QVERIFY(estimate.monthly > before + 15);
-        CSIS_SHOWS(window(), u"Estimated cost: "_s +
-                                 cost::CostText::amount(*estimate.find({u"instances"_s, u"reports"_s})));
+        CSIS_SHOWS(window(), cost::CostText::amount(*estimate.find({u"instances"_s, u"reports"_s})));
 
         clickTab(window(), u"Changes"_s);
         save();

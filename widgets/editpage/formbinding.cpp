@@ -5,7 +5,6 @@
 #include "core/base/result.h"
 #include "core/config/singlefileloader.h"
 #include "core/config/syntaxerrors.h"
-#include "core/cost/costtext.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/verdict.h"
@@ -13,6 +12,7 @@
 #include "core/yaml/rewrite.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
+#include "widgets/effect/itemprice.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/workspace/scopequestion.h"
@@ -89,11 +89,7 @@ void FormBinding::refreshForm()
         content.suggestions = [verdict, views, item](const schema::Field &field) {
             return views->machineTypes.suggestions(field, item);
         };
-        if (const cost::ItemCost *found = views->cost.find(m_item)) {
-            using cost::CostText;
-            content.cost = tr("Estimated cost: %1").arg(CostText::amount(*found));
-            content.costDetails = (CostText::details(*found) << CostText::source(views->cost)).join(u'\n');
-        }
+        content.price = priceOf(*verdict->loaded.configuration, m_item, views->cost);
     }
     m_form->setContent(content);
 }

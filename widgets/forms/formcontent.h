@@ -4,6 +4,7 @@
 
 #include "core/rules/effectivevalues.h"
 #include "widgets/forms/fieldeditor.h"
+#include "widgets/look/pricebutton.h"
 
 namespace csis::rules {
 struct Verdict;
@@ -33,8 +34,7 @@ struct FormContent
     std::function<rules::EffectiveValue(const yaml::Path &path, const schema::Field &field)> effective = {};
     unsigned traits = 0; ///< schema::Traits of the item
     KeyChooser chooseKey = {};
-    QString cost = {};        ///< the item's estimate; empty if it has none
-    QString costDetails = {}; ///< plain text
+    look::Price price = {}; ///< without an amount if the item has none
 };
 
 /// The form of an item of the validated project.

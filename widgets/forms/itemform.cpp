@@ -27,7 +27,7 @@ struct ItemForm::Private {
     QWidget *page = nullptr;
     QLabel *title = nullptr;
     QLabel *kind = nullptr;
-    QLabel *cost = nullptr;
+    look::PriceButton *cost = nullptr;
     QLabel *findings = nullptr;
     FieldsPanel *panel = nullptr;
     bool acting = false; ///< a change of the form's own is on its way
@@ -55,16 +55,14 @@ ItemForm::ItemForm(QWidget *parent) : QScrollArea(parent), d(std::make_unique<Pr
     d->kind = new QLabel(d->page);
     d->kind->setWordWrap(true);
     d->kind->setForegroundRole(QPalette::PlaceholderText);
-    d->cost = new QLabel(d->page);
-    d->cost->setTextFormat(Qt::PlainText);
-    d->cost->setWordWrap(true);
+    d->cost = new look::PriceButton(d->page);
     d->findings = new QLabel(d->page);
     d->findings->setWordWrap(true);
     d->findings->setTextFormat(Qt::RichText);
     d->panel = new FieldsPanel(0, d->page);
     layout->addWidget(d->title);
     layout->addWidget(d->kind);
-    layout->addWidget(d->cost);
+    layout->addWidget(d->cost, 0, Qt::AlignLeft);
     layout->addWidget(d->findings);
     layout->addSpacing(look::spaceTiny);
     layout->addWidget(d->panel);
@@ -102,10 +100,7 @@ void ItemForm::setContent(const FormContent &content)
     d->kind->setText(content.kind->type.isEmpty() ? content.kind->singular
                                                   : tr("%1 · %2").arg(content.kind->singular, content.kind->type));
     d->kind->setToolTip(content.kind->doc);
-    d->cost->setText(content.cost);
-    d->cost->setToolTip(Qt::convertFromPlainText(content.costDetails, Qt::WhiteSpaceNormal));
-    d->cost->setAccessibleDescription(content.costDetails);
-    d->cost->setVisible(!content.cost.isEmpty());
+    d->cost->setPrice(content.price);
     // While somebody is at work in the form its rows stay where they are.
     const QWidget *focus = QApplication::focusWidget();
     const bool busy = d->acting || (focus && isAncestorOf(focus));
