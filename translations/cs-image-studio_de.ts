@@ -484,6 +484,10 @@
         <source>none</source>
         <translation>none</translation>
     </message>
+    <message>
+        <source>%1: run again with %2.</source>
+        <translation>%1: erneut mit %2 ausführen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::Remedies</name>
@@ -2542,10 +2546,6 @@
         <translation>AWS hat diese Werte von `monthly_budget` und `budget_email` noch nicht.</translation>
     </message>
     <message>
-        <source>`access` does not change the role %1, which this project did not create. Give its owner the policy.</source>
-        <translation>`access` ändert die Rolle %1 nicht, weil dieses Projekt sie nicht erstellt hat. Geben Sie ihrem Eigentümer die Richtlinie.</translation>
-    </message>
-    <message>
         <source>The role %1 lacks %2.</source>
         <translation>Der Rolle %1 fehlt %2.</translation>
     </message>
@@ -2652,10 +2652,6 @@
     <message>
         <source>%1 (it may be asleep after a failed attempt, and `%2` wakes it)</source>
         <translation>%1 (er schläft vielleicht nach einem Fehlversuch, und `%2` weckt ihn)</translation>
-    </message>
-    <message>
-        <source>%1 (it may be asleep after a failed attempt, and a restart wakes it)</source>
-        <translation>%1 (er schläft vielleicht nach einem Fehlversuch, und ein Neustart weckt ihn)</translation>
     </message>
     <message>
         <source>AWS has not deleted %1 after ten minutes. Check whether something uses it, and run again.</source>
@@ -3538,474 +3534,10 @@
     </message>
 </context>
 <context>
-    <name>csis::desk::ChangeRows</name>
-    <message>
-        <source>AWS has the new `%1` already.</source>
-        <translation>AWS hat den neuen Wert von `%1` bereits.</translation>
-    </message>
-    <message>
-        <source>Someone changed that in AWS. To keep it, write `%1: %2`.</source>
-        <translation>Jemand hat das in AWS geändert. Um es zu behalten, schreiben Sie `%1: %2`.</translation>
-    </message>
-    <message>
-        <source>Keep %1: %2</source>
-        <translation>%1: %2 behalten</translation>
-    </message>
-    <message>
-        <source>opens port %1</source>
-        <translation>öffnet Port %1</translation>
-    </message>
-    <message>
-        <source>deletes %1</source>
-        <translation>%1 wird gelöscht</translation>
-    </message>
-    <message>
-        <source>replaces %1</source>
-        <translation>%1 wird ersetzt</translation>
-    </message>
-    <message>
-        <source>stops managing %1</source>
-        <translation>%1 wird nicht mehr verwaltet</translation>
-    </message>
-    <message>
-        <source>updates %1</source>
-        <translation>%1 wird geändert</translation>
-    </message>
-    <message>
-        <source>creates %1</source>
-        <translation>%1 wird erstellt</translation>
-    </message>
-    <message>
-        <source>imports %1</source>
-        <translation>%1 wird importiert</translation>
-    </message>
-    <message>
-        <source>renames %1</source>
-        <translation>%1 wird umbenannt</translation>
-    </message>
-    <message>
-        <source>An earlier run ended while creating it, and it was never used.</source>
-        <translation>Ein früherer Lauf endete beim Erstellen, und die Ressource wurde nie benutzt.</translation>
-    </message>
-    <message>
-        <source>What already exists in AWS is adopted.</source>
-        <translation>Was in AWS bereits existiert, wird übernommen.</translation>
-    </message>
-    <message>
-        <source>This change destroys data.</source>
-        <translation>Diese Änderung löscht Daten.</translation>
-    </message>
-    <message>
-        <source>Planning…</source>
-        <translation>Wird geplant…</translation>
-    </message>
-    <message>
-        <source>Planned</source>
-        <translation>Geplant</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Fertig</translation>
-    </message>
-    <message>
-        <source>Blocked</source>
-        <translation>Blockiert</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Not applied</source>
-        <translation>Nicht angewendet</translation>
-    </message>
-    <message>
-        <source>Not finished</source>
-        <translation>Nicht abgeschlossen</translation>
-    </message>
-    <message>
-        <source>Finishing…</source>
-        <translation>Fast fertig…</translation>
-    </message>
-    <message>
-        <source>its root volume</source>
-        <translation>ihrem Root-Volume</translation>
-    </message>
-    <message>
-        <source>Someone changed %1 in AWS. To keep it, add it to `tags`.</source>
-        <translation>Jemand hat %1 in AWS geändert. Um das zu behalten, tragen Sie es unter `tags` ein.</translation>
-    </message>
-    <message>
-        <source>Someone changed %1 in AWS.</source>
-        <translation>Jemand hat %1 in AWS geändert.</translation>
-    </message>
-    <message>
-        <source>Revert %1</source>
-        <translation>%1 zurücknehmen</translation>
-    </message>
-</context>
-<context>
     <name>csis::desk::CommandResult</name>
     <message>
         <source>That ended without a result.</source>
         <translation>Der Vorgang endete ohne Ergebnis.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::desk::FailureCause</name>
-    <message>
-        <source>%1 failed because of “%2” (%3)</source>
-        <translation>%1 ist wegen „%2“ (%3) fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%1 failed</source>
-        <translation>%1 ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Edit %1</source>
-        <translation>%1 bearbeiten</translation>
-    </message>
-    <message>
-        <source>Plan again</source>
-        <translation>Erneut planen</translation>
-    </message>
-</context>
-<context>
-    <name>csis::desk::GateReview</name>
-    <message>
-        <source>Allowed by the gate: %1</source>
-        <translation>Vom Gate erlaubt: %1</translation>
-    </message>
-    <message>
-        <source>Moved from %1</source>
-        <translation>Verschoben von %1</translation>
-    </message>
-    <message>
-        <source>This object is left over from an earlier replacement.</source>
-        <translation>Dieses Objekt ist von einer früheren Ersetzung übrig.</translation>
-    </message>
-    <message>
-        <source>Consequence: %1</source>
-        <translation>Folge: %1</translation>
-    </message>
-    <message>
-        <source>Side effect: %1</source>
-        <translation>Nebenwirkung: %1</translation>
-    </message>
-    <message>
-        <source>The gate blocked the plan of %1</source>
-        <translation>Das Gate hat den Plan von %1 blockiert</translation>
-    </message>
-    <message>
-        <source>The gate could not evaluate the plan of %1</source>
-        <translation>Das Gate konnte den Plan von %1 nicht auswerten</translation>
-    </message>
-    <message>
-        <source>If you renamed it, run: `cs-image-system stateless mv %1 %2`</source>
-        <translation>Wenn Sie sie umbenannt haben, führen Sie aus: `cs-image-system stateless mv %1 %2`</translation>
-    </message>
-    <message>
-        <source>Remove it from the root module, or use a version that supports it. This block cannot be overridden.</source>
-        <translation>Entfernen Sie es aus dem Root-Modul oder verwenden Sie eine Version, die es unterstützt. Diese Blockierung lässt sich nicht übergehen.</translation>
-    </message>
-    <message>
-        <source>The plan step failed, or the root module changed afterwards. Run again.</source>
-        <translation>Das Planen ist fehlgeschlagen, oder das Root-Modul wurde danach geändert. Wiederholen Sie den Lauf.</translation>
-    </message>
-    <message>
-        <source>Allow this change: %1 (%2)</source>
-        <translation>Diese Änderung erlauben: %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Allow destroying %1</source>
-        <translation>Löschen von %1 erlauben</translation>
-    </message>
-    <message>
-        <source>Leave %1 to someone else</source>
-        <translation>%1 anderen überlassen</translation>
-    </message>
-    <message>
-        <source>Adopt %1 as %2</source>
-        <translation>%1 als %2 übernehmen</translation>
-    </message>
-    <message>
-        <source>Replace instance %1…</source>
-        <translation>Instanz %1 ersetzen …</translation>
-    </message>
-    <message>
-        <source>Edit %1</source>
-        <translation>%1 bearbeiten</translation>
-    </message>
-    <message>
-        <source>Confirm that %1 is unmounted from %2…</source>
-        <translation>Bestätigen, dass %1 auf %2 ausgehängt ist …</translation>
-    </message>
-    <message>
-        <source>Requested, but not planned yet: %1</source>
-        <translation>Angefordert, aber noch nicht geplant: %1</translation>
-    </message>
-    <message>
-        <source>The gate could not evaluate the plan</source>
-        <translation>Das Gate konnte den Plan nicht auswerten</translation>
-    </message>
-    <message>
-        <source>Allow this change (%1)</source>
-        <translation>Diese Änderung erlauben (%1)</translation>
-    </message>
-    <message>
-        <source>Why it is blocked</source>
-        <translation>Grund der Blockade</translation>
-    </message>
-</context>
-<context>
-    <name>csis::desk::GateText</name>
-    <message>
-        <source>the attachment of %1</source>
-        <translation>die Anbindung von %1</translation>
-    </message>
-    <message>
-        <source>the program that new instances fetch</source>
-        <translation>das Programm, das neue Instanzen abrufen</translation>
-    </message>
-    <message>
-        <source>the instance</source>
-        <translation>die Instanz</translation>
-    </message>
-    <message>
-        <source>the volume</source>
-        <translation>das Volume</translation>
-    </message>
-    <message>
-        <source>the schedule</source>
-        <translation>der Zeitplan</translation>
-    </message>
-    <message>
-        <source>the published list of accounts</source>
-        <translation>die veröffentlichte Liste der Konten</translation>
-    </message>
-    <message>
-        <source>the backup policy</source>
-        <translation>die Sicherungsrichtlinie</translation>
-    </message>
-    <message>
-        <source>a mount target</source>
-        <translation>ein Mount-Ziel</translation>
-    </message>
-    <message>
-        <source>an access point</source>
-        <translation>ein Zugriffspunkt</translation>
-    </message>
-    <message>
-        <source>the file system policy</source>
-        <translation>die Richtlinie des Dateisystems</translation>
-    </message>
-    <message>
-        <source>the file system</source>
-        <translation>das Dateisystem</translation>
-    </message>
-    <message>
-        <source>a security group rule</source>
-        <translation>eine Regel der Sicherheitsgruppe</translation>
-    </message>
-    <message>
-        <source>the security group</source>
-        <translation>die Sicherheitsgruppe</translation>
-    </message>
-    <message>
-        <source>a policy of the role</source>
-        <translation>eine Richtlinie der Rolle</translation>
-    </message>
-    <message>
-        <source>a setting of the bucket</source>
-        <translation>eine Einstellung des Buckets</translation>
-    </message>
-    <message>
-        <source>the bucket</source>
-        <translation>der Bucket</translation>
-    </message>
-    <message>
-        <source>no instance or storage in use is deleted</source>
-        <translation>keine benutzte Instanz und kein benutzter Speicher wird gelöscht</translation>
-    </message>
-    <message>
-        <source>nothing is deleted</source>
-        <translation>nichts wird gelöscht</translation>
-    </message>
-    <message>
-        <source>deletes only %1 and replaces only %2, which you requested</source>
-        <translation>löscht nur %1 und ersetzt nur %2, wie von Ihnen verlangt</translation>
-    </message>
-    <message>
-        <source>deletes only %1, which you requested</source>
-        <translation>löscht nur %1, wie von Ihnen verlangt</translation>
-    </message>
-    <message>
-        <source>replaces only %1, which you requested</source>
-        <translation>ersetzt nur %1, wie von Ihnen verlangt</translation>
-    </message>
-    <message>
-        <source>Gate passed: %1.</source>
-        <translation>Gate bestanden: %1.</translation>
-    </message>
-    <message>
-        <source>A loss of data in %1 is allowed.</source>
-        <translation>Ein Datenverlust in %1 ist erlaubt.</translation>
-    </message>
-    <message>
-        <source>Wider access to %1 is allowed.</source>
-        <translation>Erweiterter Zugriff auf %1 ist erlaubt.</translation>
-    </message>
-    <message>
-        <source>Gate blocked: the plan deletes %1, which you did not request.</source>
-        <translation>Vom Gate blockiert: Der Plan löscht %1, was Sie nicht verlangt haben.</translation>
-    </message>
-    <message>
-        <source>Gate blocked: the plan replaces %1, which you did not request.</source>
-        <translation>Vom Gate blockiert: Der Plan ersetzt %1, was Sie nicht verlangt haben.</translation>
-    </message>
-    <message>
-        <source>Gate blocked: a change of %1 needs your decision.</source>
-        <translation>Vom Gate blockiert: Eine Änderung von %1 braucht Ihre Entscheidung.</translation>
-    </message>
-    <message>
-        <source>Gate blocked: the plan needs your decision.</source>
-        <translation>Vom Gate blockiert: Der Plan braucht Ihre Entscheidung.</translation>
-    </message>
-    <message>
-        <source>Gate not passed: the plan could not be evaluated.</source>
-        <translation>Gate nicht bestanden: Der Plan konnte nicht ausgewertet werden.</translation>
-    </message>
-    <message>
-        <source>Blocked, because nothing requests that.</source>
-        <translation>Blockiert, weil nichts das verlangt.</translation>
-    </message>
-    <message>
-        <source>Allowed, because an earlier run did not finish creating it.</source>
-        <translation>Erlaubt, weil ein früherer Lauf das Erstellen nicht abgeschlossen hat.</translation>
-    </message>
-    <message>
-        <source>Allowed, because it holds no data.</source>
-        <translation>Erlaubt, weil es keine Daten enthält.</translation>
-    </message>
-    <message>
-        <source>Allowed, because you removed it from the project.</source>
-        <translation>Erlaubt, weil Sie den Eintrag aus dem Projekt entfernt haben.</translation>
-    </message>
-    <message>
-        <source>Allowed, because its replacement is requested.</source>
-        <translation>Erlaubt, weil das Ersetzen verlangt ist.</translation>
-    </message>
-    <message>
-        <source>Allowed, because you requested the rollback.</source>
-        <translation>Erlaubt, weil Sie das Zurücksetzen verlangt haben.</translation>
-    </message>
-    <message>
-        <source>Allowed, because you requested the move.</source>
-        <translation>Erlaubt, weil Sie das Verschieben verlangt haben.</translation>
-    </message>
-    <message>
-        <source>Allowed, because you archived it.</source>
-        <translation>Erlaubt, weil Sie den Speicher archiviert haben.</translation>
-    </message>
-    <message>
-        <source>Allowed, because your changes no longer need it.</source>
-        <translation>Erlaubt, weil das nach Ihren Änderungen nicht mehr nötig ist.</translation>
-    </message>
-    <message>
-        <source>%1: %2 is replaced. %3</source>
-        <translation>%1: %2 wird ersetzt. %3</translation>
-    </message>
-    <message>
-        <source>%1: %2 is deleted. %3</source>
-        <translation>%1: %2 wird gelöscht. %3</translation>
-    </message>
-    <message>
-        <source>The guards are off, so only deletions and replacements were checked.</source>
-        <translation>Die Schutzregeln sind aus, daher wurden nur Löschungen und Ersetzungen geprüft.</translation>
-    </message>
-    <message>
-        <source>The plans delete nothing, replace nothing, and break no rule against wider access.</source>
-        <translation>Die Pläne löschen nichts, ersetzen nichts und verletzen keine Regel gegen erweiterten Zugriff.</translation>
-    </message>
-    <message>
-        <source>%1: %2 would be deleted, and nothing requests that. Revert the edit.</source>
-        <translation>%1: %2 würde gelöscht, obwohl nichts das verlangt. Machen Sie die Änderung rückgängig.</translation>
-    </message>
-    <message>
-        <source>AWS cannot change `%1` in place, so storage %2 would be re-created empty. Revert the edit, or declare a new storage and copy the data to it.</source>
-        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde Speicher %2 leer neu erstellt. Nehmen Sie die Änderung zurück oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten dorthin.</translation>
-    </message>
-    <message>
-        <source>AWS cannot change `%1` in place, so instance %2 would be replaced. Revert the edit, or request the replacement.</source>
-        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde die Instanz %2 ersetzt. Machen Sie die Änderung rückgängig, oder verlangen Sie das Ersetzen.</translation>
-    </message>
-    <message>
-        <source>%1: %2. Revert the edit, or allow it.</source>
-        <translation>%1: %2. Machen Sie die Änderung rückgängig, oder erlauben Sie sie.</translation>
-    </message>
-    <message>
-        <source>Someone has applied changes that this plan would undo. Get your colleagues&apos; changes first.</source>
-        <translation>Jemand hat Änderungen angewendet, die dieser Plan rückgängig machen würde. Holen Sie zuerst die Änderungen Ihres Teams.</translation>
-    </message>
-    <message>
-        <source>The state is missing, outdated or that of another project. Restore it, or check where the project keeps it.</source>
-        <translation>Der Zustand fehlt, ist veraltet oder gehört zu einem anderen Projekt. Stellen Sie ihn wieder her, oder prüfen Sie, wo das Projekt ihn ablegt.</translation>
-    </message>
-    <message>
-        <source>%1 was deployed, but would be created again, without its data.</source>
-        <translation>%1 war bereitgestellt, würde aber ohne Daten neu erstellt.</translation>
-    </message>
-    <message>
-        <source>Instance %1 has not confirmed that %2 is unmounted. Detaching a mounted volume can corrupt its data.</source>
-        <translation>Die Instanz %1 hat nicht bestätigt, dass %2 ausgehängt ist. Das Trennen eines eingehängten Volumes kann seine Daten beschädigen.</translation>
-    </message>
-    <message>
-        <source>The plan has something that the gate cannot evaluate. The plan details name it. This block cannot be overridden.</source>
-        <translation>Der Plan enthält etwas, das das Gate nicht auswerten kann. Die Plandetails nennen es. Diese Blockade lässt sich nicht aufheben.</translation>
-    </message>
-    <message>
-        <source>The plan failed, or the generated files changed afterward. Plan again.</source>
-        <translation>Der Plan ist fehlgeschlagen, oder die erzeugten Dateien wurden danach geändert. Planen Sie erneut.</translation>
-    </message>
-    <message>
-        <source>The check “%1” in a module has failed. Fix its cause, or allow the change.</source>
-        <translation>Die Prüfung „%1“ in einem Modul ist fehlgeschlagen. Beheben Sie die Ursache oder erlauben Sie die Änderung.</translation>
-    </message>
-    <message>
-        <source>This version of OpenTofu is too new for the gate to read its plans. Update Studio, or use an older OpenTofu.</source>
-        <translation>Diese Version von OpenTofu ist so neu, dass das Gate ihre Pläne nicht lesen kann. Aktualisieren Sie Studio oder verwenden Sie ein älteres OpenTofu.</translation>
-    </message>
-    <message>
-        <source>The plan has errors. The log names them. Fix them, and plan again.</source>
-        <translation>Der Plan enthält Fehler. Das Protokoll nennt sie. Beheben Sie sie und planen Sie erneut.</translation>
-    </message>
-    <message>
-        <source>A file of the plan is missing or damaged. Plan again.</source>
-        <translation>Eine Datei des Plans fehlt oder ist beschädigt. Planen Sie erneut.</translation>
-    </message>
-    <message>
-        <source>Wider access to the project&apos;s shared resources is allowed.</source>
-        <translation>Erweiterter Zugriff auf die gemeinsamen Ressourcen des Projekts ist erlaubt.</translation>
-    </message>
-    <message>
-        <source>It checks %1 before that changes.</source>
-        <translation>Es prüft %1 vor der Änderung.</translation>
-    </message>
-    <message>
-        <source>It checks %1 before they change.</source>
-        <translation>Es prüft %1 vor den Änderungen.</translation>
-    </message>
-    <message>
-        <source>It checks the rest before that changes.</source>
-        <translation>Es prüft den Rest vor der Änderung.</translation>
-    </message>
-    <message>
-        <source>%1: %2. The gate blocks that.</source>
-        <translation>%1: %2. Das Gate blockiert das.</translation>
-    </message>
-    <message>
-        <source>%1: %2. Allowed, because you requested it.</source>
-        <translation>%1: %2. Erlaubt, weil Sie es angefordert haben.</translation>
     </message>
 </context>
 <context>
@@ -4084,476 +3616,6 @@
     <message>
         <source>%1 GiB</source>
         <translation>%1 GiB</translation>
-    </message>
-</context>
-<context>
-    <name>csis::desk::ReviewBuilder</name>
-    <message>
-        <source>This run needs a decision</source>
-        <translation>Dieser Lauf braucht eine Entscheidung</translation>
-    </message>
-    <message>
-        <source>Step “%1” of %2 failed with exit code %3</source>
-        <translation>Schritt „%1“ von %2 ist mit Exit-Code %3 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>The process exited without reporting a result.</source>
-        <translation>Der Prozess endete, ohne ein Ergebnis zu melden.</translation>
-    </message>
-    <message>
-        <source>%1 (needs %2 to be applied first)</source>
-        <translation>%1 (zuerst muss %2 angewendet werden)</translation>
-    </message>
-    <message>
-        <source>Cannot show the attribute changes of %1: %2.</source>
-        <translation>Die Attributänderungen von %1 lassen sich nicht anzeigen: %2.</translation>
-    </message>
-    <message>
-        <source>Applied: %1.</source>
-        <translation>Angewendet: %1.</translation>
-    </message>
-    <message>
-        <source>Passed the gate: %1.</source>
-        <translation>Gate bestanden: %1.</translation>
-    </message>
-    <message>
-        <source>No changes: %1.</source>
-        <translation>Keine Änderungen: %1.</translation>
-    </message>
-    <message>
-        <source>Not planned yet: %1.</source>
-        <translation>Noch nicht geplant: %1.</translation>
-    </message>
-    <message>
-        <source>Not planned: %1.</source>
-        <translation>Nicht geplant: %1.</translation>
-    </message>
-    <message>
-        <source>The configuration has errors</source>
-        <translation>Die Konfiguration enthält Fehler</translation>
-    </message>
-    <message>
-        <source>The run failed</source>
-        <translation>Der Lauf ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Its ownership tags are removed, and it stays in AWS.</source>
-        <translation>Ihre Besitz-Tags werden entfernt, und sie bleibt in AWS.</translation>
-    </message>
-    <message>
-        <source>Could not search %1 for resources to adopt: %2</source>
-        <translation>%1 konnte nicht nach übernehmbaren Ressourcen durchsucht werden: %2</translation>
-    </message>
-    <message>
-        <source>%1 would be created, although the similar %2 exists. You can adopt it instead.</source>
-        <translation>%1 würde erstellt, obwohl die ähnliche Ressource %2 existiert. Sie können sie stattdessen übernehmen.</translation>
-    </message>
-    <message>
-        <source>This estate has no resources yet. If the folder was applied before, with a state or under another estate name, this creates duplicates.</source>
-        <translation>Dieser Bestand hat noch keine Ressourcen. Wurde der Ordner schon mit einer Zustandsdatei oder unter einem anderen Bestandsnamen angewendet, entstehen Duplikate.</translation>
-    </message>
-    <message>
-        <source>%1 could not be unmounted from %2</source>
-        <translation>%1 konnte auf %2 nicht ausgehängt werden</translation>
-    </message>
-    <message>
-        <source>A step for %1 failed</source>
-        <translation>Ein Schritt für %1 ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>The plan could not be made</source>
-        <translation>Der Plan konnte nicht erstellt werden</translation>
-    </message>
-    <message>
-        <source>The apply failed</source>
-        <translation>Das Anwenden ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>It stays attached, and the log has the cause. Try again, or unmount it yourself and confirm that.</source>
-        <translation>Der Speicher bleibt angebunden, und das Protokoll nennt die Ursache. Versuchen Sie es erneut, oder hängen Sie ihn selbst aus und bestätigen Sie das.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::desk::ReviewText</name>
-    <message>
-        <source>forces replacement</source>
-        <translation>erzwingt Ersetzung</translation>
-    </message>
-    <message>
-        <source>Blocked by the gate.</source>
-        <translation>Vom Gate blockiert.</translation>
-    </message>
-    <message>
-        <source>This change destroys data.</source>
-        <translation>Diese Änderung löscht Daten.</translation>
-    </message>
-    <message>
-        <source>Attributes</source>
-        <translation>Attribute</translation>
-    </message>
-    <message>
-        <source>Starting…</source>
-        <translation>Startet …</translation>
-    </message>
-    <message>
-        <source>Running…</source>
-        <translation>Läuft …</translation>
-    </message>
-    <message>
-        <source>Ready to apply</source>
-        <translation>Bereit zum Anwenden</translation>
-    </message>
-    <message>
-        <source>Applying…</source>
-        <translation>Wird angewendet …</translation>
-    </message>
-    <message>
-        <source>Dry run passed</source>
-        <translation>Probelauf bestanden</translation>
-    </message>
-    <message>
-        <source>No changes</source>
-        <translation>Keine Änderungen</translation>
-    </message>
-    <message>
-        <source>Planned</source>
-        <translation>Geplant</translation>
-    </message>
-    <message>
-        <source>Applied</source>
-        <translation>Angewendet</translation>
-    </message>
-    <message>
-        <source>Blocked</source>
-        <translation>Blockiert</translation>
-    </message>
-    <message>
-        <source>Cancelled</source>
-        <translation>Abgebrochen</translation>
-    </message>
-    <message>
-        <source>Stopped</source>
-        <translation>Gestoppt</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>The files were generated and validated. Nothing was planned or applied.</source>
-        <translation>Die Dateien wurden erzeugt und validiert. Nichts wurde geplant oder angewendet.</translation>
-    </message>
-    <message>
-        <source>The deployed resources match the configuration.</source>
-        <translation>Die bereitgestellten Ressourcen entsprechen der Konfiguration.</translation>
-    </message>
-    <message>
-        <source>Nothing was applied.</source>
-        <translation>Nichts wurde angewendet.</translation>
-    </message>
-    <message>
-        <source>Only some of the changes were applied.</source>
-        <translation>Nur ein Teil der Änderungen wurde angewendet.</translation>
-    </message>
-    <message>
-        <source>Plan again to see which changes remain.</source>
-        <translation>Planen Sie erneut, um die verbleibenden Änderungen zu sehen.</translation>
-    </message>
-    <message>
-        <source>Destroy</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>Ersetzen</translation>
-    </message>
-    <message>
-        <source>Stop managing</source>
-        <translation>Nicht mehr verwalten</translation>
-    </message>
-    <message>
-        <source>Update</source>
-        <translation>Ändern</translation>
-    </message>
-    <message>
-        <source>Create</source>
-        <translation>Erstellen</translation>
-    </message>
-    <message>
-        <source>Import</source>
-        <translation>Importieren</translation>
-    </message>
-    <message>
-        <source>Move</source>
-        <translation>Verschieben</translation>
-    </message>
-    <message>
-        <source>Shared resources of %1</source>
-        <translation>Gemeinsame Ressourcen von %1</translation>
-    </message>
-    <message>
-        <source>emulated AWS</source>
-        <translation>emuliertes AWS</translation>
-    </message>
-    <message>
-        <source>account not checked</source>
-        <translation>Konto nicht geprüft</translation>
-    </message>
-    <message>
-        <source>emulated account %1</source>
-        <translation>emuliertes Konto %1</translation>
-    </message>
-    <message>
-        <source>account %1</source>
-        <translation>Konto %1</translation>
-    </message>
-    <message>
-        <source>(sensitive)</source>
-        <translation>(vertraulich)</translation>
-    </message>
-    <message>
-        <source>(known after apply)</source>
-        <translation>(nach dem Anwenden bekannt)</translation>
-    </message>
-    <message>
-        <source>Target: %1, %2</source>
-        <translation>Ziel: %1, %2</translation>
-    </message>
-    <message>
-        <source>Sandbox</source>
-        <translation>Sandbox</translation>
-    </message>
-    <message>
-        <source>Cloud</source>
-        <translation>Cloud</translation>
-    </message>
-    <message>
-        <source>Run: %1, started %2 UTC</source>
-        <translation>Lauf: %1, gestartet %2 UTC</translation>
-    </message>
-    <message>
-        <source>Run review: %1</source>
-        <translation>Übersicht des Laufs: %1</translation>
-    </message>
-    <message>
-        <source>%1: run again with %2</source>
-        <translation>%1: Lauf mit %2 wiederholen</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
-        <source>Drift</source>
-        <translation>Abweichungen</translation>
-    </message>
-    <message>
-        <source>%1 was deleted</source>
-        <translation>%1 wurde gelöscht</translation>
-    </message>
-    <message>
-        <source>Item</source>
-        <translation>Eintrag</translation>
-    </message>
-    <message>
-        <source>ID</source>
-        <translation>ID</translation>
-    </message>
-    <message>
-        <source>Private address</source>
-        <translation>Private Adresse</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Verbinden</translation>
-    </message>
-    <message>
-        <source>Deployed resources</source>
-        <translation>Bereitgestellte Ressourcen</translation>
-    </message>
-    <message>
-        <source>Nothing is missing.</source>
-        <translation>Es fehlt nichts.</translation>
-    </message>
-    <message>
-        <source>There is nothing to apply, but see the notes.</source>
-        <translation>Es gibt nichts anzuwenden; beachten Sie aber die Hinweise.</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Fertig</translation>
-    </message>
-    <message>
-        <source>Not finished</source>
-        <translation>Nicht abgeschlossen</translation>
-    </message>
-    <message>
-        <source>Creating…</source>
-        <translation>Wird erstellt…</translation>
-    </message>
-    <message>
-        <source>Updating…</source>
-        <translation>Wird geändert…</translation>
-    </message>
-    <message>
-        <source>Destroying…</source>
-        <translation>Wird gelöscht…</translation>
-    </message>
-    <message>
-        <source>Importing…</source>
-        <translation>Wird importiert…</translation>
-    </message>
-    <message>
-        <source>Tool</source>
-        <translation>Werkzeug</translation>
-    </message>
-    <message>
-        <source>Plan digest</source>
-        <translation>Prüfsumme des Plans</translation>
-    </message>
-    <message>
-        <source>Fingerprint</source>
-        <translation>Fingerabdruck</translation>
-    </message>
-    <message>
-        <source>Guards</source>
-        <translation>Wächter</translation>
-    </message>
-    <message>
-        <source>none: only deletions were checked</source>
-        <translation>keine: nur Löschungen wurden geprüft</translation>
-    </message>
-    <message>
-        <source>May be destroyed</source>
-        <translation>Darf zerstört werden</translation>
-    </message>
-    <message>
-        <source>Unmounted</source>
-        <translation>Ausgehängt</translation>
-    </message>
-    <message>
-        <source>Notes</source>
-        <translation>Hinweise</translation>
-    </message>
-    <message>
-        <source>This review is shortened: it omits the attributes of new resources.</source>
-        <translation>Diese Prüfung ist gekürzt: Die Attribute neuer Ressourcen fehlen.</translation>
-    </message>
-    <message>
-        <source>This review is shortened: it omits attributes that force no replacement.</source>
-        <translation>Diese Prüfung ist gekürzt: Attribute, die kein Ersetzen erzwingen, fehlen.</translation>
-    </message>
-    <message>
-        <source>This review is shortened: it lists only blocks, destroys and other changes with consequences. The totals count every change.</source>
-        <translation>Diese Prüfung ist gekürzt: Sie nennt nur Blockierungen, Löschungen und andere Änderungen mit Folgen. Die Summen zählen jede Änderung.</translation>
-    </message>
-    <message>
-        <source>The shortest review that keeps every block and destroy has %1 bytes. Raise the limit of %2.</source>
-        <translation>Die kürzeste Prüfung mit allen Blockierungen und Löschungen hat %1 Bytes. Erhöhen Sie die Grenze von %2.</translation>
-    </message>
-    <message>
-        <source>Deployed resources (partial list)</source>
-        <translation>Bereitgestellte Ressourcen (unvollständige Liste)</translation>
-    </message>
-    <message>
-        <source>Estimated cost: %1</source>
-        <translation>Geschätzte Kosten: %1</translation>
-    </message>
-    <message>
-        <source>Plan is outdated</source>
-        <translation>Der Plan ist veraltet</translation>
-    </message>
-    <message>
-        <source>no change</source>
-        <translation>keine Änderung</translation>
-    </message>
-    <message>
-        <source>Estimated cost of what is planned so far: %1.</source>
-        <translation>Geschätzte Kosten des bisher Geplanten: %1.</translation>
-    </message>
-    <message>
-        <source>Estimated cost: %1.</source>
-        <translation>Geschätzte Kosten: %1.</translation>
-    </message>
-    <message>
-        <source>No image is due.</source>
-        <translation>Kein Image ist fällig.</translation>
-    </message>
-    <message>
-        <source>Image %1</source>
-        <translation>Image %1</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>Zusammenfassung</translation>
-    </message>
-    <message>
-        <source>Applied, but not everything is in effect</source>
-        <translation>Angewendet, aber nicht alles ist wirksam</translation>
-    </message>
-    <message>
-        <source>Not everything is in effect</source>
-        <translation>Nicht alles ist wirksam</translation>
-    </message>
-    <message>
-        <source>There is nothing to apply. What is left needs another step.</source>
-        <translation>Es gibt nichts anzuwenden. Was offen ist, braucht einen anderen Schritt.</translation>
-    </message>
-    <message>
-        <source>Only the revocation can be applied</source>
-        <translation>Nur der Entzug kann angewendet werden</translation>
-    </message>
-    <message>
-        <source>Delete everything?</source>
-        <translation>Alles löschen?</translation>
-    </message>
-    <message>
-        <source>%1: its plan differs in details from what you approved.</source>
-        <translation>%1: Der Plan weicht in Details von Ihrer Freigabe ab.</translation>
-    </message>
-    <message>
-        <source>Role %1</source>
-        <translation>Rolle %1</translation>
-    </message>
-    <message>
-        <source>State bucket %1</source>
-        <translation>State-Bucket %1</translation>
-    </message>
-    <message>
-        <source>VPC endpoint for %1</source>
-        <translation>VPC-Endpunkt für %1</translation>
-    </message>
-    <message>
-        <source>Security groups</source>
-        <translation>Sicherheitsgruppen</translation>
-    </message>
-    <message>
-        <source>Monthly budget</source>
-        <translation>Monatsbudget</translation>
-    </message>
-    <message>
-        <source>Gate</source>
-        <translation>Gate</translation>
-    </message>
-    <message>
-        <source>One more approval is needed</source>
-        <translation>Eine weitere Freigabe ist nötig</translation>
-    </message>
-    <message>
-        <source>Prepare the account first</source>
-        <translation>Bereiten Sie zuerst das Konto vor</translation>
-    </message>
-    <message>
-        <source>Applied, but not everything was checked</source>
-        <translation>Angewendet, aber nicht alles wurde geprüft</translation>
-    </message>
-    <message>
-        <source>Not everything was checked</source>
-        <translation>Nicht alles wurde geprüft</translation>
-    </message>
-    <message>
-        <source>Shared resources</source>
-        <translation>Gemeinsame Ressourcen</translation>
     </message>
 </context>
 <context>
@@ -4906,56 +3968,8 @@
 <context>
     <name>csis::events::Notice</name>
     <message>
-        <source>The meta-state has records that sandbox runs of an older version wrote.</source>
-        <translation>Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version.</translation>
-    </message>
-    <message>
-        <source>The AWS account could not be confirmed: {cause}</source>
-        <translation>Das AWS-Konto konnte nicht bestätigt werden: {cause}</translation>
-    </message>
-    <message>
-        <source>Backups or schedules do not work, because the role {role} does not exist.</source>
-        <translation>Sicherungen oder Zeitpläne funktionieren nicht, weil die Rolle {role} nicht existiert.</translation>
-    </message>
-    <message>
-        <source>Nothing keeps other runs out while this one works, so the plan is checked again before each step. Cause: {cause}</source>
-        <translation>Nichts hält andere Läufe fern, während dieser arbeitet. Daher wird der Plan vor jedem Schritt erneut geprüft. Ursache: {cause}</translation>
-    </message>
-    <message>
-        <source>It was not checked whether an interrupted apply has left resources behind: {cause}</source>
-        <translation>Es wurde nicht geprüft, ob ein unterbrochenes Anwenden Ressourcen hinterlassen hat: {cause}</translation>
-    </message>
-    <message>
-        <source>Instance {item} is no longer managed, so it stays, with its storages and the account&apos;s roles. To include it, first bring it back and apply.</source>
-        <translation>Die Instanz {item} wird nicht mehr verwaltet und bleibt daher mit ihren Speichern und den Rollen des Kontos bestehen. Um sie einzubeziehen, holen Sie sie zuerst zurück und wenden Sie an.</translation>
-    </message>
-    <message>
-        <source>The higher `keep_days` of storage {item} applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
-        <translation>Der höhere Wert von `keep_days` des Speichers {item} gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
-    </message>
-    <message>
-        <source>These instances have an unencrypted root volume: {instances}. Replacing an instance gives it an encrypted one, and the files on the old one are lost.</source>
-        <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: {instances}. Beim Ersetzen erhält eine Instanz ein verschlüsseltes, und die Dateien auf dem alten gehen verloren.</translation>
-    </message>
-    <message>
         <source>warning: %1</source>
         <translation>Warnung: %1</translation>
-    </message>
-    <message>
-        <source>Your edits are not committed yet. Share them, or your colleagues will lack them.</source>
-        <translation>Ihre Änderungen sind noch nicht committet. Teilen Sie sie, sonst fehlen sie Ihrem Team.</translation>
-    </message>
-    <message>
-        <source>This is a shallow clone, and its history could not be fetched. Check the connection to the shared repository, and try again.</source>
-        <translation>Dies ist ein flacher Klon, und seine Historie ließ sich nicht abrufen. Prüfen Sie die Verbindung zum gemeinsamen Repository und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>The failed change has left instance {item} stopped.</source>
-        <translation>Nach der fehlgeschlagenen Änderung ist die Instanz {item} gestoppt.</translation>
-    </message>
-    <message>
-        <source>The backup policy of storage {item} is in error, so it takes and deletes no snapshots. The Overview shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
-        <translation>Die Sicherungsrichtlinie des Speichers {item} ist fehlerhaft und erstellt und löscht daher keine Snapshots. Der Überblick zeigt die Ursache. Inzwischen fällige Snapshots bleiben, bis Sie sie löschen.</translation>
     </message>
 </context>
 <context>
@@ -5841,10 +4855,6 @@
         <translation>%1 angewendete Einträge sind nicht mehr deklariert: %2.</translation>
     </message>
     <message>
-        <source>Restore what is missing, or confirm the destroy with --allow-removals %1.</source>
-        <translation>Stellen Sie das Fehlende wieder her oder bestätigen Sie das Löschen mit --allow-removals %1.</translation>
-    </message>
-    <message>
         <source>Confirm the removals</source>
         <translation>Entfernen bestätigen</translation>
     </message>
@@ -5917,14 +4927,6 @@
         <translation>Die Instanz „%1“ könnte kein neues Volume für „%2“ einhängen. Wenden Sie zuerst mit Live-Aktualisierungen an, während sie läuft, oder stellen Sie den Snapshot mit --as wieder her.</translation>
     </message>
     <message>
-        <source>Storage &apos;%2&apos; would leave the zone without instance &apos;%1&apos;. Run `%3`.</source>
-        <translation>Der Speicher „%2“ würde die Zone ohne die Instanz „%1“ verlassen. Führen Sie `%3` aus.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `%4`, or apply with --restore-volumes for all such volumes. To create the volume without that data, apply with --allow-change %3=recreate.</source>
-        <translation>Der Speicher „%1“ wurde gelöscht, und seine Daten liegen im Snapshot %2. Führen Sie `%4` aus, um ihn wiederherzustellen, oder wenden Sie für alle solchen Volumes mit --restore-volumes an. Um das Volume ohne diese Daten zu erstellen, wenden Sie mit --allow-change %3=recreate an.</translation>
-    </message>
-    <message>
         <source>Storage %1 was deleted, and its data is in snapshot %2.</source>
         <translation>Der Speicher %1 wurde gelöscht, und seine Daten liegen im Snapshot %2.</translation>
     </message>
@@ -5955,16 +4957,6 @@
 </context>
 <context>
     <name>csis::lifecycle::ProjectComparison</name>
-    <message>
-        <source>The resources in meta-state belong to project &apos;%1&apos;, but `id` is now &apos;%2&apos;.
-  If this is a copy that should get resources of its own, run `%3`.
-  If you renamed the project, run `%4`.
-  Otherwise set `id` back to %1.</source>
-        <translation>Die Ressourcen im Meta-Zustand gehören zum Projekt „%1“, aber `id` ist jetzt „%2“.
-  Wenn dies eine Kopie ist, die eigene Ressourcen bekommen soll, führen Sie `%3` aus.
-  Wenn Sie das Projekt umbenannt haben, führen Sie `%4` aus.
-  Andernfalls setzen Sie `id` auf %1 zurück.</translation>
-    </message>
     <message>
         <source>Make this copy a new project</source>
         <translation>Aus dieser Kopie ein neues Projekt machen</translation>
@@ -6174,10 +5166,6 @@
         <translation>Diese Konfiguration gibt zurück, was %2 am %3 entzogen hat: %1.</translation>
     </message>
     <message>
-        <source>Pull the configuration that was applied, or remove that access here too. To grant it again, run again with --restore-access %1.</source>
-        <translation>Holen Sie die angewendete Konfiguration oder entfernen Sie diesen Zugang auch hier. Um ihn wieder zu gewähren, starten Sie erneut mit --restore-access %1.</translation>
-    </message>
-    <message>
         <source>Give %1 access again</source>
         <translation>%1 wieder Zugang geben</translation>
     </message>
@@ -6205,17 +5193,21 @@
         <source>Grant %1 again</source>
         <translation>%1 wieder gewähren</translation>
     </message>
+    <message>
+        <source>the policies %1</source>
+        <translation>die Richtlinien %1</translation>
+    </message>
+    <message>
+        <source>the logins of %1</source>
+        <translation>die Anmeldungen von %1</translation>
+    </message>
+    <message>
+        <source>keys of %1</source>
+        <translation>Schlüssel von %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::UnseenReviewer</name>
-    <message>
-        <source>This configuration would undo changes that this checkout has not seen:
-%1
-Pull the configuration that was applied. To overwrite those changes instead, run again with %2</source>
-        <translation>Diese Konfiguration würde Änderungen rückgängig machen, die dieser Checkout nicht kennt:
-%1
-Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattdessen zu überschreiben, starten Sie erneut mit %2</translation>
-    </message>
     <message>
         <source>Overwrite those changes</source>
         <translation>Diese Änderungen überschreiben</translation>
@@ -6411,16 +5403,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>AWS verwirft ein neues Volume, wenn Sie seinen KMS-Schlüssel nicht verwenden dürfen. Bitten Sie den Eigentümer des Schlüssels um kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext und kms:ReEncrypt*. Versuchen Sie es dann erneut.</translation>
     </message>
     <message>
-        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes (`%1` keeps trying), apply another `machine_type`, or run `%2`. A small type is enough to reach the files. Its storages are kept.</source>
-        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut (`%1` versucht es weiter), wenden Sie einen anderen `machine_type` an oder führen Sie `%2` aus. Ein kleiner Typ genügt, um an die Dateien zu kommen. Die Speicher bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>AWS has no instance of that type free in this zone now. Try again in a few minutes, choose another `machine_type`, or move it to another zone. Its storages are kept.</source>
         <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut, wählen Sie einen anderen `machine_type`, oder verschieben Sie die Instanz in eine andere Zone. Ihre Speicher bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>AWS has no instance of that type free in this zone now. Try again in a few minutes, apply another `machine_type`, or run `%1`. Its storages are kept.</source>
-        <translation>AWS hat in dieser Zone gerade keine Instanz dieses Typs frei. Versuchen Sie es in einigen Minuten erneut, wenden Sie einen anderen `machine_type` an, oder führen Sie `%1` aus. Die Speicher bleiben erhalten.</translation>
     </message>
     <message>
         <source>AWS denied a request.</source>
@@ -6437,10 +5421,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The account is on AWS&apos;s Free plan, which allows only a few small types. Choose such a `machine_type`, for example t3.micro, or upgrade to the paid plan in AWS&apos;s Billing console.</source>
         <translation>Das Konto nutzt den Free-Plan von AWS, der nur wenige kleine Typen erlaubt. Wählen Sie einen solchen `machine_type`, etwa t3.micro, oder wechseln Sie in der Billing-Konsole von AWS zum kostenpflichtigen Plan.</translation>
-    </message>
-    <message>
-        <source>Your AWS session has ended. Run `%1`, and then try again.</source>
-        <translation>Ihre AWS-Sitzung ist abgelaufen. Führen Sie `%1` aus und versuchen Sie es dann erneut.</translation>
     </message>
     <message>
         <source>AWS is still optimizing the volume after its last change, which can take hours. Try again later.</source>
@@ -6463,8 +5443,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Falls ein unterbrochenes Anwenden den Bucket erstellt hat, behalten Sie ihn und wenden Sie erneut an. Wählen Sie andernfalls einen anderen `bucket_name`.</translation>
     </message>
     <message>
-        <source>If an interrupted apply created the bucket, run `%1`, and then apply again. Otherwise, choose another `bucket_name`.</source>
-        <translation>Falls ein unterbrochenes Anwenden den Bucket erstellt hat, führen Sie `%1` aus und wenden Sie erneut an. Wählen Sie andernfalls einen anderen `bucket_name`.</translation>
+        <source>`%1` keeps trying. A small type is enough to reach the files.</source>
+        <translation>`%1` versucht es weiter. Ein kleiner Typ genügt, um an die Dateien zu kommen.</translation>
     </message>
 </context>
 <context>
@@ -9803,20 +8783,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie instance-image vorher oder im selben Lauf an.</translation>
     </message>
     <message>
-        <source>The plan deletes %1, which meta-state does not record for %2. Pull the latest commit. To delete it, run `%3`.</source>
-        <translation>Der Plan löscht %1, was der Meta-Zustand nicht für %2 verzeichnet. Holen Sie den neuesten Commit. Zum Löschen führen Sie `%3` aus.</translation>
-    </message>
-    <message>
         <source>Delete %1</source>
         <translation>%1 löschen</translation>
-    </message>
-    <message>
-        <source>The volume of storage &apos;%1&apos; existed already, but this plan lets an instance format it. Meta-state now has the volume, so apply again.</source>
-        <translation>Das Volume des Speichers „%1“ existierte bereits, aber dieser Plan erlaubt einer Instanz, es zu formatieren. Der Meta-Zustand enthält das Volume jetzt; wenden Sie erneut an.</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; has just stopped, and this plan would start it to change its type from %2. Apply again, and it stays stopped.</source>
-        <translation>Instanz „%1“ wurde soeben gestoppt, und dieser Plan würde sie starten, um ihren Typ %2 zu ändern. Wenden Sie erneut an, dann bleibt sie gestoppt.</translation>
     </message>
     <message>
         <source>To keep it, run again with --adopt %1. To terminate it and launch another, use --discard %1.</source>
@@ -9851,14 +8819,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Die Home-Verzeichnisse der Instanz „%1“ liegen noch nicht auf „%2“ und gingen beim Ersetzen verloren. Führen Sie `%5` aus und wenden Sie zuerst an. Um ohne sie fortzufahren, übergeben Sie --allow-change %3=%4.</translation>
     </message>
     <message>
-        <source>warning: the backup policy of storage &apos;%1&apos; is in error, so it takes and deletes no snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
-        <translation>Warnung: Die Backup-Richtlinie von Speicher „%1“ ist im Fehlerzustand und erstellt und löscht keine Snapshots. `%2` zeigt die Ursache. Inzwischen fällig gewordene Snapshots bleiben, bis Sie sie löschen.</translation>
-    </message>
-    <message>
-        <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. `%2` shows when the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use `%3`.</source>
-        <translation>Das höhere `keep_days` von Speicher „%1“ gilt nur für neue Snapshots. `%2` zeigt, wann die vorhandenen ablaufen. Um einen zu behalten, kopieren Sie ihn mit `aws ec2 copy-snapshot` oder verwenden Sie `%3`.</translation>
-    </message>
-    <message>
         <source>%1 already has the tags of %2, probably from an interrupted apply. Allow a second one only if it belongs to something else.</source>
         <translation>%1 hat bereits die Tags von %2, wohl von einem unterbrochenen Anwenden. Erlauben Sie eine zweite Ressource nur, wenn diese zu etwas anderem gehört.</translation>
     </message>
@@ -9885,6 +8845,18 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The volume of %1 existed already, but this plan would let an instance format it. The volume is recorded now, so plan again.</source>
         <translation>Das Volume von %1 existierte bereits, aber dieser Plan würde einer Instanz erlauben, es zu formatieren. Das Volume ist jetzt erfasst, planen Sie also erneut.</translation>
+    </message>
+    <message>
+        <source>The backup policy of storage &apos;%1&apos; is in error, so it takes and deletes no snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
+        <translation>Die Sicherungsrichtlinie von Speicher &apos;%1&apos; hat einen Fehler und erstellt und löscht daher keine Snapshots. `%2` zeigt die Ursache. Inzwischen fällige Snapshots bleiben, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Überblick</translation>
+    </message>
+    <message>
+        <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
+        <translation>Das höhere `keep_days` von Speicher &apos;%1&apos; gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
     </message>
 </context>
 <context>
@@ -11623,18 +10595,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 wird mit seinen Daten in eine andere Zone verschoben.</translation>
     </message>
     <message>
-        <source>To finish, run `%1` and apply.</source>
-        <translation>Führen Sie zum Abschluss `%1` aus, und wenden Sie an.</translation>
-    </message>
-    <message>
-        <source>The instance has not confirmed that. Check `%1`, and apply again.</source>
-        <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie `%1`, und wenden Sie erneut an.</translation>
-    </message>
-    <message>
-        <source>The applied state does not have that. Apply again; if it stays, check the project&apos;s modules with `%1`.</source>
-        <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; bleibt es dabei, prüfen Sie die Module des Projekts mit `%1`.</translation>
-    </message>
-    <message>
         <source>%1, which cannot be applied</source>
         <translation>%1, was sich nicht anwenden lässt</translation>
     </message>
@@ -11695,10 +10655,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; wenn es dabei bleibt, aktualisieren Sie die Module des Projekts.</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance</source>
-        <translation>Die Instanz &apos;%1&apos; ist bereits gestartet, daher können sich diese Einstellungen nicht ändern: %2. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz</translation>
-    </message>
-    <message>
         <source>%1 will get what it lacks.</source>
         <translation>%1 erhält, was noch fehlt.</translation>
     </message>
@@ -11733,6 +10689,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Until you apply, access to %1 is not yet revoked for %2.</source>
         <translation>Bis zum Anwenden ist der Zugang zu %1 für %2 noch nicht entzogen.</translation>
+    </message>
+    <message>
+        <source>To finish, start it and apply.</source>
+        <translation>Starten Sie sie zum Abschließen, und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `%3`</source>
+        <translation>Instanz &apos;%1&apos; ist bereits gestartet, daher lassen sich diese Einstellungen nicht ändern: %2. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz mit `%3`</translation>
     </message>
 </context>
 <context>
@@ -11769,16 +10733,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>AWS kann das nicht ändern, und das Gate verhindert, dass der Speicher leer neu angelegt wird. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
     </message>
     <message>
-        <source>That takes a new instance. Undo the edit, or run `%1` and apply.</source>
-        <translation>Das erfordert eine neue Instanz. Nehmen Sie die Änderung zurück, oder führen Sie `%1` aus und wenden Sie an.</translation>
-    </message>
-    <message>
         <source>Without `%1`, AWS keeps the value that it has. Write the value that you want.</source>
         <translation>Ohne `%1` behält AWS den bisherigen Wert. Tragen Sie den gewünschten Wert ein.</translation>
-    </message>
-    <message>
-        <source>To leave it where it is, write `availability_zone: %1` in its entry. `move` takes an instance and its volumes to another zone.</source>
-        <translation>Schreiben Sie `availability_zone: %1` in den Eintrag, um die Zone zu behalten. `move` verschiebt eine Instanz und ihre Volumes in eine andere Zone.</translation>
     </message>
     <message>
         <source>That takes a new instance. Undo the edit, or replace the instance.</source>
@@ -11791,10 +10747,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
 </context>
 <context>
     <name>csis::review::LaunchComparison</name>
-    <message>
-        <source>An instance keeps its AMI. To launch it from the new one, run `%1` and apply.</source>
-        <translation>Eine Instanz behält ihr AMI. Um sie vom neuen zu starten, führen Sie `%1` aus und wenden Sie an.</translation>
-    </message>
     <message>
         <source>An instance keeps its AMI until you upgrade its image.</source>
         <translation>Eine Instanz behält ihr AMI, bis Sie ihr Image aktualisieren.</translation>
@@ -11811,16 +10763,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Ein Dateisystem behält in AWS seinen ersten Namen, außer Sie schreiben `tags: {Name: %1}`.</translation>
     </message>
     <message>
-        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `%1`.</source>
-        <translation>Das Anwenden erledigt dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder führen Sie `%1` aus.</translation>
-    </message>
-    <message>
         <source>If you renamed it, add `moved_from: [%1]` to the new entry.</source>
         <translation>Ergänzen Sie bei einer Umbenennung `moved_from: [%1]` im neuen Eintrag.</translation>
-    </message>
-    <message>
-        <source>To delete it, run `%1`. To get its entry back, run `%2`.</source>
-        <translation>Zum Löschen führen Sie `%1` aus. Den Eintrag holen Sie mit `%2` zurück.</translation>
     </message>
     <message>
         <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or replace the instance.</source>
@@ -11957,10 +10901,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Its data is lost.</source>
         <translation>Die Daten gehen verloren.</translation>
-    </message>
-    <message>
-        <source>To finish, start it and apply.</source>
-        <translation>Starten Sie sie zum Abschließen, und wenden Sie an.</translation>
     </message>
     <message>
         <source>Prepare</source>
@@ -12281,10 +11221,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Wenn Sie seine Daten nicht brauchen, erstellt `%1` einen leeren, und `%2` entfernt ihn.</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; was not found in this account and region. If it was terminated, replace it, which keeps its storages, or delete it.</source>
-        <translation>Die Instanz &apos;%1&apos; wurde in diesem Konto und dieser Region nicht gefunden. Wenn sie beendet wurde, ersetzen Sie sie, wobei ihre Speicher erhalten bleiben, oder löschen Sie sie.</translation>
-    </message>
-    <message>
         <source>Create it without the data</source>
         <translation>Ohne die Daten anlegen</translation>
     </message>
@@ -12303,10 +11239,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>This shell blocks logins, but does not revoke the key of &apos;%1&apos;. To end the access, write `is_enabled: false`.</source>
         <translation>Diese Shell verhindert Anmeldungen, widerruft aber nicht den Schlüssel von &apos;%1&apos;. Um den Zugang zu beenden, schreiben Sie `is_enabled: false`.</translation>
-    </message>
-    <message>
-        <source>The project&apos;s state is not where it is now configured, so a plan would create everything again. Migrate the state with the quick fix, unless this is a copy of another project.</source>
-        <translation>Der State des Projekts liegt nicht am jetzt eingestellten Ort, daher würde ein Plan alles neu anlegen. Migrieren Sie den State mit der Schnellkorrektur, sofern dies keine Kopie eines anderen Projekts ist.</translation>
     </message>
     <message>
         <source>%1 is not the ID of a snapshot.</source>
@@ -12889,20 +11821,12 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>entfernen Sie den Schlüssel, denn das EFS-Modul des Python-Programms lässt sich nicht aktualisieren, solange es verwendet wird</translation>
     </message>
     <message>
-        <source>the project&apos;s modules are from an earlier version and create unencrypted root volumes; run `%1`, which replaces nothing, and then `%2` to check the instance roles</source>
-        <translation>Die Module des Projekts stammen aus einer früheren Version und erstellen unverschlüsselte Root-Volumes; führen Sie `%1` aus, was nichts ersetzt, und dann `%2`, um die Instanzrollen zu prüfen</translation>
-    </message>
-    <message>
         <source>The project&apos;s modules are from an earlier version, and create unencrypted root volumes. Upgrading them replaces nothing.</source>
         <translation>Die Module des Projekts stammen aus einer früheren Version und erstellen unverschlüsselte Root-Volumes. Ihre Aktualisierung ersetzt nichts.</translation>
     </message>
     <message>
         <source>instance</source>
         <translation>Instanz</translation>
-    </message>
-    <message>
-        <source>instance &apos;%1&apos;: the project&apos;s modules cannot publish its accounts, so they are not managed while it is stopped, and a removed user keeps access until an apply reaches it; run `%2`</source>
-        <translation>Instanz „%1“: Die Module des Projekts können ihre Konten nicht veröffentlichen. Diese werden daher nicht verwaltet, solange sie gestoppt ist, und ein entfernter Benutzer behält den Zugriff, bis ein Anwenden sie erreicht; führen Sie `%2` aus</translation>
     </message>
     <message>
         <source>The project&apos;s modules cannot publish the accounts of %1, so a removed user keeps access while it is stopped. Upgrade the modules.</source>
@@ -13569,28 +12493,12 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>die Größe</translation>
     </message>
     <message>
-        <source>storage &apos;%1&apos;: &apos;%2&apos; is not a snapshot ID; `%3` shows them</source>
-        <translation>Speicher „%1“: „%2“ ist keine Snapshot-ID; `%3` zeigt sie an</translation>
-    </message>
-    <message>
-        <source>storage &apos;%1&apos;: `replaces_volume` needs a volume ID and `snapshot_id`; remove it, or let `%2` write both</source>
-        <translation>Speicher „%1“: `replaces_volume` braucht eine Volume-ID und `snapshot_id`; entfernen Sie es, oder lassen Sie `%2` beides schreiben</translation>
-    </message>
-    <message>
-        <source>storage &apos;%1&apos;: the project&apos;s modules do not support %2; run `%3`</source>
-        <translation>Speicher „%1“: Die Module des Projekts unterstützen %2 nicht; führen Sie `%3` aus</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos;: its volume has %2 GiB and cannot shrink to %3; set `%4` to at least %2</source>
         <translation>„%1“: Das Volume hat %2 GiB und kann nicht auf %3 schrumpfen; setzen Sie `%4` auf mindestens %2</translation>
     </message>
     <message>
         <source>`primary_disk_size` applies at launch, so instance &apos;%1&apos; keeps its root volume of %2 GiB; set `root_volume_size` on the instance to grow it</source>
         <translation>`primary_disk_size` gilt beim Start, daher behält die Instanz „%1“ ihr Root-Volume von %2 GiB; setzen Sie `root_volume_size` an der Instanz, um es zu vergrößern</translation>
-    </message>
-    <message>
-        <source>storage &apos;%1&apos; exists already, so `snapshot_id` has no effect; `%2` restores it as another storage, and --in-place as this one</source>
-        <translation>Der Speicher „%1“ existiert schon, daher hat `snapshot_id` keine Wirkung; `%2` stellt den Snapshot als anderen Speicher wieder her, und --in-place als diesen</translation>
     </message>
     <message>
         <source>The project&apos;s modules are from an earlier version, so its tags do not stay on root volumes. Upgrading them replaces nothing.</source>
@@ -13641,10 +12549,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Geben Sie dem Image „%1“ eine andere `ami_id`.</translation>
     </message>
     <message>
-        <source>To use the current AMI, run `%1`.</source>
-        <translation>Um das aktuelle AMI zu verwenden, führen Sie `%1` aus.</translation>
-    </message>
-    <message>
         <source>Not checked: whether the snapshots and AMIs exist (%1)</source>
         <translation>Nicht geprüft: ob die Snapshots und AMIs existieren (%1)</translation>
     </message>
@@ -13683,6 +12587,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Move `%1` to &apos;%2&apos;</source>
         <translation>`%1` nach „%2“ verschieben</translation>
+    </message>
+    <message>
+        <source>Migrate state</source>
+        <translation>Zustand migrieren</translation>
     </message>
 </context>
 <context>
@@ -14591,6 +13499,940 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::runreview::ChangeRows</name>
+    <message>
+        <source>AWS has the new `%1` already.</source>
+        <translation>AWS hat den neuen Wert von `%1` bereits.</translation>
+    </message>
+    <message>
+        <source>Someone changed that in AWS. To keep it, write `%1: %2`.</source>
+        <translation>Jemand hat das in AWS geändert. Um es zu behalten, schreiben Sie `%1: %2`.</translation>
+    </message>
+    <message>
+        <source>Keep %1: %2</source>
+        <translation>%1: %2 behalten</translation>
+    </message>
+    <message>
+        <source>opens port %1</source>
+        <translation>öffnet Port %1</translation>
+    </message>
+    <message>
+        <source>deletes %1</source>
+        <translation>%1 wird gelöscht</translation>
+    </message>
+    <message>
+        <source>replaces %1</source>
+        <translation>%1 wird ersetzt</translation>
+    </message>
+    <message>
+        <source>stops managing %1</source>
+        <translation>%1 wird nicht mehr verwaltet</translation>
+    </message>
+    <message>
+        <source>updates %1</source>
+        <translation>%1 wird geändert</translation>
+    </message>
+    <message>
+        <source>creates %1</source>
+        <translation>%1 wird erstellt</translation>
+    </message>
+    <message>
+        <source>imports %1</source>
+        <translation>%1 wird importiert</translation>
+    </message>
+    <message>
+        <source>renames %1</source>
+        <translation>%1 wird umbenannt</translation>
+    </message>
+    <message>
+        <source>An earlier run ended while creating it, and it was never used.</source>
+        <translation>Ein früherer Lauf endete beim Erstellen, und die Ressource wurde nie benutzt.</translation>
+    </message>
+    <message>
+        <source>What already exists in AWS is adopted.</source>
+        <translation>Was in AWS bereits existiert, wird übernommen.</translation>
+    </message>
+    <message>
+        <source>This change destroys data.</source>
+        <translation>Diese Änderung löscht Daten.</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Wird geplant…</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Not applied</source>
+        <translation>Nicht angewendet</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>Nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Finishing…</source>
+        <translation>Fast fertig…</translation>
+    </message>
+    <message>
+        <source>its root volume</source>
+        <translation>ihrem Root-Volume</translation>
+    </message>
+    <message>
+        <source>Someone changed %1 in AWS. To keep it, add it to `tags`.</source>
+        <translation>Jemand hat %1 in AWS geändert. Um das zu behalten, tragen Sie es unter `tags` ein.</translation>
+    </message>
+    <message>
+        <source>Someone changed %1 in AWS.</source>
+        <translation>Jemand hat %1 in AWS geändert.</translation>
+    </message>
+    <message>
+        <source>Revert %1</source>
+        <translation>%1 zurücknehmen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runreview::FailureCause</name>
+    <message>
+        <source>%1 failed because of “%2” (%3)</source>
+        <translation>%1 ist wegen „%2“ (%3) fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>Plan again</source>
+        <translation>Erneut planen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runreview::GateReview</name>
+    <message>
+        <source>Allowed by the gate: %1</source>
+        <translation>Vom Gate erlaubt: %1</translation>
+    </message>
+    <message>
+        <source>Moved from %1</source>
+        <translation>Verschoben von %1</translation>
+    </message>
+    <message>
+        <source>This object is left over from an earlier replacement.</source>
+        <translation>Dieses Objekt ist von einer früheren Ersetzung übrig.</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>Folge: %1</translation>
+    </message>
+    <message>
+        <source>Side effect: %1</source>
+        <translation>Nebenwirkung: %1</translation>
+    </message>
+    <message>
+        <source>The gate blocked the plan of %1</source>
+        <translation>Das Gate hat den Plan von %1 blockiert</translation>
+    </message>
+    <message>
+        <source>The gate could not evaluate the plan of %1</source>
+        <translation>Das Gate konnte den Plan von %1 nicht auswerten</translation>
+    </message>
+    <message>
+        <source>If you renamed it, run: `cs-image-system stateless mv %1 %2`</source>
+        <translation>Wenn Sie sie umbenannt haben, führen Sie aus: `cs-image-system stateless mv %1 %2`</translation>
+    </message>
+    <message>
+        <source>Remove it from the root module, or use a version that supports it. This block cannot be overridden.</source>
+        <translation>Entfernen Sie es aus dem Root-Modul oder verwenden Sie eine Version, die es unterstützt. Diese Blockierung lässt sich nicht übergehen.</translation>
+    </message>
+    <message>
+        <source>The plan step failed, or the root module changed afterwards. Run again.</source>
+        <translation>Das Planen ist fehlgeschlagen, oder das Root-Modul wurde danach geändert. Wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Allow this change: %1 (%2)</source>
+        <translation>Diese Änderung erlauben: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Allow destroying %1</source>
+        <translation>Löschen von %1 erlauben</translation>
+    </message>
+    <message>
+        <source>Leave %1 to someone else</source>
+        <translation>%1 anderen überlassen</translation>
+    </message>
+    <message>
+        <source>Adopt %1 as %2</source>
+        <translation>%1 als %2 übernehmen</translation>
+    </message>
+    <message>
+        <source>Replace instance %1…</source>
+        <translation>Instanz %1 ersetzen …</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>Confirm that %1 is unmounted from %2…</source>
+        <translation>Bestätigen, dass %1 auf %2 ausgehängt ist …</translation>
+    </message>
+    <message>
+        <source>Requested, but not planned yet: %1</source>
+        <translation>Angefordert, aber noch nicht geplant: %1</translation>
+    </message>
+    <message>
+        <source>The gate could not evaluate the plan</source>
+        <translation>Das Gate konnte den Plan nicht auswerten</translation>
+    </message>
+    <message>
+        <source>Allow this change (%1)</source>
+        <translation>Diese Änderung erlauben (%1)</translation>
+    </message>
+    <message>
+        <source>Why it is blocked</source>
+        <translation>Grund der Blockade</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runreview::GateText</name>
+    <message>
+        <source>the attachment of %1</source>
+        <translation>die Anbindung von %1</translation>
+    </message>
+    <message>
+        <source>the program that new instances fetch</source>
+        <translation>das Programm, das neue Instanzen abrufen</translation>
+    </message>
+    <message>
+        <source>the instance</source>
+        <translation>die Instanz</translation>
+    </message>
+    <message>
+        <source>the volume</source>
+        <translation>das Volume</translation>
+    </message>
+    <message>
+        <source>the schedule</source>
+        <translation>der Zeitplan</translation>
+    </message>
+    <message>
+        <source>the published list of accounts</source>
+        <translation>die veröffentlichte Liste der Konten</translation>
+    </message>
+    <message>
+        <source>the backup policy</source>
+        <translation>die Sicherungsrichtlinie</translation>
+    </message>
+    <message>
+        <source>a mount target</source>
+        <translation>ein Mount-Ziel</translation>
+    </message>
+    <message>
+        <source>an access point</source>
+        <translation>ein Zugriffspunkt</translation>
+    </message>
+    <message>
+        <source>the file system policy</source>
+        <translation>die Richtlinie des Dateisystems</translation>
+    </message>
+    <message>
+        <source>the file system</source>
+        <translation>das Dateisystem</translation>
+    </message>
+    <message>
+        <source>a security group rule</source>
+        <translation>eine Regel der Sicherheitsgruppe</translation>
+    </message>
+    <message>
+        <source>the security group</source>
+        <translation>die Sicherheitsgruppe</translation>
+    </message>
+    <message>
+        <source>a policy of the role</source>
+        <translation>eine Richtlinie der Rolle</translation>
+    </message>
+    <message>
+        <source>a setting of the bucket</source>
+        <translation>eine Einstellung des Buckets</translation>
+    </message>
+    <message>
+        <source>the bucket</source>
+        <translation>der Bucket</translation>
+    </message>
+    <message>
+        <source>no instance or storage in use is deleted</source>
+        <translation>keine benutzte Instanz und kein benutzter Speicher wird gelöscht</translation>
+    </message>
+    <message>
+        <source>nothing is deleted</source>
+        <translation>nichts wird gelöscht</translation>
+    </message>
+    <message>
+        <source>deletes only %1 and replaces only %2, which you requested</source>
+        <translation>löscht nur %1 und ersetzt nur %2, wie von Ihnen verlangt</translation>
+    </message>
+    <message>
+        <source>deletes only %1, which you requested</source>
+        <translation>löscht nur %1, wie von Ihnen verlangt</translation>
+    </message>
+    <message>
+        <source>replaces only %1, which you requested</source>
+        <translation>ersetzt nur %1, wie von Ihnen verlangt</translation>
+    </message>
+    <message>
+        <source>Gate passed: %1.</source>
+        <translation>Gate bestanden: %1.</translation>
+    </message>
+    <message>
+        <source>A loss of data in %1 is allowed.</source>
+        <translation>Ein Datenverlust in %1 ist erlaubt.</translation>
+    </message>
+    <message>
+        <source>Wider access to %1 is allowed.</source>
+        <translation>Erweiterter Zugriff auf %1 ist erlaubt.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: the plan deletes %1, which you did not request.</source>
+        <translation>Vom Gate blockiert: Der Plan löscht %1, was Sie nicht verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: the plan replaces %1, which you did not request.</source>
+        <translation>Vom Gate blockiert: Der Plan ersetzt %1, was Sie nicht verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: a change of %1 needs your decision.</source>
+        <translation>Vom Gate blockiert: Eine Änderung von %1 braucht Ihre Entscheidung.</translation>
+    </message>
+    <message>
+        <source>Gate blocked: the plan needs your decision.</source>
+        <translation>Vom Gate blockiert: Der Plan braucht Ihre Entscheidung.</translation>
+    </message>
+    <message>
+        <source>Gate not passed: the plan could not be evaluated.</source>
+        <translation>Gate nicht bestanden: Der Plan konnte nicht ausgewertet werden.</translation>
+    </message>
+    <message>
+        <source>Blocked, because nothing requests that.</source>
+        <translation>Blockiert, weil nichts das verlangt.</translation>
+    </message>
+    <message>
+        <source>Allowed, because an earlier run did not finish creating it.</source>
+        <translation>Erlaubt, weil ein früherer Lauf das Erstellen nicht abgeschlossen hat.</translation>
+    </message>
+    <message>
+        <source>Allowed, because it holds no data.</source>
+        <translation>Erlaubt, weil es keine Daten enthält.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you removed it from the project.</source>
+        <translation>Erlaubt, weil Sie den Eintrag aus dem Projekt entfernt haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because its replacement is requested.</source>
+        <translation>Erlaubt, weil das Ersetzen verlangt ist.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you requested the rollback.</source>
+        <translation>Erlaubt, weil Sie das Zurücksetzen verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you requested the move.</source>
+        <translation>Erlaubt, weil Sie das Verschieben verlangt haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because you archived it.</source>
+        <translation>Erlaubt, weil Sie den Speicher archiviert haben.</translation>
+    </message>
+    <message>
+        <source>Allowed, because your changes no longer need it.</source>
+        <translation>Erlaubt, weil das nach Ihren Änderungen nicht mehr nötig ist.</translation>
+    </message>
+    <message>
+        <source>%1: %2 is replaced. %3</source>
+        <translation>%1: %2 wird ersetzt. %3</translation>
+    </message>
+    <message>
+        <source>%1: %2 is deleted. %3</source>
+        <translation>%1: %2 wird gelöscht. %3</translation>
+    </message>
+    <message>
+        <source>The guards are off, so only deletions and replacements were checked.</source>
+        <translation>Die Schutzregeln sind aus, daher wurden nur Löschungen und Ersetzungen geprüft.</translation>
+    </message>
+    <message>
+        <source>The plans delete nothing, replace nothing, and break no rule against wider access.</source>
+        <translation>Die Pläne löschen nichts, ersetzen nichts und verletzen keine Regel gegen erweiterten Zugriff.</translation>
+    </message>
+    <message>
+        <source>%1: %2 would be deleted, and nothing requests that. Revert the edit.</source>
+        <translation>%1: %2 würde gelöscht, obwohl nichts das verlangt. Machen Sie die Änderung rückgängig.</translation>
+    </message>
+    <message>
+        <source>AWS cannot change `%1` in place, so storage %2 would be re-created empty. Revert the edit, or declare a new storage and copy the data to it.</source>
+        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde Speicher %2 leer neu erstellt. Nehmen Sie die Änderung zurück oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten dorthin.</translation>
+    </message>
+    <message>
+        <source>AWS cannot change `%1` in place, so instance %2 would be replaced. Revert the edit, or request the replacement.</source>
+        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde die Instanz %2 ersetzt. Machen Sie die Änderung rückgängig, oder verlangen Sie das Ersetzen.</translation>
+    </message>
+    <message>
+        <source>%1: %2. Revert the edit, or allow it.</source>
+        <translation>%1: %2. Machen Sie die Änderung rückgängig, oder erlauben Sie sie.</translation>
+    </message>
+    <message>
+        <source>Someone has applied changes that this plan would undo. Get your colleagues&apos; changes first.</source>
+        <translation>Jemand hat Änderungen angewendet, die dieser Plan rückgängig machen würde. Holen Sie zuerst die Änderungen Ihres Teams.</translation>
+    </message>
+    <message>
+        <source>The state is missing, outdated or that of another project. Restore it, or check where the project keeps it.</source>
+        <translation>Der Zustand fehlt, ist veraltet oder gehört zu einem anderen Projekt. Stellen Sie ihn wieder her, oder prüfen Sie, wo das Projekt ihn ablegt.</translation>
+    </message>
+    <message>
+        <source>%1 was deployed, but would be created again, without its data.</source>
+        <translation>%1 war bereitgestellt, würde aber ohne Daten neu erstellt.</translation>
+    </message>
+    <message>
+        <source>Instance %1 has not confirmed that %2 is unmounted. Detaching a mounted volume can corrupt its data.</source>
+        <translation>Die Instanz %1 hat nicht bestätigt, dass %2 ausgehängt ist. Das Trennen eines eingehängten Volumes kann seine Daten beschädigen.</translation>
+    </message>
+    <message>
+        <source>The plan has something that the gate cannot evaluate. The plan details name it. This block cannot be overridden.</source>
+        <translation>Der Plan enthält etwas, das das Gate nicht auswerten kann. Die Plandetails nennen es. Diese Blockade lässt sich nicht aufheben.</translation>
+    </message>
+    <message>
+        <source>The plan failed, or the generated files changed afterward. Plan again.</source>
+        <translation>Der Plan ist fehlgeschlagen, oder die erzeugten Dateien wurden danach geändert. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The check “%1” in a module has failed. Fix its cause, or allow the change.</source>
+        <translation>Die Prüfung „%1“ in einem Modul ist fehlgeschlagen. Beheben Sie die Ursache oder erlauben Sie die Änderung.</translation>
+    </message>
+    <message>
+        <source>This version of OpenTofu is too new for the gate to read its plans. Update Studio, or use an older OpenTofu.</source>
+        <translation>Diese Version von OpenTofu ist so neu, dass das Gate ihre Pläne nicht lesen kann. Aktualisieren Sie Studio oder verwenden Sie ein älteres OpenTofu.</translation>
+    </message>
+    <message>
+        <source>The plan has errors. The log names them. Fix them, and plan again.</source>
+        <translation>Der Plan enthält Fehler. Das Protokoll nennt sie. Beheben Sie sie und planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>A file of the plan is missing or damaged. Plan again.</source>
+        <translation>Eine Datei des Plans fehlt oder ist beschädigt. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Wider access to the project&apos;s shared resources is allowed.</source>
+        <translation>Erweiterter Zugriff auf die gemeinsamen Ressourcen des Projekts ist erlaubt.</translation>
+    </message>
+    <message>
+        <source>It checks %1 before that changes.</source>
+        <translation>Es prüft %1 vor der Änderung.</translation>
+    </message>
+    <message>
+        <source>It checks %1 before they change.</source>
+        <translation>Es prüft %1 vor den Änderungen.</translation>
+    </message>
+    <message>
+        <source>It checks the rest before that changes.</source>
+        <translation>Es prüft den Rest vor der Änderung.</translation>
+    </message>
+    <message>
+        <source>%1: %2. The gate blocks that.</source>
+        <translation>%1: %2. Das Gate blockiert das.</translation>
+    </message>
+    <message>
+        <source>%1: %2. Allowed, because you requested it.</source>
+        <translation>%1: %2. Erlaubt, weil Sie es angefordert haben.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runreview::ReviewBuilder</name>
+    <message>
+        <source>This run needs a decision</source>
+        <translation>Dieser Lauf braucht eine Entscheidung</translation>
+    </message>
+    <message>
+        <source>Step “%1” of %2 failed with exit code %3</source>
+        <translation>Schritt „%1“ von %2 ist mit Exit-Code %3 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The process exited without reporting a result.</source>
+        <translation>Der Prozess endete, ohne ein Ergebnis zu melden.</translation>
+    </message>
+    <message>
+        <source>%1 (needs %2 to be applied first)</source>
+        <translation>%1 (zuerst muss %2 angewendet werden)</translation>
+    </message>
+    <message>
+        <source>Cannot show the attribute changes of %1: %2.</source>
+        <translation>Die Attributänderungen von %1 lassen sich nicht anzeigen: %2.</translation>
+    </message>
+    <message>
+        <source>Applied: %1.</source>
+        <translation>Angewendet: %1.</translation>
+    </message>
+    <message>
+        <source>Passed the gate: %1.</source>
+        <translation>Gate bestanden: %1.</translation>
+    </message>
+    <message>
+        <source>No changes: %1.</source>
+        <translation>Keine Änderungen: %1.</translation>
+    </message>
+    <message>
+        <source>Not planned yet: %1.</source>
+        <translation>Noch nicht geplant: %1.</translation>
+    </message>
+    <message>
+        <source>Not planned: %1.</source>
+        <translation>Nicht geplant: %1.</translation>
+    </message>
+    <message>
+        <source>The configuration has errors</source>
+        <translation>Die Konfiguration enthält Fehler</translation>
+    </message>
+    <message>
+        <source>The run failed</source>
+        <translation>Der Lauf ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Its ownership tags are removed, and it stays in AWS.</source>
+        <translation>Ihre Besitz-Tags werden entfernt, und sie bleibt in AWS.</translation>
+    </message>
+    <message>
+        <source>Could not search %1 for resources to adopt: %2</source>
+        <translation>%1 konnte nicht nach übernehmbaren Ressourcen durchsucht werden: %2</translation>
+    </message>
+    <message>
+        <source>%1 would be created, although the similar %2 exists. You can adopt it instead.</source>
+        <translation>%1 würde erstellt, obwohl die ähnliche Ressource %2 existiert. Sie können sie stattdessen übernehmen.</translation>
+    </message>
+    <message>
+        <source>This estate has no resources yet. If the folder was applied before, with a state or under another estate name, this creates duplicates.</source>
+        <translation>Dieser Bestand hat noch keine Ressourcen. Wurde der Ordner schon mit einer Zustandsdatei oder unter einem anderen Bestandsnamen angewendet, entstehen Duplikate.</translation>
+    </message>
+    <message>
+        <source>%1 could not be unmounted from %2</source>
+        <translation>%1 konnte auf %2 nicht ausgehängt werden</translation>
+    </message>
+    <message>
+        <source>A step for %1 failed</source>
+        <translation>Ein Schritt für %1 ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The plan could not be made</source>
+        <translation>Der Plan konnte nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>The apply failed</source>
+        <translation>Das Anwenden ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>It stays attached, and the log has the cause. Try again, or unmount it yourself and confirm that.</source>
+        <translation>Der Speicher bleibt angebunden, und das Protokoll nennt die Ursache. Versuchen Sie es erneut, oder hängen Sie ihn selbst aus und bestätigen Sie das.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runreview::ReviewText</name>
+    <message>
+        <source>forces replacement</source>
+        <translation>erzwingt Ersetzung</translation>
+    </message>
+    <message>
+        <source>Blocked by the gate.</source>
+        <translation>Vom Gate blockiert.</translation>
+    </message>
+    <message>
+        <source>This change destroys data.</source>
+        <translation>Diese Änderung löscht Daten.</translation>
+    </message>
+    <message>
+        <source>Attributes</source>
+        <translation>Attribute</translation>
+    </message>
+    <message>
+        <source>Starting…</source>
+        <translation>Startet …</translation>
+    </message>
+    <message>
+        <source>Running…</source>
+        <translation>Läuft …</translation>
+    </message>
+    <message>
+        <source>Ready to apply</source>
+        <translation>Bereit zum Anwenden</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>Wird angewendet …</translation>
+    </message>
+    <message>
+        <source>Dry run passed</source>
+        <translation>Probelauf bestanden</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>Keine Änderungen</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Applied</source>
+        <translation>Angewendet</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Abgebrochen</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Gestoppt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The files were generated and validated. Nothing was planned or applied.</source>
+        <translation>Die Dateien wurden erzeugt und validiert. Nichts wurde geplant oder angewendet.</translation>
+    </message>
+    <message>
+        <source>The deployed resources match the configuration.</source>
+        <translation>Die bereitgestellten Ressourcen entsprechen der Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Nothing was applied.</source>
+        <translation>Nichts wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>Only some of the changes were applied.</source>
+        <translation>Nur ein Teil der Änderungen wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>Plan again to see which changes remain.</source>
+        <translation>Planen Sie erneut, um die verbleibenden Änderungen zu sehen.</translation>
+    </message>
+    <message>
+        <source>Destroy</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Stop managing</source>
+        <translation>Nicht mehr verwalten</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Ändern</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Erstellen</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>Shared resources of %1</source>
+        <translation>Gemeinsame Ressourcen von %1</translation>
+    </message>
+    <message>
+        <source>emulated AWS</source>
+        <translation>emuliertes AWS</translation>
+    </message>
+    <message>
+        <source>account not checked</source>
+        <translation>Konto nicht geprüft</translation>
+    </message>
+    <message>
+        <source>emulated account %1</source>
+        <translation>emuliertes Konto %1</translation>
+    </message>
+    <message>
+        <source>account %1</source>
+        <translation>Konto %1</translation>
+    </message>
+    <message>
+        <source>(sensitive)</source>
+        <translation>(vertraulich)</translation>
+    </message>
+    <message>
+        <source>(known after apply)</source>
+        <translation>(nach dem Anwenden bekannt)</translation>
+    </message>
+    <message>
+        <source>Target: %1, %2</source>
+        <translation>Ziel: %1, %2</translation>
+    </message>
+    <message>
+        <source>Sandbox</source>
+        <translation>Sandbox</translation>
+    </message>
+    <message>
+        <source>Cloud</source>
+        <translation>Cloud</translation>
+    </message>
+    <message>
+        <source>Run: %1, started %2 UTC</source>
+        <translation>Lauf: %1, gestartet %2 UTC</translation>
+    </message>
+    <message>
+        <source>Run review: %1</source>
+        <translation>Übersicht des Laufs: %1</translation>
+    </message>
+    <message>
+        <source>%1: run again with %2</source>
+        <translation>%1: Lauf mit %2 wiederholen</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Drift</source>
+        <translation>Abweichungen</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <translation>%1 wurde gelöscht</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Private address</source>
+        <translation>Private Adresse</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Deployed resources</source>
+        <translation>Bereitgestellte Ressourcen</translation>
+    </message>
+    <message>
+        <source>Nothing is missing.</source>
+        <translation>Es fehlt nichts.</translation>
+    </message>
+    <message>
+        <source>There is nothing to apply, but see the notes.</source>
+        <translation>Es gibt nichts anzuwenden; beachten Sie aber die Hinweise.</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>Nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Creating…</source>
+        <translation>Wird erstellt…</translation>
+    </message>
+    <message>
+        <source>Updating…</source>
+        <translation>Wird geändert…</translation>
+    </message>
+    <message>
+        <source>Destroying…</source>
+        <translation>Wird gelöscht…</translation>
+    </message>
+    <message>
+        <source>Importing…</source>
+        <translation>Wird importiert…</translation>
+    </message>
+    <message>
+        <source>Tool</source>
+        <translation>Werkzeug</translation>
+    </message>
+    <message>
+        <source>Plan digest</source>
+        <translation>Prüfsumme des Plans</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>Fingerabdruck</translation>
+    </message>
+    <message>
+        <source>Guards</source>
+        <translation>Wächter</translation>
+    </message>
+    <message>
+        <source>none: only deletions were checked</source>
+        <translation>keine: nur Löschungen wurden geprüft</translation>
+    </message>
+    <message>
+        <source>May be destroyed</source>
+        <translation>Darf zerstört werden</translation>
+    </message>
+    <message>
+        <source>Unmounted</source>
+        <translation>Ausgehängt</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>This review is shortened: it omits the attributes of new resources.</source>
+        <translation>Diese Prüfung ist gekürzt: Die Attribute neuer Ressourcen fehlen.</translation>
+    </message>
+    <message>
+        <source>This review is shortened: it omits attributes that force no replacement.</source>
+        <translation>Diese Prüfung ist gekürzt: Attribute, die kein Ersetzen erzwingen, fehlen.</translation>
+    </message>
+    <message>
+        <source>This review is shortened: it lists only blocks, destroys and other changes with consequences. The totals count every change.</source>
+        <translation>Diese Prüfung ist gekürzt: Sie nennt nur Blockierungen, Löschungen und andere Änderungen mit Folgen. Die Summen zählen jede Änderung.</translation>
+    </message>
+    <message>
+        <source>The shortest review that keeps every block and destroy has %1 bytes. Raise the limit of %2.</source>
+        <translation>Die kürzeste Prüfung mit allen Blockierungen und Löschungen hat %1 Bytes. Erhöhen Sie die Grenze von %2.</translation>
+    </message>
+    <message>
+        <source>Deployed resources (partial list)</source>
+        <translation>Bereitgestellte Ressourcen (unvollständige Liste)</translation>
+    </message>
+    <message>
+        <source>Estimated cost: %1</source>
+        <translation>Geschätzte Kosten: %1</translation>
+    </message>
+    <message>
+        <source>Plan is outdated</source>
+        <translation>Der Plan ist veraltet</translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation>keine Änderung</translation>
+    </message>
+    <message>
+        <source>Estimated cost of what is planned so far: %1.</source>
+        <translation>Geschätzte Kosten des bisher Geplanten: %1.</translation>
+    </message>
+    <message>
+        <source>Estimated cost: %1.</source>
+        <translation>Geschätzte Kosten: %1.</translation>
+    </message>
+    <message>
+        <source>No image is due.</source>
+        <translation>Kein Image ist fällig.</translation>
+    </message>
+    <message>
+        <source>Image %1</source>
+        <translation>Image %1</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Applied, but not everything is in effect</source>
+        <translation>Angewendet, aber nicht alles ist wirksam</translation>
+    </message>
+    <message>
+        <source>Not everything is in effect</source>
+        <translation>Nicht alles ist wirksam</translation>
+    </message>
+    <message>
+        <source>There is nothing to apply. What is left needs another step.</source>
+        <translation>Es gibt nichts anzuwenden. Was offen ist, braucht einen anderen Schritt.</translation>
+    </message>
+    <message>
+        <source>Only the revocation can be applied</source>
+        <translation>Nur der Entzug kann angewendet werden</translation>
+    </message>
+    <message>
+        <source>Delete everything?</source>
+        <translation>Alles löschen?</translation>
+    </message>
+    <message>
+        <source>%1: its plan differs in details from what you approved.</source>
+        <translation>%1: Der Plan weicht in Details von Ihrer Freigabe ab.</translation>
+    </message>
+    <message>
+        <source>Role %1</source>
+        <translation>Rolle %1</translation>
+    </message>
+    <message>
+        <source>State bucket %1</source>
+        <translation>State-Bucket %1</translation>
+    </message>
+    <message>
+        <source>VPC endpoint for %1</source>
+        <translation>VPC-Endpunkt für %1</translation>
+    </message>
+    <message>
+        <source>Security groups</source>
+        <translation>Sicherheitsgruppen</translation>
+    </message>
+    <message>
+        <source>Monthly budget</source>
+        <translation>Monatsbudget</translation>
+    </message>
+    <message>
+        <source>Gate</source>
+        <translation>Gate</translation>
+    </message>
+    <message>
+        <source>One more approval is needed</source>
+        <translation>Eine weitere Freigabe ist nötig</translation>
+    </message>
+    <message>
+        <source>Prepare the account first</source>
+        <translation>Bereiten Sie zuerst das Konto vor</translation>
+    </message>
+    <message>
+        <source>Applied, but not everything was checked</source>
+        <translation>Angewendet, aber nicht alles wurde geprüft</translation>
+    </message>
+    <message>
+        <source>Not everything was checked</source>
+        <translation>Nicht alles wurde geprüft</translation>
+    </message>
+    <message>
+        <source>Shared resources</source>
+        <translation>Gemeinsame Ressourcen</translation>
+    </message>
+</context>
+<context>
     <name>csis::runs</name>
     <message>
         <source>apply-check: %1; refusing to apply</source>
@@ -14769,10 +14611,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>%1: saved the state that the last apply could not write.</source>
         <translation>%1: Der Zustand, der sich beim letzten Anwenden nicht schreiben ließ, ist jetzt gespeichert.</translation>
-    </message>
-    <message>
-        <source>%1: cannot read the state (%2). The next run records the resource IDs.</source>
-        <translation>%1: Der Zustand ist nicht lesbar (%2). Der nächste Lauf erfasst die Ressourcen-IDs.</translation>
     </message>
     <message>
         <source>the backend did not accept the new state. It is kept in %1, and the next run saves it.</source>
@@ -15127,10 +14965,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Die Lease für %1 konnte nicht verlängert werden. Der Lauf wird beendet.</translation>
     </message>
     <message>
-        <source>warning: %1 is applied without a lease: %2</source>
-        <translation>Warnung: %1 wird ohne Lease angewendet: %2</translation>
-    </message>
-    <message>
         <source>%1: waiting for up to %2 s. %3</source>
         <translation>%1: Es wird bis zu %2 s gewartet. %3</translation>
     </message>
@@ -15185,10 +15019,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>%1 was not checked for resources that an interrupted apply left: %2</source>
         <translation>%1 wurde nicht auf Ressourcen geprüft, die ein unterbrochener Apply hinterlassen hat: %2</translation>
-    </message>
-    <message>
-        <source>No lease keeps other runs out while the side effects of %1 are carried out. The plan is checked again immediately before each. Cause: %2</source>
-        <translation>Keine Lease hält andere Läufe fern, während die Nebeneffekte von %1 ausgeführt werden. Der Plan wird unmittelbar vor jedem erneut geprüft. Ursache: %2</translation>
     </message>
     <message>
         <source>another run wrote to the backend at the same time</source>
@@ -15981,16 +15811,6 @@ Geben Sie zum Löschen den Namen ein, oder drücken Sie die Eingabetaste für we
         <translation>Das ist nicht der Name des Projekts. Es wurde nichts gelöscht.</translation>
     </message>
     <message>
-        <source>Cannot look for the final snapshot of storage &apos;%1&apos;: %2
-To create the volume without its data, run again with --allow-change %3=recreate.</source>
-        <translation>Der letzte Snapshot des Speichers „%1“ kann nicht gesucht werden: %2
-Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-change %3=recreate.</translation>
-    </message>
-    <message>
-        <source>warning: the configuration has uncommitted changes, which --commit does not include. Commit them before you push, or other checkouts will lack them.</source>
-        <translation>Warnung: Die Konfiguration hat Änderungen ohne Commit, die --commit nicht einschließt. Committen Sie sie vor dem Push, sonst fehlen sie in anderen Arbeitskopien.</translation>
-    </message>
-    <message>
         <source>This also removes what `bootstrap` created, including the state bucket and the states in it.</source>
         <translation>Dabei wird auch entfernt, was `bootstrap` erstellt hat, einschließlich des Zustands-Buckets und der Zustände darin.</translation>
     </message>
@@ -16009,14 +15829,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Logs: %1</source>
         <translation>Protokolle: %1</translation>
-    </message>
-    <message>
-        <source>The state bucket %1 is kept, because it lacks the tags of this project&apos;s bootstrap. Leave out --delete-state.</source>
-        <translation>Der Zustands-Bucket %1 bleibt erhalten, weil ihm die Bootstrap-Tags dieses Projekts fehlen. Lassen Sie --delete-state weg.</translation>
-    </message>
-    <message>
-        <source>The state bucket %1 is kept, because it also holds %2. Leave out --delete-state.</source>
-        <translation>Der Zustands-Bucket %1 bleibt erhalten, weil er auch %2 enthält. Lassen Sie --delete-state weg.</translation>
     </message>
     <message>
         <source>What bootstrap created is kept. %1</source>
@@ -16203,10 +16015,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Die Endpunkte bleiben erhalten, weil diese Instanzen noch kein `internet` haben und sie nutzen könnten: %1.</translation>
     </message>
     <message>
-        <source>Added `account_id` to csis.yaml, which names its buckets. Commit that.</source>
-        <translation>`account_id` wurde in csis.yaml ergänzt und benennt die Buckets. Committen Sie das.</translation>
-    </message>
-    <message>
         <source>Untested: %1</source>
         <translation>Nicht getestet: %1</translation>
     </message>
@@ -16381,10 +16189,6 @@ Geben Sie seinen Namen ein, um ihn nach einem Snapshot zu ersetzen, oder drücke
     <message>
         <source>The state of %1 is locked (%2).</source>
         <translation>Der Zustand von %1 ist gesperrt (%2).</translation>
-    </message>
-    <message>
-        <source>Wait for that run. If it was killed, run again with --release-lock %1.</source>
-        <translation>Warten Sie auf diesen Lauf. Wurde er abgebrochen, starten Sie erneut mit --release-lock %1.</translation>
     </message>
     <message>
         <source>That run was killed: release its lock</source>
@@ -16609,14 +16413,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Der Meta-Zustand enthält keine Volume-ID für den Speicher „%1“. Führen Sie `%2` aus, um sie aufzuzeichnen.</translation>
     </message>
     <message>
-        <source>The volume of storage &apos;%1&apos; no longer exists. To restore it, run `%2`.</source>
-        <translation>Das Volume des Speichers „%1“ existiert nicht mehr. Stellen Sie es mit `%2` wieder her.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; has no active volume to replace. Use `%2`, or --as NAME.</source>
-        <translation>Der Speicher „%1“ hat kein aktives Volume, das ersetzt werden könnte. Verwenden Sie `%2` oder --as NAME.</translation>
-    </message>
-    <message>
         <source>%1 is not among the snapshots that `%2` shows. Nothing was deleted.</source>
         <translation>%1 gehört nicht zu den Snapshots, die `%2` zeigt. Es wurde nichts gelöscht.</translation>
     </message>
@@ -16653,10 +16449,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Das nächste Anwenden erstellt die Instanz „%1“ und ihre Volumes in %2 neu. Starten Sie sie vorher nicht. Um das zurückzunehmen, führen Sie `%3` mit ihrer jetzigen Zone aus.</translation>
     </message>
     <message>
-        <source>AWS no longer lists instance %1, which may have run since the snapshot of &apos;%2&apos;. Run `%3` again, so that no data stays behind.</source>
-        <translation>AWS führt Instanz %1 nicht mehr auf; sie kann seit dem Snapshot von &apos;%2&apos; gelaufen sein. Führen Sie `%3` erneut aus, damit keine Daten zurückbleiben.</translation>
-    </message>
-    <message>
         <source>Instance &apos;%1&apos; has run since the snapshot of &apos;%2&apos;, so the move would leave data behind. Run `%3` again.</source>
         <translation>Die Instanz „%1“ lief seit dem Snapshot von „%2“, daher blieben beim Verschieben Daten zurück. Führen Sie `%3` erneut aus.</translation>
     </message>
@@ -16669,10 +16461,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>ein anderer Checkout hat es inzwischen angewendet. Führen Sie `%1` aus.</translation>
     </message>
     <message>
-        <source>base-image does not bake, and these builds are due: %1. Run `%2` first.</source>
-        <translation>base-image erstellt keine Images, und diese Builds sind fällig: %1. Führen Sie zuerst `%2` aus.</translation>
-    </message>
-    <message>
         <source>--adopt is for an instance that --discard does not name. To keep a storage, run `%1`.</source>
         <translation>--adopt gilt für eine Instanz, die --discard nicht nennt. Einen Speicher behalten Sie mit `%1`.</translation>
     </message>
@@ -16681,28 +16469,12 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Die Instanz „%1“ ist gestoppt und würde beim Start noch versuchen, „%2“ einzuhängen. Führen Sie `%3` aus und wenden Sie erneut an.</translation>
     </message>
     <message>
-        <source>These instances have an unencrypted root volume: %1. `%2` launches a new instance with an encrypted one; the files on the old one are lost.</source>
-        <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: %1. `%2` startet eine neue Instanz mit einem verschlüsselten; die Dateien auf dem alten gehen verloren.</translation>
-    </message>
-    <message>
-        <source>warning: meta-state has records that sandbox runs of an older version wrote. Move them with `%1`.</source>
-        <translation>Warnung: Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version. Verschieben Sie sie mit `%1`.</translation>
-    </message>
-    <message>
         <source>Snapshots do not expire; `%1` deletes one. Their cost is an upper limit, because AWS bills only the blocks in use.</source>
         <translation>Snapshots verfallen nicht; `%1` löscht einen. Ihre Kosten sind eine Obergrenze, weil AWS nur belegte Blöcke berechnet.</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; is no longer managed, so it stays, with its storages and what `bootstrap` created. To include it, first run `%2` and apply.</source>
-        <translation>Die Instanz „%1“ wird nicht mehr verwaltet und bleibt daher erhalten, mit ihren Speichern und dem, was `bootstrap` erstellt hat. Um sie einzuschließen, führen Sie zuerst `%2` aus und wenden Sie an.</translation>
-    </message>
-    <message>
         <source>Pull the latest commit. If that does not help, update meta-state with `%1`, which changes no resource.</source>
         <translation>Holen Sie den neuesten Commit. Wenn das nicht hilft, aktualisieren Sie den Meta-Zustand mit `%1`; das ändert keine Ressource.</translation>
-    </message>
-    <message>
-        <source>%1 needs the role %2. Run `%3` to create it, and apply again.</source>
-        <translation>%1 benötigt die Rolle %2. Legen Sie sie mit `%3` an, und wenden Sie erneut an.</translation>
     </message>
     <message>
         <source>To sign in, run `%1`. Without an account, add --target sandbox.</source>
@@ -16781,20 +16553,12 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>AWS kennt die Instanz %1 nicht. Vielleicht hat jemand aus dem Team sie ersetzt, oder sie wurde beendet.</translation>
     </message>
     <message>
-        <source>%1 is not running, so it cannot restart.</source>
-        <translation>%1 läuft nicht und kann daher nicht neu starten.</translation>
-    </message>
-    <message>
         <source>Storage %1 has no volume now. Bring it back from this snapshot instead.</source>
         <translation>Der Speicher %1 hat derzeit kein Volume. Holen Sie ihn stattdessen aus diesem Snapshot zurück.</translation>
     </message>
     <message>
         <source>%1 is not among this project&apos;s snapshots. For any other snapshot, set `snapshot_id` on a new storage.</source>
         <translation>%1 gehört nicht zu den Snapshots dieses Projekts. Für jeden anderen Snapshot setzen Sie `snapshot_id` bei einem neuen Speicher.</translation>
-    </message>
-    <message>
-        <source>The volume of %1 is not recorded yet. Apply first.</source>
-        <translation>Das Volume von %1 ist noch nicht verzeichnet. Wenden Sie zuerst an.</translation>
     </message>
     <message>
         <source>A storage has this name already. Choose another.</source>
@@ -16815,10 +16579,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Storage %1 exists. To get earlier data back, roll it back or restore a snapshot.</source>
         <translation>Der Speicher %1 existiert. Um frühere Daten zurückzubekommen, setzen Sie ihn zurück oder stellen Sie einen Snapshot wieder her.</translation>
-    </message>
-    <message>
-        <source>No removal of instance %1 is pending. If it was terminated, add it again.</source>
-        <translation>Für die Instanz %1 steht kein Entfernen aus. Wenn sie beendet wurde, fügen Sie sie erneut hinzu.</translation>
     </message>
     <message>
         <source>The IDs of the new resources could not be read, so the next run records them. Cause: %1</source>
@@ -16843,10 +16603,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Backups or schedules need the role %1, which does not exist yet.</source>
         <translation>Sicherungen oder Zeitpläne brauchen die Rolle %1, die noch nicht existiert.</translation>
-    </message>
-    <message>
-        <source>cannot confirm the AWS account of runtime &apos;%1&apos;: %2</source>
-        <translation>das AWS-Konto der Runtime &apos;%1&apos; kann nicht bestätigt werden: %2</translation>
     </message>
     <message>
         <source>You are not signed in to AWS, so nothing was planned.</source>
@@ -16989,10 +16745,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Es wurde nichts geändert.</translation>
     </message>
     <message>
-        <source>The failed change has left instance &apos;%1&apos; stopped. To start it, run `%2`.</source>
-        <translation>Nach der fehlgeschlagenen Änderung ist die Instanz &apos;%1&apos; gestoppt. Um sie zu starten, führen Sie `%2` aus.</translation>
-    </message>
-    <message>
         <source>Type %1 to grant it again, or press Enter for other choices:</source>
         <translation>Geben Sie %1 ein, um ihn wieder zu gewähren, oder drücken Sie die Eingabetaste für weitere Möglichkeiten:</translation>
     </message>
@@ -17051,10 +16803,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Nothing was changed, because this checkout lacks what a colleague has applied: %1.</source>
         <translation>Es wurde nichts geändert, weil diesem Checkout fehlt, was jemand aus dem Team angewendet hat: %1.</translation>
-    </message>
-    <message>
-        <source>Pull their changes. If that does not help, run `%1`.</source>
-        <translation>Holen Sie diese Änderungen. Wenn das nicht hilft, führen Sie `%1` aus.</translation>
     </message>
     <message>
         <source>Get their changes first.</source>
@@ -17167,10 +16915,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Nach einem unvollständigen Anwenden ist der Speicher „%1“ noch an die Instanz „%2“ angehängt. Um ihn sicher zu trennen, tragen Sie ihn in deren `storages` ein, wenden Sie an und entfernen Sie ihn wieder.</translation>
     </message>
     <message>
-        <source>%1 With its ID, --discard deletes it.</source>
-        <translation>%1 Zum Löschen geben Sie die ID mit --discard an.</translation>
-    </message>
-    <message>
         <source>Nothing is known that would prevent a session on %1.</source>
         <translation>Es ist nichts bekannt, was eine Sitzung auf %1 verhindern würde.</translation>
     </message>
@@ -17201,6 +16945,58 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>%1 Run `%2`.</source>
         <translation>%1 Führen Sie `%2` aus.</translation>
+    </message>
+    <message>
+        <source>It was not checked whether an interrupted apply has left resources behind: %1</source>
+        <translation>Es wurde nicht geprüft, ob ein unterbrochenes Anwenden Ressourcen zurückgelassen hat: %1</translation>
+    </message>
+    <message>
+        <source>The failed change has left instance &apos;%1&apos; stopped.</source>
+        <translation>Nach der fehlgeschlagenen Änderung ist Instanz &apos;%1&apos; gestoppt.</translation>
+    </message>
+    <message>
+        <source>These instances have an unencrypted root volume: %1. Replacing an instance gives it an encrypted one, and the files on the old one are lost.</source>
+        <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: %1. Eine ersetzte Instanz erhält ein verschlüsseltes, und die Dateien auf dem alten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Nothing keeps other runs out while this one works, so the plan is checked again before each step. Cause: %1</source>
+        <translation>Nichts hält andere Läufe fern, während dieser arbeitet, daher wird der Plan vor jedem Schritt erneut geprüft. Ursache: %1</translation>
+    </message>
+    <message>
+        <source>The meta-state has records that sandbox runs of an older version wrote.</source>
+        <translation>Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version.</translation>
+    </message>
+    <message>
+        <source>With its ID, --discard deletes it.</source>
+        <translation>Mit der ID löscht --discard die Ressource.</translation>
+    </message>
+    <message>
+        <source>This is a shallow clone, and its history could not be fetched. Check the connection to the shared repository, and try again.</source>
+        <translation>Dies ist ein flacher Klon, und seine Historie ließ sich nicht abrufen. Prüfen Sie die Verbindung zum gemeinsamen Repository und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Instance %1 is no longer managed, so it stays, with its storages and the account&apos;s roles. To include it, first bring it back and apply.</source>
+        <translation>Instanz %1 wird nicht mehr verwaltet und bleibt daher mit ihren Speichern und den Rollen des Kontos erhalten. Um sie einzuschließen, holen Sie sie zuerst zurück und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>The AWS account could not be confirmed: %1</source>
+        <translation>Das AWS-Konto konnte nicht bestätigt werden: %1</translation>
+    </message>
+    <message>
+        <source>Commit that.</source>
+        <translation>Committen Sie das.</translation>
+    </message>
+    <message>
+        <source>The configuration has uncommitted changes. Commit and share them, or your colleagues will lack them.</source>
+        <translation>Die Konfiguration hat Änderungen ohne Commit. Committen und teilen Sie sie, sonst fehlen sie Ihrem Team.</translation>
+    </message>
+    <message>
+        <source>Leave out --delete-state.</source>
+        <translation>Lassen Sie --delete-state weg.</translation>
+    </message>
+    <message>
+        <source>%1 is applied without a lease: %2</source>
+        <translation>%1 wird ohne Lease angewendet: %2</translation>
     </message>
 </context>
 <context>
@@ -18519,6 +18315,10 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>its ID</source>
         <translation>ihre ID</translation>
     </message>
+    <message>
+        <source>Show only the permission to read running hours</source>
+        <translation>Nur die Berechtigung zum Lesen der Laufzeiten zeigen</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::AttentionSource</name>
@@ -19779,10 +19579,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>Nothing was edited: the file has changed or is read-only.</source>
         <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Estimated cost: %1</source>
-        <translation>Geschätzte Kosten: %1</translation>
     </message>
     <message>
         <source>Nothing was edited. Fix the syntax error in %1 first.</source>
@@ -23872,10 +23668,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Tags des Bestands %1 zeigen, dass er eine Datensatzablage verwendet. Übergeben Sie --records, oder --allow-unrecorded, um ohne sie fortzufahren.</translation>
     </message>
     <message>
-        <source>%1/records.json is older than the estate&apos;s resources: it is an old copy, or an apply is running or was killed. Use the current store. If there is none, apply once with --accept-outdated-records.</source>
-        <translation>%1/records.json ist älter als die Ressourcen des Bestands: Es ist eine alte Kopie, oder ein Anwenden läuft noch oder wurde abgebrochen. Verwenden Sie die aktuelle Ablage. Gibt es keine, wenden Sie einmal mit --accept-outdated-records an.</translation>
-    </message>
-    <message>
         <source>%1 can be listed only in a run of `stateless plan` or `stateless apply`</source>
         <translation>%1 kann nur in einem Lauf von `stateless plan` oder `stateless apply` aufgelistet werden</translation>
     </message>
@@ -24160,10 +23952,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Provider-Versionen sind nicht festgelegt: %1</translation>
     </message>
     <message>
-        <source>The state and the record store have different values for %1. Pass --prefer state if the state is newer, or --prefer records if the store is. The other values are not kept in the store.</source>
-        <translation>Der State und die Datensatzablage haben für %1 verschiedene Werte. Geben Sie --prefer state an, wenn der State neuer ist, sonst --prefer records. Die anderen Werte bleiben nicht in der Ablage.</translation>
-    </message>
-    <message>
         <source>%1 could miss a file that %2 writes during the apply, because absolute and relative paths lead to different directories. Use path.module instead of abspath() and path.cwd, and a subdirectory as `source_dir`.</source>
         <translation>%1 könnte eine Datei verfehlen, die %2 beim Anwenden schreibt, weil absolute und relative Pfade in verschiedene Verzeichnisse führen. Verwenden Sie path.module statt abspath() und path.cwd und ein Unterverzeichnis als `source_dir`.</translation>
     </message>
@@ -24182,10 +23970,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The record store %1 does not exist. If the estate was applied from another clone, its records are there, because git ignores them: copy that directory to s3://BUCKET/PREFIX, and set `records` to that location in both clones. For a new estate, create the directory.</source>
         <translation>Die Datensatzablage %1 existiert nicht. Wurde der Bestand aus einem anderen Klon angewendet, liegen seine Datensätze dort, weil git sie ignoriert: Kopieren Sie jenes Verzeichnis nach s3://BUCKET/PREFIX und setzen Sie `records` in beiden Klonen auf diesen Ort. Für einen neuen Bestand erstellen Sie das Verzeichnis.</translation>
-    </message>
-    <message>
-        <source>Run again with --upgrade-providers.</source>
-        <translation>Wiederholen Sie den Lauf mit --upgrade-providers.</translation>
     </message>
     <message>
         <source>%1: %2 is tagged as %3. If you renamed the block, rename the resource too.</source>
