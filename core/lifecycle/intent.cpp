@@ -201,10 +201,10 @@ private:
                      "entry and apply, then declare it under '%3'.")
                       .arg(describeItems({item}), record.root, builder));
             if (m_configuration.defaultsVersion > 0)
-                m_review.blocks.last().advice.sentence =
+                m_review.blocks.last().reword(
                     tr("%1 cannot change its `type`, because it would be created again empty. Undo the edit, "
                        "or declare a new storage and copy the data.")
-                        .arg(item.name);
+                        .arg(item.name));
         }
         checkNameReuse(item, record);
     }
@@ -342,10 +342,10 @@ private:
                      "and keep it until an apply has removed its resources.")
                       .arg(describeItem(item), record.root));
             if (m_configuration.defaultsVersion > 0)
-                m_review.blocks.last().advice.sentence =
+                m_review.blocks.last().reword(
                     tr("%1 still exists, but this version of the defaults lacks its type. Set `defaults` "
                        "back, and keep it until an apply has removed the storage.")
-                        .arg(item.name);
+                        .arg(item.name));
             return;
         }
         const RemovalDecision decision = decideRemoval(m_configuration, m_meta, m_options, item);
@@ -429,29 +429,19 @@ private:
             added.removeIf([this](const model::ItemRef &item) { return m_pendingRenames.contains(item); });
             if (added.isEmpty())
                 continue;
-            Block rename{u"rename"_s,
-                         tr("Removed: %1. Added: %2.").arg(describeItems(removed), describeItems(added)) +
-                             u' ',
-                         {},
-                         removed};
-            rename.advice.sentence = rename.message;
+            Advice advice{tr("Removed: %1. Added: %2.").arg(describeItems(removed), describeItems(added)) +
+                          u' '};
             if (removed.size() == 1 && added.size() == 1) {
-                rename.advice.sentence += tr("If this is a rename, the resource and its data can be kept.");
                 m_review.likelyMoves.append({key.first, removed.first().name, added.first().name});
-                rename.message +=
-                    tr("If this is a rename, run again with --move to keep the resource and its data.");
-                rename.advice.remedies.append(gate::Remedy::runAgain(tr("Treat as a rename"), {u"--move"_s}));
+                advice.sentence += tr("If this is a rename, the resource and its data can be kept.");
+                advice.remedies.append(gate::Remedy::runAgain(tr("Treat as a rename"), {u"--move"_s}));
             } else {
-                rename.message += tr("Add `moved_from: [old name]` to each entry that you renamed.");
-                rename.advice.sentence = rename.message;
+                advice.sentence += tr("Add `moved_from: [old name]` to each entry that you renamed.");
             }
-            if (std::ranges::none_of(m_removals, &Removal::isUndecided)) {
-                rename.message +=
-                    u' ' + tr("To remove the old and create the new, run again with --no-move.");
-                rename.advice.remedies.append(
+            if (std::ranges::none_of(m_removals, &Removal::isUndecided))
+                advice.remedies.append(
                     gate::Remedy::runAgain(tr("Remove the old and create the new"), {u"--no-move"_s}));
-            }
-            m_review.blocks.prepend(rename);
+            m_review.blocks.prepend(gate::advisedBlock(u"rename"_s, advice, removed));
         }
     }
 

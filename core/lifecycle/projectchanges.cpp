@@ -57,21 +57,14 @@ public:
         const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
         if (!runtime || !isKnown(region) || runtime->region == plain(region))
             return;
-        const QString message = tr("This project was applied in %1, and its resources cannot change their "
-                                   "region. Set `region` back to %1. To move, copy the directory, run "
-                                   "`cs-image-system project new ID` in the copy and apply it in the new "
-                                   "region. Then copy your data, and run `%2` here.")
-                                    .arg(region, mention(Remedies::deleteEverything()));
-        add(root, {runtime->ref(),
-                   u"region"_s,
-                   region,
-                   {u"region"_s,
-                    message,
-                    {tr("This project was applied in %1, and its resources cannot change their region. Set "
-                        "`region` back to %1. To move, make a copy of the directory a new project, apply it "
-                        "in the new region, and copy your data.")
-                         .arg(region),
-                     {}}}});
+        const QString message =
+            tr("This project was applied in %1, and its resources cannot change their region. Set `region` "
+               "back to %1. To move, make a copy of the directory a new project, apply it in the new region, "
+               "and copy your data.")
+                .arg(region) +
+            byReader(u' ' + tr("Run `cs-image-system project new ID` in the copy, and at the end `%1` here.")
+                                .arg(mention(Remedies::deleteEverything())));
+        add(root, {runtime->ref(), u"region"_s, region, {u"region"_s, message}});
     }
 
     const QList<ProjectChange> &changes() const { return m_changes; }
@@ -134,14 +127,13 @@ std::optional<Block> shutdownBlock(const config::Configuration &configuration, c
     const meta::AppliedRoots roots = meta::appliedRoots(meta);
     if (std::ranges::none_of(roots, &meta::AppliedRoot::isShutDown))
         return std::nullopt;
-    Block block{u"shut-down"_s,
-                ProjectComparison::tr(
-                    "This project was shut down with `destroy`. To create its resources again, run again "
-                    "with --redeploy. Add --restore-volumes to get the data of its volumes back."),
-                {ProjectComparison::tr("Everything in this project was deleted."),
-                 {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
-                  gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
-                                         {u"--redeploy"_s, u"--restore-volumes"_s})}}};
+    Block block = gate::advisedBlock(
+        u"shut-down"_s,
+        {byReader(ProjectComparison::tr("This project was shut down with `destroy`.") + u' ') +
+             ProjectComparison::tr("Everything in this project was deleted."),
+         {gate::Remedy::runAgain(ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}),
+          gate::Remedy::runAgain(ProjectComparison::tr("Redeploy with the data of all volumes"),
+                                 {u"--redeploy"_s, u"--restore-volumes"_s})}});
     const auto add = [&](const auto &item) {
         if (roots.value(item.type).isShutDown)
             block.items.append(item.ref());

@@ -215,15 +215,13 @@ QList<gate::Block> PlanChecks::homeBlocks() const
 
         blocks.append(gate::allowableBlock(
             u"loss"_s,
-            tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. "
-               "Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.")
-                .arg(instance->name, home->storage, change.address, rule,
-                     mentionCommand({u"replace"_s, instance->name, u"--cancel"_s})),
+            tr("The homes of instance %1 are not on %2 yet, so the replacement would lose them. Keep the "
+               "instance, and apply first.")
+                    .arg(instance->name, home->storage) +
+                byReader(u' ' + tr("`%1` keeps it. To go on without them, pass --allow-change %2=%3.")
+                                    .arg(mentionCommand({u"replace"_s, instance->name, u"--cancel"_s}),
+                                         change.address, rule)),
             change.address, rule));
-        blocks.last().advice.sentence =
-            tr("The homes of instance %1 are not on %2 yet, so the replacement would "
-               "lose them. Keep the instance, and apply first.")
-                .arg(instance->name, home->storage);
     }
     return blocks;
 }
@@ -434,13 +432,13 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
                 continue;
             blocks.append({u"attached"_s, message, {}, {{aws::storagesKind, storage}}});
             if (isSingleFile)
-                blocks.last().advice.sentence =
+                blocks.last().reword(
                     !appliesInstancesFirst
                         ? withoutInstances.arg(storage, instances)
                         : PlanChecks::tr("Storage '%1' is still mounted on %2, which can change only once %3 "
                                          "is applied. Keep the entry of '%1' active for one apply, without "
                                          "mounting it, and then remove or archive it.")
-                              .arg(storage, instances, needed.join(u", "_s));
+                              .arg(storage, instances, needed.join(u", "_s)));
         }
     }
     const auto isApplied = [&](const QString &name) {
@@ -453,12 +451,15 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
             const QString other = lifecycle::recordedRoot(meta, holder);
             if (isApplied(root) && !other.isEmpty() && !isApplied(other) &&
                 lifecycle::isDeployed(meta, holder))
-                blocks.append({u"attached"_s,
-                               PlanChecks::tr(
-                                   "Storage '%1' is still mounted on %2. Apply builder '%3' in the same run.")
-                                   .arg(storage, name, other),
-                               {isSingleFile ? withoutInstances.arg(storage, name) : QString(), {}},
-                               {item.ref()}});
+                blocks.append(
+                    {u"attached"_s,
+                     isSingleFile
+                         ? withoutInstances.arg(storage, name)
+                         : PlanChecks::tr(
+                               "Storage '%1' is still mounted on %2. Apply builder '%3' in the same run.")
+                               .arg(storage, name, other),
+                     {},
+                     {item.ref()}});
         }
     };
     for (const aws::VolumeMove &move : aws::volumeMoves(configuration, meta))

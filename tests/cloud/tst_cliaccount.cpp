@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(call({u"validate"_s, u"--refresh"_s}).exit, 2);
         const Printed printed = call({u"validate"_s, u"--account"_s, u"--target"_s, u"sandbox"_s});
         QCOMPARE(printed.exit, 2);
-        QVERIFY(printed.err.contains(u"the sandbox is not running; start it with `cs-image-system sandbox start"_s));
+        QVERIFY(printed.err.contains(u"he sandbox is not running. Start the sandbox: `cs-image-system sandbox start"_s));
     }
 
     void preflights_data()

@@ -90,7 +90,7 @@ class WholeProject(Lab):
         with self.denying("iam:Put"):
             refused = self.apply(code=1)
         self.assertEqual(refused.blocks(), ["account"])
-        self.assertRegex(refused.text, r"AWS denied iam:PutRolePolicy\. Ask your administrator to run `cs-image-system bootstrap")
+        self.assertRegex(refused.text, r"AWS denied iam:PutRolePolicy\. Ask your administrator .*`cs-image-system bootstrap")
         with self.clone("administrator"):
             self.assertIn(f"every user of the instances gets {ARCHIVE}", self.cli("bootstrap", "--yes").text)
         self.assertTrue(self.has_access())

@@ -27,13 +27,11 @@ Result<live::Vpc> selectVpc(const AwsClient &client, const QString &requested)
         ids.append(vpc.id);
     }
     if (ids.isEmpty())
-        return failureWith(
-            u"setup.vpc"_s,
-            tr("%1 has no VPC. Create one with `aws ec2 create-default-vpc`.").arg(client.region()),
-            {tr("%1 has no VPC. Create a default VPC in the AWS console.").arg(client.region())});
-    return failureWith(u"setup.vpc"_s,
-                       tr("Select a VPC of %1 with --vpc: %2").arg(client.region(), ids.join(u", "_s)),
-                       {tr("Enter one of the VPCs of %1: %2").arg(client.region(), ids.join(u", "_s))});
+        return failure(u"setup.vpc"_s, tr("%1 has no VPC.").arg(client.region()) + u' ' +
+                                           byReader(tr("Create one with `aws ec2 create-default-vpc`."),
+                                                    tr("Create a default VPC in the AWS console.")));
+    return failure(u"setup.vpc"_s, tr("Choose one of the VPCs of %1%2: %3")
+                                       .arg(client.region(), byReader(u" (--vpc)"_s), ids.join(u", "_s)));
 }
 
 Result<QList<live::Subnet>> selectSubnets(const AwsClient &client, const QString &vpc)
@@ -72,12 +70,13 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
     if (!user)
         return std::unexpected(user.error());
     if (!user->settings.hasProfile(profile))
-        return failureWith(u"aws.profile"_s,
-                           tr("Profile '%1' does not exist. Create it with `%2`.")
-                               .arg(profile, mentionCommand({u"sign-in"_s, profile, u"--region"_s,
-                                                             region.isEmpty() ? u"REGION"_s : region})),
-                           {tr("The profile %1 does not exist. Sign in to AWS to create it.").arg(profile),
-                            {Remedies::signIn(profile)}});
+        return failureWith(
+            u"aws.profile"_s,
+            tr("The profile %1 does not exist. Sign in to AWS to create it.").arg(profile) +
+                byReader(u' ' + tr("Run `%1`.")
+                                    .arg(mentionCommand({u"sign-in"_s, profile, u"--region"_s,
+                                                         region.isEmpty() ? u"REGION"_s : region}))),
+            {{}, {Remedies::signIn(profile)}});
     QStringList regions{region, user->settings.value(profile, u"region"_s),
                         environment.value(u"AWS_REGION"_s), environment.value(u"AWS_DEFAULT_REGION"_s)};
     regions.removeAll(QString());

@@ -250,11 +250,12 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
             if (cancel && tree.meta.launchParams.value(instance->name).build != pin)
                 return failureWith(
                     u"replace.upgrading"_s,
-                    tr("Instance '%1' is being upgraded. To undo that, use `%2`.")
-                        .arg(name, mentionCommand({u"upgrade"_s, u"instance"_s, name, u"--to"_s,
-                                                   tree.meta.launchParams.value(instance->name).build})),
-                    {tr("%1 is being upgraded. To undo that, choose the build that it has now.").arg(name),
-                     {Remedies::upgradeImage(name)}});
+                    tr("%1 is being upgraded. To undo that, choose the build that it has now.").arg(name) +
+                        byReader(u' ' + tr("Run `%1`.")
+                                            .arg(mentionCommand(
+                                                {u"upgrade"_s, u"instance"_s, name, u"--to"_s,
+                                                 tree.meta.launchParams.value(instance->name).build}))),
+                    {{}, {Remedies::upgradeImage(name)}});
             if (cancel)
                 pins.pendingReplacements.remove(instance->name);
             else

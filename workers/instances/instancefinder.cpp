@@ -70,9 +70,6 @@ Error InstanceFinder::absent(const QString &name, Error error) const
     if (error.id == "machine.absent"_L1) {
         error.message +=
             u' ' + tr("If it was terminated, run `%1` and apply.").arg(mention(Remedies::replace(name)));
-        error.advice.sentence =
-            tr("AWS does not have instance %1. A colleague may have replaced it, or it was terminated.")
-                .arg(name);
         error.advice.remedies.append(Remedies::replace(name));
     }
     return error;

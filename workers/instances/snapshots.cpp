@@ -36,14 +36,11 @@ const model::EbsBuilder *volumeBuilderOf(const LoadedTree &tree, const QString &
 
 std::unexpected<Error> notAVolume(const QString &storage)
 {
-    return failureWith(u"snapshot.storage"_s,
-                       tr("Meta-state has no applied EBS storage named '%1'. Check the name and --target. "
-                          "EFS backups are in AWS Backup, and old S3 versions in the bucket.")
-                           .arg(storage),
-                       {tr("%1 is not a deployed volume. The backups of a shared folder are in AWS Backup, "
-                           "and old versions of files are in their bucket.")
-                            .arg(storage),
-                        {}});
+    return failure(u"snapshot.storage"_s,
+                   tr("%1 is not a deployed volume. The backups of a shared folder are in AWS Backup, and "
+                      "old versions of files are in their bucket.")
+                           .arg(storage) +
+                       byReader(u' ' + tr("Check the name and --target.")));
 }
 
 // One builder for each runtime that can have snapshots of the project, an EBS builder if possible.
@@ -124,14 +121,11 @@ Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &name
             const auto found =
                 std::ranges::find_if(all, [&](const StorageSnapshot &one) { return one.snapshot.id == id; });
             if (found == all.end())
-                return failureWith(
-                    u"snapshot.absent"_s,
-                    tr("%1 is not among the snapshots that `%2` shows. For any other snapshot, "
-                       "set `snapshot_id` on a new storage.")
-                        .arg(id, (u"snapshot list "_s + name).trimmed()),
-                    {tr("%1 is not among this project's snapshots. For any other snapshot, set `snapshot_id` "
-                        "on a new storage.")
-                         .arg(id)});
+                return failureWith(u"snapshot.absent"_s,
+                                   {tr("%1 is not among this project's snapshots. For any other snapshot, "
+                                       "set `snapshot_id` on a new storage.")
+                                        .arg(id),
+                                    {Remedies::listSnapshots(name)}});
             if (found->snapshot.state != "completed"_L1)
                 return failure(u"snapshot.incomplete"_s,
                                tr("Snapshot %1 is %2. Only a completed one can be restored.")

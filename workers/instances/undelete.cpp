@@ -117,13 +117,12 @@ Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString 
                     one.snapshot.settings.value(u"volume"_s) == record.id)
                     return one;
             }
-            return failureWith(
+            return failure(
                 u"undelete.refused"_s,
-                tr("The last volume of storage '%1' has no final snapshot. If `%2` shows "
-                   "another, pass it with --snapshot.")
-                    .arg(name, mention(Remedies::listSnapshots(name))),
-                {tr("The last volume of storage %1 has no final snapshot. Name another of its snapshots.")
-                     .arg(name)});
+                tr("The last volume of storage %1 has no final snapshot. Name another of its snapshots.")
+                        .arg(name) +
+                    byReader(u' ' + tr("If `%1` shows one, pass it with --snapshot.")
+                                        .arg(mention(Remedies::listSnapshots(name)))));
         });
 }
 
@@ -163,15 +162,13 @@ CommandAnswer restoreVolume(const TreeOptions &options, const LoadedTree &tree, 
 {
     if (lifecycle::isRecorded(tree.meta, {aws::storagesKind, name})) {
         if (const Result<bool> isLost = isVolumeLost(tree, name); !isLost.value_or(false))
-            return refusal(
-                isLost ? tr("Storage '%1' exists. To get earlier data back, use `%2` and `%3`, or --as "
-                            "NAME instead of --in-place.")
-                             .arg(name, mention(Remedies::listSnapshots()), mention(Remedies::rollBack()))
-                       : isLost.error().message,
-                isLost ? Advice{tr("Storage %1 exists. To get earlier data back, roll it back or restore a "
-                                   "snapshot.")
-                                    .arg(name)}
-                       : adviceOf(isLost.error()));
+            return refusal(isLost ? offering({tr("Storage %1 exists. To get earlier data back, roll it back "
+                                                 "or restore a snapshot.")
+                                                  .arg(name),
+                                              {Remedies::listSnapshots(), Remedies::rollBack(),
+                                               Remedies::restoreSnapshot(u"ID"_s)}})
+                                  : isLost.error().message,
+                           isLost ? Advice() : adviceOf(isLost.error()));
     }
     Result<StorageSnapshot> source =
         snapshot.isEmpty() ? snapshotToRestore(tree, name) : findSnapshot(tree, name, snapshot);

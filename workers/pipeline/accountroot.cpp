@@ -135,13 +135,11 @@ QList<gate::Block> AccountRoot::unverifiedBlocks() const
         return {};
     const QString sentence = tr("This widens `access`, and the backend could not be read to see whether a "
                                 "colleague has withdrawn that.");
-    gate::Block block = gate::allowableBlock(
-        u"behind"_s,
-        sentence + u' ' +
-            tr("Fix the backend, or pass --allow-change %1=%2.").arg(aws::accountModule, gate::overwriteRule),
-        aws::accountModule, gate::overwriteRule);
-    block.advice.sentence = sentence;
-    return {block};
+    return {
+        gate::allowableBlock(u"behind"_s,
+                             sentence + byReader(u' ' + tr("Fix the backend, or pass --allow-change %1=%2.")
+                                                            .arg(aws::accountModule, gate::overwriteRule)),
+                             aws::accountModule, gate::overwriteRule)};
 }
 
 QList<gate::Block> AccountRoot::policyBlocks() const
@@ -201,13 +199,11 @@ Error deniedAccountChange(const QString &cause, bool isOnlyBudget)
                                           : tr("You may not make this change to the account.")) +
                             u' ' + cause + (cause.endsWith(u'.') ? u" "_s : u". "_s);
     return {u"account.denied"_s,
-            heading + tr("Ask your administrator to run `%1` with your version of this project, or to give "
-                         "you the permissions that `%2` prints.")
-                          .arg(mention(Remedies::prepareAccount()), mention(Remedies::accountPolicy())),
+            offering({heading + tr("Ask your administrator to apply your version of this project, or to give "
+                                   "you the permissions for it."),
+                      {Remedies::prepareAccount(), Remedies::accountPolicy()}}),
             {},
-            {heading + tr("Ask your administrator to apply your version of this project, or to give you the "
-                          "permissions for it."),
-             {Remedies::accountPolicy()}}};
+            {{}, {Remedies::accountPolicy()}}};
 }
 
 } // namespace csis::runs

@@ -68,14 +68,12 @@ Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instan
         client.and_then([&](const cloud::AwsClient &one) { return cloud::launchScriptOf(one, leftover.id); });
     // No plan compares that.
     if (script && !leftover.isDiscarded && !script->contains(view.userdata))
-        return failureWith(
+        return failure(
             u"leftover.userdata"_s,
-            tr("%1 was launched with other `userdata` than '%2' has now. Run again with --discard %1.")
-                .arg(leftover.id, entry.name),
-            {tr("%1 was launched with other `userdata` than %2 has now. Review again, and replace it "
-                "instead.")
-                 .arg(leftover.id, entry.name),
-             {}});
+            tr("%1 was launched with other `userdata` than '%2' has now.").arg(leftover.id, entry.name) +
+                u' ' +
+                byReader(tr("Run again with --discard %1.").arg(leftover.id),
+                         tr("Review again, and replace it instead.")));
     return script
         .and_then([&](const QString &) {
             return cloud::describeInstances(*client, {{u"InstanceId.1"_s, leftover.id}});

@@ -169,14 +169,12 @@ StageResult checkBackends(RunContext &context)
         const QString sentence = update.blocks.join(u'\n') + u'\n' +
                                  tr("Get your colleagues' changes. If that does not help, update the "
                                     "meta-state, which changes no resource.");
-        update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
-                                "`%1`, which changes no resource.")
-                                 .arg(mention(Remedies::sync())));
-        const Advice advice{sentence, {Remedy::runAgain(tr("Update meta-state"), {u"--sync"_s})}};
+        const QString message = offering({sentence, {Remedies::sync()}});
+        const Advice advice{{}, {Remedy::runAgain(tr("Update meta-state"), {u"--sync"_s})}};
         context.isBehind = true;
         if (!context.request.isReadOnly)
-            return context.block({u"behind"_s, update.blocks.join(u'\n'), advice});
-        context.warn(Notice::WouldBlock, update.blocks.join(u'\n'), {.advice = advice});
+            return context.block({u"behind"_s, message, advice});
+        context.warn(Notice::WouldBlock, message, {.advice = advice});
     }
     if (context.request.isReadOnly) {
         context.tree.meta = update.meta();

@@ -163,8 +163,6 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
     if (account && !planned.isEmpty() && *account != planned)
         return failureWith(
             u"account.wrong"_s,
-            tr("The credentials of runtime '%1' switched to another AWS account after the plan. Plan again.")
-                .arg(runtime),
             {tr("You were signed in to another AWS account when the plan was made."), {Remedies::review()}});
     if (!account && !accounts.contains(runtime)) {
         const Remedy signIn = Remedies::signIn(declared->credentials.profileName);

@@ -194,16 +194,14 @@ Result<void> Shutdown::emptyStateBuckets(const model::AwsRuntime &runtime) const
             return std::unexpected(tags.error());
         const QString keepIt = byReader(u' ' + tr("Leave out --delete-state."));
         if (!aws::isOwn(configuration.settings, *tags) || !tags->contains(aws::bootstrapTag))
-            return failureWith(
+            return failure(
                 u"destroy.state"_s,
                 tr("The state bucket %1 is kept, because this project did not create it.").arg(bucket) +
-                    keepIt,
-                {});
+                    keepIt);
         if (!other->isEmpty())
-            return failureWith(
-                u"destroy.state"_s,
-                tr("The state bucket %1 is kept, because it also holds %2.").arg(bucket, *other) + keepIt,
-                {});
+            return failure(u"destroy.state"_s,
+                           tr("The state bucket %1 is kept, because it also holds %2.").arg(bucket, *other) +
+                               keepIt);
         if (Result<void> emptied = take({}).and_then(
                 [&] { return cloud::emptyBucket(*client, bucket, *account, [](const QString &) {}); });
             !emptied)

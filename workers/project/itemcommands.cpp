@@ -29,11 +29,9 @@ Result<model::ItemRef> onlyItem(const QList<model::ItemRef> &found, const QStrin
 {
     if (found.size() == 1)
         return found.first();
-    return failureWith(
-        u"item.name"_s,
-        found.isEmpty() ? tr("'%1' is neither declared nor deployed. Check the name and --target.").arg(name)
-                        : model::ambiguousNameText(found),
-        {found.isEmpty() ? tr("%1 is neither declared nor deployed.").arg(name) : QString(), {}});
+    return failure(u"item.name"_s, found.isEmpty() ? tr("'%1' is neither declared nor deployed.").arg(name) +
+                                                         byReader(u' ' + tr("Check the name and --target."))
+                                                   : model::ambiguousNameText(found));
 }
 
 bool isOrWasDeployed(const meta::MetaState &meta, const model::ItemRef &item)
@@ -173,13 +171,11 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
             tr("The %1 was kept in AWS, and is no longer managed. To delete it, first run `%2` and apply.")
                 .arg(lifecycle::describeItem(item), undelete));
     if (!isDeployed && removal.keep)
-        return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout"
-                          " applied it, run `%2` first.")
-                           .arg(lifecycle::describeItem(item), mention(Remedies::sync())),
-                       {tr("The meta-state has no resource to keep for %1. If a colleague applied it, update "
-                           "the meta-state first.")
-                            .arg(item.name),
-                        {Remedies::sync()}});
+        return refusalWith(
+            {tr("The meta-state has no resource to keep for %1. If a colleague applied it, update "
+                "the meta-state first.")
+                 .arg(item.name),
+             {Remedies::sync()}});
     // What is decided for the account holds for the sandbox, but not the other way round.
     if (tree->target == Target::Cloud) {
         LoadedTree sandbox = *tree;

@@ -71,7 +71,7 @@ Result<QProcessEnvironment> environmentForTarget(const LoadedTree &tree, const Q
     const sandbox::Sandbox sandbox(tree.configuration->root);
     const std::optional<sandbox::Running> running = sandbox.status();
     if (!running)
-        return failureWith(u"sandbox.none"_s, tr("the sandbox is not running; start it with `%1`").arg(mention(Remedies::startSandbox())), {tr("The sandbox is not running."), {Remedies::startSandbox()}});
+        return failureWith(u"sandbox.none"_s, {tr("The sandbox is not running."), {Remedies::startSandbox()}});
     return sandbox.environment(environment, *tree.configuration, *running);
 }
 

@@ -34,7 +34,7 @@ Result<QProcessEnvironment> accountEnvironment(const GlobalOptions &global, cons
     const csis::sandbox::Sandbox sandbox(treeRoot(global));
     const auto running = sandbox.status();
     if (!running)
-        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `%1`").arg(mention(Remedies::startSandbox())));
+        return failureWith(u"sandbox.stopped"_s, {tr("The sandbox is not running."), {Remedies::startSandbox()}});
     return sandbox.environment(own, *tree.configuration, *running);
 }
 
