@@ -1819,10 +1819,6 @@
         <translation>Die übrigen Module sind aktuell.</translation>
     </message>
     <message>
-        <source>the sandbox is not running; start it with `%1`</source>
-        <translation>die Sandbox läuft nicht; starten Sie sie mit `%1`</translation>
-    </message>
-    <message>
         <source>The next plan adds:</source>
         <translation>Mit dem nächsten Plan kommt hinzu:</translation>
     </message>
@@ -2106,6 +2102,10 @@
         <source>prepared</source>
         <translation>vorbereitet</translation>
     </message>
+    <message>
+        <source>The sandbox is not running.</source>
+        <translation>Die Sandbox läuft nicht.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2240,14 +2240,6 @@
     <message>
         <source>the AWS CLI looks for a web identity, container or instance role (no expiry readable)</source>
         <translation>die AWS CLI sucht eine Web-Identität, Container- oder Instanzrolle (Ablaufzeit nicht lesbar)</translation>
-    </message>
-    <message>
-        <source>%1 has no VPC. Create one with `aws ec2 create-default-vpc`.</source>
-        <translation>%1 hat keine VPC. Erstellen Sie eine mit `aws ec2 create-default-vpc`.</translation>
-    </message>
-    <message>
-        <source>Select a VPC of %1 with --vpc: %2</source>
-        <translation>Wählen Sie mit --vpc eine VPC in %1: %2</translation>
     </message>
     <message>
         <source>%1 has no subnets. Create one, or select another VPC with --vpc.</source>
@@ -2562,24 +2554,12 @@
         <translation>Ihre AWS-Sitzung für das Profil %1 ist abgelaufen.</translation>
     </message>
     <message>
-        <source>%1 has no VPC. Create a default VPC in the AWS console.</source>
-        <translation>%1 hat keine VPC. Erstellen Sie in der AWS-Konsole eine Standard-VPC.</translation>
-    </message>
-    <message>
-        <source>Enter one of the VPCs of %1: %2</source>
-        <translation>Geben Sie eine der VPCs von %1 ein: %2</translation>
-    </message>
-    <message>
         <source>The profile %1 does not exist. Sign in to AWS to create it.</source>
         <translation>Das Profil %1 existiert nicht. Melden Sie sich bei AWS an, um es zu erstellen.</translation>
     </message>
     <message>
         <source>the session of profile &apos;%1&apos; cannot be renewed; run `%2`. Cause: %3</source>
         <translation>die Sitzung des Profils &apos;%1&apos; lässt sich nicht erneuern; führen Sie `%2` aus. Ursache: %3</translation>
-    </message>
-    <message>
-        <source>Profile &apos;%1&apos; does not exist. Create it with `%2`.</source>
-        <translation>Das Profil &apos;%1&apos; existiert nicht. Legen Sie es mit `%2` an.</translation>
     </message>
     <message>
         <source>The state bucket %1 has no versioning.</source>
@@ -2664,6 +2644,22 @@
     <message>
         <source>EC2 did not start a snapshot of %1 within two minutes. The volume is untouched; run again to retry.</source>
         <translation>EC2 hat innerhalb von zwei Minuten keinen Snapshot von %1 begonnen. Das Volume ist unverändert; starten Sie den Lauf erneut.</translation>
+    </message>
+    <message>
+        <source>%1 has no VPC.</source>
+        <translation>%1 hat keine VPC.</translation>
+    </message>
+    <message>
+        <source>Create one with `aws ec2 create-default-vpc`.</source>
+        <translation>Erstellen Sie eine mit `aws ec2 create-default-vpc`.</translation>
+    </message>
+    <message>
+        <source>Create a default VPC in the AWS console.</source>
+        <translation>Erstellen Sie in der AWS-Konsole eine Standard-VPC.</translation>
+    </message>
+    <message>
+        <source>Choose one of the VPCs of %1%2: %3</source>
+        <translation>Wählen Sie eine der VPCs von %1%2: %3</translation>
     </message>
 </context>
 <context>
@@ -4827,20 +4823,12 @@
         <translation>Entfernt: %1. Hinzugefügt: %2.</translation>
     </message>
     <message>
-        <source>If this is a rename, run again with --move to keep the resource and its data.</source>
-        <translation>Bei einer Umbenennung wiederholen Sie den Lauf mit --move, um die Ressource und ihre Daten zu behalten.</translation>
-    </message>
-    <message>
         <source>Treat as a rename</source>
         <translation>Als Umbenennung behandeln</translation>
     </message>
     <message>
         <source>Add `moved_from: [old name]` to each entry that you renamed.</source>
         <translation>Ergänzen Sie `moved_from: [alter Name]` in jedem umbenannten Eintrag.</translation>
-    </message>
-    <message>
-        <source>To remove the old and create the new, run again with --no-move.</source>
-        <translation>Um die alte Ressource zu entfernen und die neue zu erstellen, wiederholen Sie den Lauf mit --no-move.</translation>
     </message>
     <message>
         <source>Remove the old and create the new</source>
@@ -4974,10 +4962,6 @@
         <translation>Mit den Daten aller Volumes neu bereitstellen</translation>
     </message>
     <message>
-        <source>This project was applied in %1, and its resources cannot change their region. Set `region` back to %1. To move, copy the directory, run `cs-image-system project new ID` in the copy and apply it in the new region. Then copy your data, and run `%2` here.</source>
-        <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug kopieren Sie das Verzeichnis, führen in der Kopie `cs-image-system project new ID` aus und wenden sie in der neuen Region an. Kopieren Sie dann Ihre Daten und führen Sie hier `%2` aus.</translation>
-    </message>
-    <message>
         <source>The deployed resources belong to project %1, but `id` is now %2. If that is a mistake, set it back.</source>
         <translation>Die bereitgestellten Ressourcen gehören zum Projekt %1, aber `id` ist jetzt %2. Wenn das ein Versehen ist, setzen Sie den Wert zurück.</translation>
     </message>
@@ -4986,12 +4970,16 @@
         <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug machen Sie eine Kopie des Verzeichnisses zu einem neuen Projekt, wenden es in der neuen Region an und kopieren Ihre Daten.</translation>
     </message>
     <message>
-        <source>This project was shut down with `destroy`. To create its resources again, run again with --redeploy. Add --restore-volumes to get the data of its volumes back.</source>
-        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu zu erstellen, wiederholen Sie den Befehl mit --redeploy. Mit --restore-volumes erhalten Sie die Daten seiner Volumes zurück.</translation>
-    </message>
-    <message>
         <source>Everything in this project was deleted.</source>
         <translation>Alles in diesem Projekt wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>Run `cs-image-system project new ID` in the copy, and at the end `%1` here.</source>
+        <translation>Führen Sie in der Kopie `cs-image-system project new ID` aus und zum Schluss hier `%1`.</translation>
+    </message>
+    <message>
+        <source>This project was shut down with `destroy`.</source>
+        <translation>Dieses Projekt wurde mit `destroy` stillgelegt.</translation>
     </message>
 </context>
 <context>
@@ -8815,10 +8803,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Führen Sie `%1` aus, um es zu behalten.</translation>
     </message>
     <message>
-        <source>The homes of instance &apos;%1&apos; are not on &apos;%2&apos; yet, so the replacement would lose them. Run `%5` and apply first. To go on without them, pass --allow-change %3=%4.</source>
-        <translation>Die Home-Verzeichnisse der Instanz „%1“ liegen noch nicht auf „%2“ und gingen beim Ersetzen verloren. Führen Sie `%5` aus und wenden Sie zuerst an. Um ohne sie fortzufahren, übergeben Sie --allow-change %3=%4.</translation>
-    </message>
-    <message>
         <source>%1 already has the tags of %2, probably from an interrupted apply. Allow a second one only if it belongs to something else.</source>
         <translation>%1 hat bereits die Tags von %2, wohl von einem unterbrochenen Anwenden. Erlauben Sie eine zweite Ressource nur, wenn diese zu etwas anderem gehört.</translation>
     </message>
@@ -8857,6 +8841,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
         <translation>Das höhere `keep_days` von Speicher &apos;%1&apos; gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
+    </message>
+    <message>
+        <source>`%1` keeps it. To go on without them, pass --allow-change %2=%3.</source>
+        <translation>`%1` behält sie. Um ohne die Home-Verzeichnisse fortzufahren, übergeben Sie --allow-change %2=%3.</translation>
     </message>
 </context>
 <context>
@@ -14805,10 +14793,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>„%1“ wurde im Meta-Zustand in „%2“ umbenannt; die Ressource bleibt erhalten.</translation>
     </message>
     <message>
-        <source>The credentials of runtime &apos;%1&apos; switched to another AWS account after the plan. Plan again.</source>
-        <translation>Die Zugangsdaten der Laufzeit „%1“ haben nach dem Planen zu einem anderen AWS-Konto gewechselt. Planen Sie erneut.</translation>
-    </message>
-    <message>
         <source>meta-state has no records from sandbox runs.</source>
         <translation>Der Meta-Zustand enthält keine Einträge aus Sandbox-Läufen.</translation>
     </message>
@@ -15225,16 +15209,8 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>keine laufende Instanz benötigt eine Aktualisierung</translation>
     </message>
     <message>
-        <source>Meta-state has no applied EBS storage named &apos;%1&apos;. Check the name and --target. EFS backups are in AWS Backup, and old S3 versions in the bucket.</source>
-        <translation>Der Meta-Zustand enthält keinen angewendeten EBS-Speicher namens „%1“. Prüfen Sie den Namen und --target. EFS-Sicherungen liegen in AWS Backup, alte S3-Versionen im Bucket.</translation>
-    </message>
-    <message>
         <source>Builder &apos;%1&apos; has no AWS runtime.</source>
         <translation>Der Builder „%1“ hat keine AWS-Runtime.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the snapshots that `%2` shows. For any other snapshot, set `snapshot_id` on a new storage.</source>
-        <translation>%1 gehört nicht zu den Snapshots, die `%2` zeigt. Für jeden anderen Snapshot setzen Sie `snapshot_id` an einem neuen Speicher.</translation>
     </message>
     <message>
         <source>Snapshot %1 is %2. Only a completed one can be restored.</source>
@@ -15843,10 +15819,6 @@ Geben Sie zum Löschen den Namen ein, oder drücken Sie die Eingabetaste für we
         <translation>Was bootstrap erstellt hat, wurde entfernt, außer: %1.</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is neither declared nor deployed. Check the name and --target.</source>
-        <translation>„%1“ ist weder deklariert noch bereitgestellt. Prüfen Sie den Namen und --target.</translation>
-    </message>
-    <message>
         <source>Removed %1 in %2.</source>
         <translation>%1 wurde in %2 entfernt.</translation>
     </message>
@@ -16163,10 +16135,6 @@ Geben Sie zum Löschen den Namen ein, oder drücken Sie die Eingabetaste für we
         <translation>der Meta-Zustand ist nicht aktuell</translation>
     </message>
     <message>
-        <source>%1 was launched with other `userdata` than &apos;%2&apos; has now. Run again with --discard %1.</source>
-        <translation>%1 wurde mit anderen `userdata` gestartet, als „%2“ jetzt hat. Starten Sie erneut mit --discard %1.</translation>
-    </message>
-    <message>
         <source>A killed apply left %1 for instance &apos;%2&apos;.
 Type its name to keep it, or press Enter for other choices:</source>
         <translation>Ein abgebrochener Lauf hat %1 für die Instanz „%2“ hinterlassen.
@@ -16377,10 +16345,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Instanz „%1“ ist auf kein AMI festgelegt. Verwenden Sie `%2`.</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; is being upgraded. To undo that, use `%2`.</source>
-        <translation>Instanz &apos;%1&apos; wird aktualisiert. `%2` macht das rückgängig.</translation>
-    </message>
-    <message>
         <source>If another checkout replaced it, pull or run `%1`.</source>
         <translation>Wenn ein anderer Checkout sie ersetzt hat, holen Sie dessen Commits oder führen Sie `%1` aus.</translation>
     </message>
@@ -16429,14 +16393,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Senden Sie das Verzeichnis an das Mitglied und hängen Sie die Richtlinie aus `%1` an dessen IAM-Benutzer oder -Rolle an.</translation>
     </message>
     <message>
-        <source>The last volume of storage &apos;%1&apos; has no final snapshot. If `%2` shows another, pass it with --snapshot.</source>
-        <translation>Vom letzten Volume des Speichers „%1“ gibt es keinen abschließenden Snapshot. Wenn `%2` einen anderen zeigt, geben Sie ihn mit --snapshot an.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; exists. To get earlier data back, use `%2` and `%3`, or --as NAME instead of --in-place.</source>
-        <translation>Speicher &apos;%1&apos; existiert. Frühere Daten erhalten Sie mit `%2` und `%3` zurück, oder mit --as NAME statt --in-place.</translation>
-    </message>
-    <message>
         <source>Restored &apos;%1&apos; in %2. Run `%3` to check that nothing changes.</source>
         <translation>„%1“ wurde in %2 wiederhergestellt. Prüfen Sie mit `%3`, dass sich nichts ändert.</translation>
     </message>
@@ -16473,10 +16429,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Snapshots verfallen nicht; `%1` löscht einen. Ihre Kosten sind eine Obergrenze, weil AWS nur belegte Blöcke berechnet.</translation>
     </message>
     <message>
-        <source>Pull the latest commit. If that does not help, update meta-state with `%1`, which changes no resource.</source>
-        <translation>Holen Sie den neuesten Commit. Wenn das nicht hilft, aktualisieren Sie den Meta-Zustand mit `%1`; das ändert keine Ressource.</translation>
-    </message>
-    <message>
         <source>To sign in, run `%1`. Without an account, add --target sandbox.</source>
         <translation>Führen Sie `%1` aus, um sich anzumelden. Ohne Konto ergänzen Sie --target sandbox.</translation>
     </message>
@@ -16487,10 +16439,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>The account is ready. Next: %1</source>
         <translation>Das Konto ist bereit. Weiter mit: %1</translation>
-    </message>
-    <message>
-        <source>Meta-state has no resource to keep for %1. Check --target. If another checkout applied it, run `%2` first.</source>
-        <translation>Der Meta-Zustand kennt für %1 keine Ressource, die erhalten bleiben könnte. Prüfen Sie --target. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie zuerst `%2` aus.</translation>
     </message>
     <message>
         <source>Meta-state has no resource for it. If another checkout applied it, run `%1` and then this command again.</source>
@@ -16525,10 +16473,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Zustände außerhalb eines lokalen Backends wurden nicht verschoben. Prüfen Sie sie vor einem echten Lauf auf Sandbox-Ressourcen und führen Sie `%1` aus.</translation>
     </message>
     <message>
-        <source>the sandbox is not running; start it with `%1`</source>
-        <translation>die Sandbox läuft nicht; starten Sie sie mit `%1`</translation>
-    </message>
-    <message>
         <source>The backend settings have errors. Run `%1` to see them.</source>
         <translation>Die Backend-Einstellungen enthalten Fehler. `%1` zeigt sie an.</translation>
     </message>
@@ -16547,10 +16491,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>An instance or a storage had the name &apos;%1&apos;, so nothing was changed. To remove the user, run `%2`.</source>
         <translation>Eine Instanz oder ein Speicher hatte den Namen „%1“, daher wurde nichts geändert. Um den Benutzer zu entfernen, führen Sie `%2` aus.</translation>
-    </message>
-    <message>
-        <source>AWS does not have instance %1. A colleague may have replaced it, or it was terminated.</source>
-        <translation>AWS kennt die Instanz %1 nicht. Vielleicht hat jemand aus dem Team sie ersetzt, oder sie wurde beendet.</translation>
     </message>
     <message>
         <source>Storage %1 has no volume now. Bring it back from this snapshot instead.</source>
@@ -16653,10 +16593,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Diese Images müssen zuerst gebaut werden: %1.</translation>
     </message>
     <message>
-        <source>%1 was launched with other `userdata` than %2 has now. Review again, and replace it instead.</source>
-        <translation>%1 wurde mit anderen `userdata` gestartet, als %2 jetzt hat. Prüfen Sie erneut, und ersetzen Sie die Instanz stattdessen.</translation>
-    </message>
-    <message>
         <source>these are not left over from a killed apply, so they stay as they are: %1</source>
         <translation>diese stammen nicht von einem abgebrochenen Anwenden und bleiben daher unverändert: %1</translation>
     </message>
@@ -16683,10 +16619,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>Every user of the instances would get %1. Check that this does not let them read the state.</source>
         <translation>Alle Benutzer der Instanzen bekämen %1. Prüfen Sie, dass sie damit nicht den State lesen können.</translation>
-    </message>
-    <message>
-        <source>%1 is neither declared nor deployed.</source>
-        <translation>%1 ist weder deklariert noch bereitgestellt.</translation>
     </message>
     <message>
         <source>The meta-state has no resource to keep for %1. If a colleague applied it, update the meta-state first.</source>
@@ -16731,10 +16663,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
     <message>
         <source>You may not make this change to the account.</source>
         <translation>Sie dürfen diese Änderung am Konto nicht vornehmen.</translation>
-    </message>
-    <message>
-        <source>Ask your administrator to run `%1` with your version of this project, or to give you the permissions that `%2` prints.</source>
-        <translation>Bitten Sie Ihren Administrator, `%1` mit Ihrer Version dieses Projekts auszuführen oder Ihnen die Berechtigungen zu geben, die `%2` ausgibt.</translation>
     </message>
     <message>
         <source>Ask your administrator to apply your version of this project, or to give you the permissions for it.</source>
@@ -16997,6 +16925,30 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>%1 is applied without a lease: %2</source>
         <translation>%1 wird ohne Lease angewendet: %2</translation>
+    </message>
+    <message>
+        <source>Check the name and --target.</source>
+        <translation>Prüfen Sie den Namen und --target.</translation>
+    </message>
+    <message>
+        <source>If `%1` shows one, pass it with --snapshot.</source>
+        <translation>Wenn `%1` einen zeigt, übergeben Sie ihn mit --snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 was launched with other `userdata` than &apos;%2&apos; has now.</source>
+        <translation>%1 wurde mit anderem `userdata` gestartet, als &apos;%2&apos; jetzt hat.</translation>
+    </message>
+    <message>
+        <source>Run again with --discard %1.</source>
+        <translation>Führen Sie den Befehl erneut mit --discard %1 aus.</translation>
+    </message>
+    <message>
+        <source>Review again, and replace it instead.</source>
+        <translation>Prüfen Sie erneut und ersetzen Sie sie stattdessen.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is neither declared nor deployed.</source>
+        <translation>&apos;%1&apos; ist weder deklariert noch bereitgestellt.</translation>
     </message>
 </context>
 <context>
