@@ -79,7 +79,7 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
     const qsizetype known = out.size();
     binder.bind(*model::itemKind(key), &item, item.node);
     for (qsizetype i = known; state.isSingleFile && i < out.size(); ++i) {
-        if (out[i].id == "schema.no-effect"_L1) // its message points to a builder
+        if (out[i].id == "schema.no-effect"_L1 && out[i].arguments.value(u"key"_s) != "mount_point"_L1) // its message points to a builder
             out[i].reword( out[i].arguments.value(u"key"_s) == "min_size"_L1
                                         ? Say::tr("`min_size` has no effect. Set the `size` of the storage instead.")
                                         : Say::tr("This key is not needed in csis.yaml. Remove it."));

@@ -90,7 +90,8 @@ void report(const Subject &subject, Findings &findings, const terraform::Conflic
 {
     const Diagnostic placed = terraform::diagnosticOf(conflict, subject.configuration);
     Diagnostic &found = findings.add(conflict.message);
-    found.arguments = placed.arguments;
+    found.isReleased = placed.isReleased;
+    found.advice = placed.advice;
     found.where = placed.where;
     found.related = placed.related;
 }
@@ -231,10 +232,11 @@ void judgeMoves(const Subject &subject, Findings &findings)
                      "records instead (the state query's import and forget paths); never rebind past this refusal."_s
                          .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s), all));
         found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
-        setPlainMessage(found, RuleText::tr("The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
-                               "state, run `%5`. If this is a copy of another project, run `%6` instead.")
-                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, mention(Remedy::command(RuleText::tr("Migrate state"), QStringList{u"apply"_s} + options)),
-                                        mention(Remedies::newProject())));
+        const Remedy migrate = Remedy::command(RuleText::tr("Migrate state"), QStringList{u"apply"_s} + options);
+        const QString places = RuleText::tr("The state of '%1' is at %2 and contains %3, but the backend is now %4.")
+                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to);
+        setPlainMessage(found, byReader(places + u' ') + offering({RuleText::tr("The project's state is not where it is now configured, so a plan would "
+                               "create everything again. Migrate the state, unless this is a copy of another project."), {migrate, Remedies::newProject()}}));
         found.advice.remedies = {Remedies::newProject()};
     }
 }

@@ -170,13 +170,19 @@ QList<RunBlock> GateReview::blocksOf(const events::Gate &gate) const
 {
     if (m_kind != events::RunKind::Project || gate.blocks.isEmpty())
         return {blockOf(gate)};
-    QMap<model::ItemRef, QList<gate::Block>> byItem;
+    QList<std::pair<model::ItemRef, QList<gate::Block>>> groups;
     for (const gate::Block &block : gate.blocks) {
         const bool isOfPlan = block.address.isEmpty() || block.id == "check"_L1;
-        byItem[isOfPlan ? model::ItemRef() : itemAt(block.address, gate.root)].append(block);
+        const model::ItemRef item = isOfPlan ? model::ItemRef() : itemAt(block.address, gate.root);
+        // The reasons for the whole plan keep their place among the others.
+        const auto from = isOfPlan && !groups.isEmpty() ? groups.end() - 1 : groups.begin();
+        const auto known =
+            std::find_if(from, groups.end(), [&item](const auto &one) { return one.first == item; });
+        (known == groups.end() ? groups.emplace_back(item, QList<gate::Block>()) : *known)
+            .second.append(block);
     }
     QList<RunBlock> blocks;
-    for (const auto &[item, reasons] : byItem.asKeyValueRange()) {
+    for (const auto &[item, reasons] : std::as_const(groups)) {
         events::Gate part = gate;
         part.blocks = reasons;
         part.changes.removeIf(

@@ -130,6 +130,22 @@ QString markdownRows(const Review &review)
     return (lines << markdownList(review.commonTexts())).join(u'\n').trimmed();
 }
 
+// The export has one section for each blocked plan.
+QList<RunBlock> blocksByRoot(const Review &review)
+{
+    QList<RunBlock> merged;
+    for (const RunBlock &block : review.blocks) {
+        if (block.root.isEmpty() || merged.isEmpty() || merged.last().root != block.root) {
+            merged.append(block);
+            continue;
+        }
+        merged.last().reasons += block.reasons;
+        merged.last().advice += block.advice;
+        merged.last().remedies += block.remedies;
+    }
+    return merged;
+}
+
 QStringList markdownGate(const Review &review)
 {
     if (GateText::result(review).isEmpty())
@@ -422,7 +438,7 @@ QString ReviewText::markdown(const Review &review)
         facts.append(costSummary(review));
     QStringList parts{u"# "_s + tr("Run review: %1").arg(headline(review)), explanation(review),
                       totals.join(u" · "_s), markdownList(facts + review.notes)};
-    for (const RunBlock &block : review.blocks) {
+    for (const RunBlock &block : blocksByRoot(review)) {
         QStringList advice = block.advice + remedyLines(review, block.remedies);
         for (QString &sentence : advice)
             sentence = forTerminal(sentence, std::bind_front(commandText, std::cref(review)));

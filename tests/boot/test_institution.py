@@ -69,7 +69,7 @@ class Offline(ProjectTest):
             ("mode: elastic", "mode: bursting, lifecycle: {archive_days: 90}", "needs `throughput_mode: elastic`"),
             ("shell: sh", "shell: 'a b'", "`shell` is ignored"),
             ("[git]", "[docker]", "is not Docker"),
-            ("docker: true", "availability_zone: eu-west-1a", "more than one availability zone"),
+            ("docker: true", "availability_zone: eu-west-1a", "is not a zone of us-east-2"),
         ):
             with self.subTest(new):
                 self.write(FILE, PROJECT.replace(old, new))

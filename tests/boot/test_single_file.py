@@ -122,7 +122,7 @@ class Offline(ProjectTest):
             ("\ninstances:", "\ninstance:", "schema.unknown-key", "instances"),
             ("\ninstances:", "\nstate_backends: []\ninstances:", "project.implied", "write-defaults"),
             ("\ninstances:", "\ngroups: []\ninstances:", "project.implied", "write-defaults"),
-            ("\ninstances:", "\nnetwork: vpc-1\ninstances:", "runtime.default-subnet", "subnet ID"),
+            ("\ninstances:", "\nnetwork: vpc-1\ninstances:", "runtime.default-subnet", "needs the `subnet_id`"),
             ("    size: 20", "\tsize: 20", "yaml.tab", "tab"),
             ("size: 20", "size: 20\n    type: shares", "reference.unresolved", "shares"),
         ]:

@@ -127,7 +127,7 @@ private Q_SLOTS:
         aws(config);
         const Printed printed = call({u"validate"_s, u"--account"_s});
         QVERIFY2(printed.exit == 1, qPrintable(printed.all()));
-        QVERIFY2(printed.err.contains(u"this was not checked: identity, VPC, subnets, security groups, availability zones. Cause:  "_s),
+        QVERIFY2(printed.err.contains(u"this was not checked: identity, VPC, subnets, security groups, availability zones. Cause: "_s),
                  qPrintable(printed.err));
         QVERIFY2(printed.err.contains(reason), qPrintable(printed.err));
         QVERIFY(!printed.all().contains(u"not found in AWS account"_s) && !printed.all().contains(u"quick-secret"_s));

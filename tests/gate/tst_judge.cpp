@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/explain.h"
+#include "core/base/placeholders.h"
 #include "core/gate/judge.h"
 #include "core/gate/receipts.h"
 #include "tests/gate/plans.h"
@@ -148,7 +149,7 @@ private Q_SLOTS:
         QCOMPARE(lines.size(), 1);
         QVERIFY(lines[0].startsWith(verdict.plan.changes[0].address + u": "_s));
         for (const QString &word : words)
-            QVERIFY2(lines[0].contains(word), qPrintable(lines[0]));
+            QVERIFY2(forTerminal(lines[0]).contains(word), qPrintable(lines[0]));
         QVERIFY(gate::explain(judged(planOf(change), {verdict.plan.changes[0].address})).isEmpty());
     }
     void declarations()

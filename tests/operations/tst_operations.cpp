@@ -183,7 +183,7 @@ private Q_SLOTS:
         const config::Configuration &configuration = *tree.loaded.configuration;
         const auto refusal = [&](const QString &build) {
             const auto plan = operations::planDisposal(configuration, tree.meta, {{build}, {}, false, false});
-            return plan ? QString() : plan.error().message;
+            return plan ? QString() : forTerminal(plan.error().message);
         };
         QCOMPARE(refusal(u"ami-9"_s), u"dispose: build 'ami-9' is not recorded in lineage"_s);
         QCOMPARE(refusal(u"ami-1"_s),

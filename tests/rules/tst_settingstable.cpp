@@ -109,11 +109,11 @@ private Q_SLOTS:
         QTest::newRow("an unused variable") << "\"schedule\""_ba << "other"_ba << QStringList();
         QTest::newRow("a label without quotes") << "\"name\" "_ba << "\tname"_ba << QStringList();
         const QString message =
-            u"%1: the project's modules do not support `%2`; run `cs-image-system upgrade-modules --write`"_s;
+            u"The project's modules do not support `%2`, which %1 uses. Upgrade them. Upgrade the OpenTofu modules: `cs-image-system upgrade-modules --write`."_s;
         QTest::newRow("instance") << "\"ebs_volumes\""_ba << "ebs_volumes_old"_ba
-                                  << QStringList{message.arg(u"instance 'analysis'", u"storages")};
+                                  << QStringList{message.arg(u"analysis", u"storages")};
         QTest::newRow("storage") << "\"transition_to_ia\""_ba << "other"_ba
-                                 << QStringList{message.arg(u"storage 'homes'", u"lifecycle.ia_days")};
+                                 << QStringList{message.arg(u"homes", u"lifecycle.ia_days")};
     }
 
     void outdatedModules()
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QStringList messages;
         for (const Diagnostic &diagnostic : rules::validate(subject)) {
             if (diagnostic.id == "modules.outdated"_L1)
-                messages.append(diagnostic.message);
+                messages.append(forTerminal(diagnostic.message));
         }
         QTEST(messages, "reported");
     }

@@ -448,7 +448,7 @@ private Q_SLOTS:
             "{id: i-1, contents: {instance: i-1, fetches_accounts: true, accounts: {erin: {settings: a}}}}"));
         openActive(studio);
         QVERIFY(studio.window().editPage()->effect()->sentences().join(u'\n').contains(
-            QRegularExpression(u"Instance notebook: .*\nusers: [^→]*erin"_s)));
+            QRegularExpression(u"erin loses access to notebook"_s)));
         clickTab(studio.window(), u"Changes"_s);
         keepPictures(&studio.window(), u"pending-access"_s);
     }

@@ -19,12 +19,12 @@ private Q_SLOTS:
         const SimulatedRun launch = project.apply();
         CSIS_ENDS_WITH(launch, 0);
         VERIFY_HAS(summaryOf(launch.review), "first has no SSH key and cannot log in to web.");
-        VERIFY_HAS(summaryOf(launch.review), "member gains access to gpu and web.");
+        VERIFY_HAS(summaryOf(launch.review), "member and owner gain access to gpu and web.");
 
         project.edit("users:\n", "users:\n  - {name: later, public_keys: []}\n");
         const QString summary = summaryOf(project.plan().review);
         VERIFY_HAS(summary, "later has no SSH key and cannot log in to web.");
-        QVERIFY2(!summary.contains("gains access"_L1), qPrintable(summary));
+        QVERIFY2(!summary.contains(QRegularExpression(u"gains? access"_s)), qPrintable(summary));
     }
 
     void onlyANewPortIsWiderAccess()
