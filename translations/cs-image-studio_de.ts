@@ -12077,10 +12077,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Instanz %1</translation>
     </message>
     <message>
-        <source>The state of &apos;%1&apos; is at %2 and contains %3. A plan at %4 would create everything again. To move the state, run `%5`. If this is a copy of another project, run `%6` instead.</source>
-        <translation>Der Zustand von „%1“ liegt in %2 und enthält %3. Ein Plan in %4 würde alles neu erstellen. Um den Zustand zu verschieben, führen Sie `%5` aus. Wenn dies die Kopie eines anderen Projekts ist, führen Sie stattdessen `%6` aus.</translation>
-    </message>
-    <message>
         <source>workspace &apos;%1&apos; moves its state from %2 to %3; it has no resources, so no migration is needed</source>
         <translation>Das Root-Modul „%1“ verschiebt seinen Zustand von %2 nach %3; es hat keine Ressourcen, daher ist keine Migration nötig</translation>
     </message>
@@ -12579,6 +12575,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Migrate state</source>
         <translation>Zustand migrieren</translation>
+    </message>
+    <message>
+        <source>The state of &apos;%1&apos; is at %2 and contains %3, but the backend is now %4.</source>
+        <translation>Der State von &apos;%1&apos; liegt in %2 und enthält %3, aber das Backend ist jetzt %4.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s state is not where it is now configured, so a plan would create everything again. Migrate the state, unless this is a copy of another project.</source>
+        <translation>Der State des Projekts liegt nicht dort, wo er jetzt konfiguriert ist, daher würde ein Plan alles neu erstellen. Migrieren Sie den State, sofern dies keine Kopie eines anderen Projekts ist.</translation>
     </message>
 </context>
 <context>
