@@ -152,7 +152,7 @@ class Terminal(PipelineTest):
         self.cli("plan", "--detailed-exitcode")
         self.edit(STORAGES, "name: one,", "name: one, size: 30,")
         planned = self.cli("plan", "storage", "--json", "--detailed-exitcode", code=2)
-        self.assertRegex(planned.stderr, r"(?s)will be updated.*Storage one: Update.*Estimated cost.*cs-image-system apply storage\n")
+        self.assertRegex(planned.stderr, r"(?s)will be updated.*Storage one: Grow.*Estimated cost.*cs-image-system apply storage\n")
         self.assertNotIn("\x1b", planned.stderr)
         for done, is_applied in ((planned, False), (self.cli("apply", "--json", answers="yes\n"), True)):
             document = json.loads(done.stdout)

@@ -333,7 +333,7 @@ instances:
         self.edit("cfg/_config.yml", "original_id: lab\n", "")
         self.assertIn('"csis-lab2-us-east-2-backups"] will be created', self.plan("storage").text)
         self.assertIn(
-            f"csis-lab2-us-east-2-backups. Run `cs-image-system bootstrap --root-dir {self.root}`",
+            f"csis-lab2-us-east-2-backups, which does not exist yet. Prepare the account: `cs-image-system bootstrap --root-dir {self.root}`",
             self.plan("storage", "--no-readiness-check", code=1).text,
         )
 

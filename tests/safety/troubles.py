@@ -28,7 +28,7 @@ instances:
 """
 # What a user takes from a message. Where it offers a choice of options, that is the first.
 ADVISED_OPTION = r"[Rr]un again with (--(?:adopt|discard|release-lock) [\w-]+)"
-ADVISED_COMMAND = r"[Rr]un `cs-image-system (state import|state sync|bootstrap)`"
+ADVISED_COMMAND = r"(?:[Rr]un|:) `cs-image-system (state import|state sync|bootstrap)`"
 ADVISED_REPEAT = r"(?i)(apply|run|try) again|cs-image-system (apply|destroy)"
 
 

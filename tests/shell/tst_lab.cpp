@@ -218,7 +218,7 @@ private Q_SLOTS:
         plan();
         CSIS_SHOWS(window(), u"Storage data: 500 GiB volume, with backups"_s);
         CSIS_SHOWS(window(), u"Instance gpu: g5.xlarge"_s);
-        CSIS_SHOWS(window(), u"member gains access to gpu and web."_s);
+        CSIS_SHOWS(window(), u"member and owner gain access to gpu and web."_s);
         CSIS_SHOWS(*window().runsPage(), cost::CostText::difference(estimate));
         keepPictures(&window(), u"lab-review"_s);
         approveOnce();
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(window().workspace()->configuration()->user(u"analyst"_s)->uid, uid);
 
         plan();
-        CSIS_SHOWS(window(), u"member becomes analyst on gpu, web, with the same files."_s);
+        CSIS_SHOWS(window(), u"member becomes analyst on gpu and web, with the same files."_s);
         CSIS_SHOWS(window(), u"restored from snap-"_s);
         approveOnce();
         press(window(), Qt::Key_4, Qt::ControlModifier);

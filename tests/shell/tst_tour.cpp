@@ -193,7 +193,7 @@ private Q_SLOTS:
         QVERIFY(review().sandbox);
         QCOMPARE(review().approvable.keys(), (QStringList{u"disks"_s, u"efs"_s}));
         CSIS_SHOWS(window(), u"Instance analysis: t3.large"_s);
-        CSIS_SHOWS(window(), u"owner gains sudo on analysis, web."_s);
+        CSIS_SHOWS(window(), u"owner gains sudo on analysis and web."_s);
         CSIS_SHOWS(window(), u"+$1.60/month"_s);
         screenshot(u"review"_s);
 
@@ -322,7 +322,7 @@ private Q_SLOTS:
         press(window(), Qt::Key_1, Qt::ControlModifier);
         choose(*m_studio, {u"storages"_s, u"data"_s});
         runFromPalette(*m_studio, u"Show its history"_s);
-        CSIS_SHOWS(*window().editPage(), u"Not finished: Update data: encrypted: true → false"_s);
+        CSIS_SHOWS(*window().editPage(), u"Not finished: Storage data: Update – encrypted: true → false"_s);
         screenshot(u"history"_s);
         window().findChild<QDockWidget *>(u"history"_s)->close();
         clickTab(window(), u"Form"_s);

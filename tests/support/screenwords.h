@@ -65,6 +65,7 @@ inline QString terminalWordsIn(const QString &text)
              uR"(cs-image-system|exit(ed with)? code|\baws (ec2|sso|configure|login|service-quotas)\b)"_s)},
         {u"an option"_s, QRegularExpression(uR"((?<![\w-])--[a-z])"_s)},
         {u"a resource address"_s, QRegularExpression(uR"(\bmodule\.\w|\baws_[a-z_]+\.\w)"_s)},
+        {u"an unfilled placeholder"_s, QRegularExpression(u"[\ufff9-\ufffb]"_s)},
         {u"a backtick"_s, QRegularExpression(u"`"_s)}};
     for (const auto &[name, pattern] : forbidden) {
         if (withoutPseudo(text).contains(pattern))

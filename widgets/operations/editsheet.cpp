@@ -39,7 +39,7 @@ QString problemsHtml(const QList<Diagnostic> &problems)
     QStringList lines;
     for (const Diagnostic &problem : problems) {
         const QColor color = look::Look::instance().colour(problem.severity == Severity::Error ? look::Role::Error : look::Role::Warning);
-        lines.append(u"<span style=\"color:%1\">%2</span>"_s.arg(color.name(), problem.message.toHtmlEscaped()));
+        lines.append(u"<span style=\"color:%1\">%2</span>"_s.arg(color.name(), forStudio(problem.message).toHtmlEscaped()));
     }
     return lines.join(u"<br/>"_s);
 }
@@ -451,7 +451,7 @@ void EditSheet::showNotes()
     QStringList notes;
     const auto warn = [&](const QString &before, const QString &text) {
         notes.append(u"<span style=\"color:%1\"><b>%2</b> %3</span>"_s.arg(look::Look::instance().colour(look::Role::Warning).name(), before,
-                                                                          text.toHtmlEscaped()));
+                                                                          forStudio(text).toHtmlEscaped()));
     };
     if (!m_refusal.isEmpty())
         warn(tr("Not applied:"), m_refusal);

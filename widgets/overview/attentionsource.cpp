@@ -80,12 +80,12 @@ QList<AttentionEntry> AttentionSource::failedCommands() const
 
 AttentionEntry AttentionSource::entryOf(const Attention &attention)
 {
-    AttentionEntry entry{attention.key(), attention.level, attention.text};
+    AttentionEntry entry{attention.key(), attention.level, forStudio(attention.text)};
     for (const Attention::Button &button : attention.buttons)
         entry.buttons.append(
             {{}, button.title, {}, {}, [this, attention, button] { perform(attention, button); }});
     if (!attention.log.isEmpty())
-        entry.buttons.append(ButtonRow::logEntry(m_workspace->window(), attention.log));
+        entry.buttons.append(ButtonRow::logEntry(m_workspace->window(), forStudio(attention.log)));
     if (attention.level == Attention::Level::Advice)
         entry.buttons.append({{},
                               tr("Dismiss this advice"),

@@ -30,15 +30,15 @@ QString carryOut(Desk::SandboxOrder order, const QString &root, const config::Co
         if (!tree)
             return QCoreApplication::translate("csis::desk", "Cannot start the sandbox until the project loads. Fix its errors first.");
         const auto done = sandbox.start(*tree, meta, sandboxTimeout, stop);
-        return done ? QString() : done.error().message;
+        return done ? QString() : forStudio(done.error().message);
     }
     case Desk::SandboxOrder::Stop: {
         const auto done = sandbox.stop(stopTimeout, stop);
-        return done ? QString() : done.error().message;
+        return done ? QString() : forStudio(done.error().message);
     }
     case Desk::SandboxOrder::Reset: {
         const auto done = sandbox.reset(stop);
-        return done ? QString() : done.error().message;
+        return done ? QString() : forStudio(done.error().message);
     }
     }
     return {};

@@ -42,6 +42,7 @@ Session::Outcome Session::Job::judge()
     rules::addKeyFileFixes(verdict->diagnostics, {verdict->loaded, tree.files, verdict->meta}, files::DiskFiles(), environment);
     for (Diagnostic &problem : verdict->diagnostics)
         problem.message = withoutCodeMarks(problem.advice.sentenceOr(problem.message));
+    verdict->stopped = forStudio(verdict->stopped);
     if (stored) {
         verdict->onDisk = {stored, &stored->files};
         verdict->unreadable = stored->unreadable;
