@@ -45,8 +45,13 @@ QString forecastDigest(const RunContext &context, const QString &root)
             continue;
         words << item.name << events::reportedName(item.action)
               << aws::resourceId(context.tree.meta, item.ref());
-        for (const SettingChange &change : item.settings)
-            words << change.owner << change.key << change.before << change.after;
+        for (const SettingChange &change : item.settings) {
+            // Approvals of earlier versions lack these, and the configuration's digest covers them.
+            const bool isOnlyShown = item.action == events::PendingItem::Action::Create &&
+                                     (change.key == "schedule"_L1 || change.key == "idle_stop"_L1);
+            if (!isOnlyShown)
+                words << change.owner << change.key << change.before << change.after;
+        }
     }
     return sha256Hex(words.join(u'\n').toUtf8());
 }
