@@ -261,10 +261,11 @@ void ChangeRows::addFacts(ChangeRow &row, const Subject &subject) const
     row.root = planned ? planned->root : pending.root;
     row.action = planned ? planned->action : forecastActions.at(std::size_t(pending.action));
     row.outstanding = outstanding;
-    row.isInRun = isInRun;
+
     // No plan shows a policy such as `protect`, or a change that no apply makes.
     row.isPlanned =
         planned || row.root.isEmpty() || std::ranges::contains(m_review.gates, row.root, &events::Gate::root);
+    row.isInRun = isInRun && (planned || !row.isPlanned || row.action == Update);
     row.isApplied = planned ? planned->applied : m_review.remaining && !m_left.contains(row.item);
     if (!planned || row.item.kind.isEmpty())
         return;

@@ -119,7 +119,7 @@ struct ChangeRow
     QList<ResourceChange> outstanding = {}; ///< what is planned and not applied yet
     bool isPlanned = false;                 ///< otherwise it is only forecast
     bool isApplied = false;
-    bool isInRun = true;      ///< otherwise only the comparison after the apply found it
+    bool isInRun = true;      ///< otherwise its plan lacks it, or only the comparison afterward found it
     bool exceedsList = false; ///< its plan holds more than the pending changes
 
     bool operator==(const ChangeRow &) const = default;
