@@ -170,26 +170,32 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
 QString describeGrants(const aws::Grants &grants)
 {
     // Each phrase has its form for one name and for several.
-    QMap<std::pair<QString, QString>, QStringList> namesByPhrase;
+    using Phrase = std::pair<QString, QString>;
+    QList<Phrase> order;
+    QMap<Phrase, QStringList> namesByPhrase;
     for (const meta::Grant &grant : grants) {
         const bool losesLogin = std::ranges::any_of(grants, [&](const meta::Grant &other) {
             return other.user == grant.user && other.what == aws::loginGrant &&
                    (other.instance.isEmpty() || other.instance == grant.instance);
         });
-        const auto same = [](const QString &text) { return std::pair(text, text); };
-        namesByPhrase[grant.what == "access.read"_L1    ? same(RevocationText::tr("read access to %1"))
-                      : grant.what == "access.write"_L1 ? same(RevocationText::tr("write access to %1"))
-                      : aws::isRoleGrant(grant)         ? std::pair(RevocationText::tr("the policy %1"),
-                                                                    RevocationText::tr("the policies %1"))
-                      : losesLogin                      ? std::pair(RevocationText::tr("the login of %1"),
-                                                                    RevocationText::tr("the logins of %1"))
-                      : grant.what == aws::sudoGrant
-                          ? same(RevocationText::tr("sudo for %1"))
-                          : std::pair(RevocationText::tr("a key of %1"), RevocationText::tr("keys of %1"))]
-            .append(grant.user);
+        const auto same = [](const QString &text) { return Phrase(text, text); };
+        const Phrase phrase =
+            grant.what == "access.read"_L1    ? same(RevocationText::tr("read access to %1"))
+            : grant.what == "access.write"_L1 ? same(RevocationText::tr("write access to %1"))
+            : aws::isRoleGrant(grant)
+                ? Phrase(RevocationText::tr("the policy %1"), RevocationText::tr("the policies %1"))
+            : losesLogin
+                ? Phrase(RevocationText::tr("the login of %1"), RevocationText::tr("the logins of %1"))
+            : grant.what == aws::sudoGrant
+                ? same(RevocationText::tr("sudo for %1"))
+                : Phrase(RevocationText::tr("a key of %1"), RevocationText::tr("keys of %1"));
+        if (!order.contains(phrase))
+            order.append(phrase);
+        namesByPhrase[phrase].append(grant.user);
     }
     QStringList phrases;
-    for (auto [phrase, names] : namesByPhrase.asKeyValueRange()) {
+    for (const Phrase &phrase : std::as_const(order)) {
+        QStringList &names = namesByPhrase[phrase];
         names.removeDuplicates();
         phrases.append((names.size() == 1 ? phrase.first : phrase.second).arg(names.join(u", "_s)));
     }

@@ -286,7 +286,7 @@ QList<events::Note> PlanChecks::backupNotes() const
         if (change.before["state"_L1] == "ERROR"_L1)
             notes.append(events::makeWarning(
                 events::Notice::BackupsFailing,
-                tr("The backup policy of storage '%1' is in error, so it takes and deletes no snapshots. "
+                tr("The backup policy of storage %1 is in error, so it takes and deletes no snapshots. "
                    "`%2` shows the cause. Snapshots that came due meanwhile stay until you delete them.")
                     .arg(storage, mention(Remedy::command(tr("Overview"), {u"status"_s, u"--all"_s}))),
                 {.item = {aws::storagesKind, storage}}));
@@ -297,7 +297,7 @@ QList<events::Note> PlanChecks::backupNotes() const
         if (const int before = keptDays(change.before); before > 0 && before < keptDays(change.after))
             notes.append(events::makeNote(
                 events::Notice::BackupsExpireEarlier,
-                offering({tr("The higher `keep_days` of storage '%1' applies only to new snapshots. To keep "
+                offering({tr("The higher `keep_days` of storage %1 applies only to new snapshots. To keep "
                              "an existing one, restore it as a new storage.")
                               .arg(storage),
                           {Remedies::listSnapshots(), Remedies::restoreSnapshot(u"ID"_s)}}),

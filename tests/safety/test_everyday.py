@@ -109,7 +109,7 @@ class Accounts(OnS3, Team, Everyday):
         self.assertIn("not yet revoked for bob, erin", self.notes(self.colleague.plan()))
         self.assertNotIn("match the configuration", self.colleague.cli("review").stdout)
         (status,) = json.loads(self.cli("status", "--json").stdout)["instances"]
-        self.assertEqual((status["state"], len(status["pending"])), ("stopped", 2))
+        self.assertEqual((status["state"], status["pending"]), ("stopped", ["remove the access of bob, erin and end their sessions"]))
 
     def test_04_a_change_of_type_does_not_start_it(self):
         with self.edited("instances/instances.yaml", "image: workbench", "image: workbench\n  machine_type: t3.small"):

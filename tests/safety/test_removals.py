@@ -180,7 +180,7 @@ class OneFile(Lab):
         (copy.root / "csis.yaml").write_text(HEADER.replace("lab", "staging") + "storages: [{name: data}]\n")
         run = copy.blocked("project")
         for command in ("destroy --yes", "bootstrap --remove --yes"):
-            self.assertIn("belong to project 'lab'", copy.cli(*command.split(), code=1).stderr)
+            self.assertIn("belong to project lab,", copy.cli(*command.split(), code=1).stderr)
         run = copy.plan(*copy.follow(run, "Make this copy a new project"))
         self.assertEqual((run.count("create"), run.count("update", "destroy")), (1, 0))
         self.assertEqual(len(list(copy.root.glob(".csis/former/*/state/disks.tfstate"))), 1)

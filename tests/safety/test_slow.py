@@ -262,7 +262,7 @@ class Sources(SmallLab):
         self.declare([{"name": "web", "home": "none"}, {"name": "next"}])
         text = self.cli("apply", "--yes", code=1).text
         self.assertRegex(text, rf"csis.yaml:\d+:\d+: error: Instance 'next' would boot {ami}")
-        self.assertEqual(re.findall("run `cs-image-system (upgrade image .*)`", text)[:1], ["upgrade image linux"])
+        self.assertEqual(re.findall("`cs-image-system (upgrade image .*)`", text)[:1], ["upgrade image linux"])
         self.assertEqual(self.volumes(), {}, "not even its home")
 
     def test_remove_without_a_state_bucket(self):

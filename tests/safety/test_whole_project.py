@@ -197,5 +197,5 @@ class WholeProject(Lab):
         with self.editing() as project:
             project["instances"][0]["machine_type"] = "t3.large"
         self.intercept = lambda request: error("InvalidParameterCombination") if b"InstanceType.Value" in request.body else None
-        self.assertRegex(self.apply(code=1).text, r"left instance 'web' stopped\. Start web: `cs-image-system start web")
+        self.assertRegex(self.apply(code=1).text, r"left instance web stopped\. Start web: `cs-image-system start web")
         self.assertEqual(self.status()["instances"][0]["state"], "stopped")

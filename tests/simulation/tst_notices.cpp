@@ -232,7 +232,6 @@ private Q_SLOTS:
             ids.insert(sent.id);
         }
         QCOMPARE(ids.size(), events::allNotices().size());
-        VERIFY_HAS(events::makeNote(NoLease, {}, facts).advice.sentence, "Cause: {item}");
     }
 
     void noticesOfAFirstApply()

@@ -218,7 +218,7 @@ private Q_SLOTS:
         QVERIFY(admitsMember("web"));
         const Printed job = project.command("apply --no-readiness-check --approved ../reviewed.json");
         CSIS_ENDS_WITH(job, 0);
-        VERIFY_HAS(job.err.first(job.err.indexOf("Creation complete"_L1)), "Revoked on web");
+        VERIFY_HAS(job.err.first(job.err.indexOf("Creation complete"_L1)), "Revoked on gpu, web");
         VERIFY_HAS(job.err, "Everything is in effect.");
     }
 };

@@ -140,7 +140,7 @@ class Values(Results):
         outdated = re.sub(r'(?<=random" \{)(\s+version += )"[\d.]+"', r'\1"3.6.0"', current)
         self.write("# ours\n" + outdated, lock.name)
         self.write('terraform {\nrequired_providers {\nrandom = { version = "~> 3.9" }\n}\n}\n', "versions.tf")
-        self.assertIn("Run again with --upgrade-providers.", self.stateless("plan", code=1).stderr)
+        self.assertIn("run again with --upgrade-providers.", self.stateless("plan", code=1).stderr)
         self.assert_converged("--upgrade-providers")
         self.assertTrue(lock.read_text().startswith("# ours\n" + current.split("\n\n")[0]), lock.read_text())
         self.assertNotIn("3.6.0", lock.read_text())

@@ -177,7 +177,7 @@ void noteInstancesLeftStopped(RunContext &context)
         const Remedy start = Remedies::start(item.name);
         const events::Note note = events::makeNote(
             Notice::LeftStopped,
-            offering({tr("The failed change has left instance '%1' stopped.").arg(item.name), {start}}),
+            offering({tr("The failed change has left instance %1 stopped.").arg(item.name), {start}}),
             {.item = item.ref(), .advice = {{}, {start}}});
         if (!std::ranges::contains(context.notes, note.message, &events::Note::message))
             context.sendNote(note);

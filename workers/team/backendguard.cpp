@@ -127,11 +127,11 @@ Result<void> BackendGuard::acquire()
         }
         if (error.id != leaseIsHeld && error.id != "state.absent"_L1 && !m_isLeasePromised) {
             m_hasNoLease = true;
-            events::Note note =
-                events::makeWarning(Notice::NoLease,
-                                    tr("%1 is applied without a lease: %2")
-                                        .arg(byReader(m_name, tr("this project")), error.message),
-                                    {.arguments = {{u"cause"_s, error.message}}});
+            events::Note note = events::makeWarning(
+                Notice::NoLease,
+                tr("Nothing keeps other runs out, because %1 is applied without a lease: %2")
+                    .arg(byReader(m_name, tr("this project")), error.message),
+                {.arguments = {{u"cause"_s, error.message}}});
             note.isResult = true; // it comes after the approval
             m_session.sendNote(note);
             return {};
