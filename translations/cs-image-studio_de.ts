@@ -8831,20 +8831,20 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Das Volume von %1 existierte bereits, aber dieser Plan würde einer Instanz erlauben, es zu formatieren. Das Volume ist jetzt erfasst, planen Sie also erneut.</translation>
     </message>
     <message>
-        <source>The backup policy of storage &apos;%1&apos; is in error, so it takes and deletes no snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
-        <translation>Die Sicherungsrichtlinie von Speicher &apos;%1&apos; hat einen Fehler und erstellt und löscht daher keine Snapshots. `%2` zeigt die Ursache. Inzwischen fällige Snapshots bleiben, bis Sie sie löschen.</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <translation>Überblick</translation>
     </message>
     <message>
-        <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
-        <translation>Das höhere `keep_days` von Speicher &apos;%1&apos; gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
-    </message>
-    <message>
         <source>`%1` keeps it. To go on without them, pass --allow-change %2=%3.</source>
         <translation>`%1` behält sie. Um ohne die Home-Verzeichnisse fortzufahren, übergeben Sie --allow-change %2=%3.</translation>
+    </message>
+    <message>
+        <source>The backup policy of storage %1 is in error, so it takes and deletes no snapshots. `%2` shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
+        <translation>Die Sicherungsrichtlinie von Speicher %1 hat einen Fehler und erstellt und löscht daher keine Snapshots. `%2` zeigt die Ursache. Inzwischen fällige Snapshots bleiben, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>The higher `keep_days` of storage %1 applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
+        <translation>Das höhere `keep_days` von Speicher %1 gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
     </message>
 </context>
 <context>
@@ -16883,10 +16883,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Es wurde nicht geprüft, ob ein unterbrochenes Anwenden Ressourcen zurückgelassen hat: %1</translation>
     </message>
     <message>
-        <source>The failed change has left instance &apos;%1&apos; stopped.</source>
-        <translation>Nach der fehlgeschlagenen Änderung ist Instanz &apos;%1&apos; gestoppt.</translation>
-    </message>
-    <message>
         <source>These instances have an unencrypted root volume: %1. Replacing an instance gives it an encrypted one, and the files on the old one are lost.</source>
         <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: %1. Eine ersetzte Instanz erhält ein verschlüsseltes, und die Dateien auf dem alten gehen verloren.</translation>
     </message>
@@ -16927,10 +16923,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Lassen Sie --delete-state weg.</translation>
     </message>
     <message>
-        <source>%1 is applied without a lease: %2</source>
-        <translation>%1 wird ohne Lease angewendet: %2</translation>
-    </message>
-    <message>
         <source>Check the name and --target.</source>
         <translation>Prüfen Sie den Namen und --target.</translation>
     </message>
@@ -16953,6 +16945,14 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>&apos;%1&apos; is neither declared nor deployed.</source>
         <translation>&apos;%1&apos; ist weder deklariert noch bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>The failed change has left instance %1 stopped.</source>
+        <translation>Nach der fehlgeschlagenen Änderung ist Instanz %1 gestoppt.</translation>
+    </message>
+    <message>
+        <source>Nothing keeps other runs out, because %1 is applied without a lease: %2</source>
+        <translation>Nichts hält andere Läufe fern, weil %1 ohne Lease angewendet wird: %2</translation>
     </message>
 </context>
 <context>
