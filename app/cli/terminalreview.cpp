@@ -171,8 +171,13 @@ void TerminalReview::take(const events::RunFinished &finished)
     }
     const bool isLimited = events::meaningOf(now.notices) != events::Note::Meaning::Nothing;
     if (now.remaining || (isLimited && now.leavesChanges() && m_builder.started().options.applies())) {
+        QList<model::ItemRef> blocked;
+        for (const runreview::RunBlock &block : now.blocks) {
+            if (!block.isFailure())
+                blocked.append(block.item);
+        }
         const QStringList lines =
-            review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices);
+            review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices, blocked);
         m_view.message(lines.join(u"\n  "_s), lines.size() == 1 ? Color::Green : Color::Yellow);
     }
     // Every block has ended with its own advice.

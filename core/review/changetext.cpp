@@ -210,7 +210,8 @@ QString ChangeText::unknown(const QStringList &names)
         .arg(ChangeText::names(names));
 }
 
-QStringList ChangeText::conclusion(const events::Remaining &remaining, const QList<events::Note> &notes)
+QStringList ChangeText::conclusion(const events::Remaining &remaining, const QList<events::Note> &notes,
+                                   const QList<model::ItemRef> &blocked)
 {
     using enum events::Note::Meaning;
     const events::Note::Meaning meaning = events::meaningOf(notes);
@@ -219,7 +220,8 @@ QStringList ChangeText::conclusion(const events::Remaining &remaining, const QLi
     QStringList lines{remaining.items.isEmpty() && meaning != NotDone ? tr("Not everything was checked:")
                                                                       : tr("Not everything is in effect:")};
     for (const PendingItem &item : remaining.items)
-        lines.append(describe(item));
+        lines.append(blocked.contains(item.ref()) ? tr("%1 is blocked.").arg(name(item.ref()))
+                                                  : describe(item));
     if (!remaining.unchecked.isEmpty())
         lines.append(unknown(remaining.unchecked));
     for (const events::Note &note : notes) {

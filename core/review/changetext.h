@@ -38,7 +38,9 @@ public:
     /// A sentence on the items that cannot be compared fully.
     static QString unknown(const QStringList &names);
     /// The conclusion of an apply, and then a line for each item that is left and each note that limits it.
-    static QStringList conclusion(const events::Remaining &remaining, const QList<events::Note> &notes);
+    /// The `blocked` items get no advice, because their block has it.
+    static QStringList conclusion(const events::Remaining &remaining, const QList<events::Note> &notes,
+                                  const QList<model::ItemRef> &blocked = {});
     /// The first few of many.
     static QString names(const QStringList &all);
     /// The same within a sentence, as in "a, b and c".

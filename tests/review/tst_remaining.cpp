@@ -55,6 +55,14 @@ private Q_SLOTS:
         QCOMPARE(change[u"action"].toString(), u"destroy"_s);
     }
 
+    void aPipeExplainsABlockOnce()
+    {
+        m_lab->edit("backup: true", "backup: true, encrypted: false");
+        const Printed blocked = m_lab->command("apply --yes --no-readiness-check");
+        VERIFY_HAS(blocked.err, "Storage data is blocked.");
+        QCOMPARE(blocked.err.count("declare a new storage"_L1), 1);
+    }
+
     void aRangeOfPortsIsARange()
     {
         const auto group = [](int last) {

@@ -189,7 +189,12 @@ void reportRemaining(const RunContext &context)
     // An empty list tells readers of the events that everything is in effect.
     if (!remaining.isEmpty() || events::meaningOf(context.notes) == events::Note::Meaning::Nothing)
         context.events.send(remaining);
-    for (const QString &line : review::ChangeText::conclusion(remaining, context.notes))
+    QList<model::ItemRef> blocked;
+    for (const events::PendingItem &item : remaining.items) {
+        if (!progress.refusals.value(aws::moduleAddress(item.ref())).isEmpty())
+            blocked.append(item.ref());
+    }
+    for (const QString &line : review::ChangeText::conclusion(remaining, context.notes, blocked))
         context.console.detail(line);
 }
 
