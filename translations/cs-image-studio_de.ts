@@ -10686,6 +10686,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Instance &apos;%1&apos; is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `%3`</source>
         <translation>Instanz &apos;%1&apos; ist bereits gestartet, daher lassen sich diese Einstellungen nicht ändern: %2. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz mit `%3`</translation>
     </message>
+    <message>
+        <source>%1 is blocked.</source>
+        <translation>%1 ist blockiert.</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::CommonChanges</name>
