@@ -23,9 +23,11 @@ class StoreContract:
         server.write("team/web", *(state(serial) for serial in (1, 2, 3, 4, 4)))
         server.expect(409, "POST", "team/web", state(5))
         server.expect(200, "LOCK", "team/web", lock("it's; --"))
+        self.assertEqual([v["serial"] for v in server.json("versions", "team/web")["versions"]], ["4", "3", "2"])
         server.kill().start()
         self.assertEqual(server.read("team/web"), state(4))
-        self.assertEqual([v["serial"] for v in server.json("versions", "team/web")["versions"]], ["4", "3", "2"])
+        # Old versions are deleted in the background, so the kill can leave one more.
+        self.assertEqual([v["serial"] for v in server.json("versions", "team/web")["versions"]][:3], ["4", "3", "2"])
         server.expect(200, "LOCK", "team/web", lock("it's; --"))
         server.expect(423, "LOCK", "team/web", lock("other"))
         server.expect(423, "POST", "team/web?ID=other", state(5))
