@@ -66,7 +66,7 @@ private Q_SLOTS:
     {
         const QByteArray enabled = R"({"state":"ENABLED"})";
         QCOMPARE(backupNotes(enabled, enabled), QString());
-        QVERIFY(backupNotes(R"({"state":"ERROR"})", enabled).contains(u"'results' is in error"));
+        QVERIFY(backupNotes(R"({"state":"ERROR"})", enabled).contains(u"results is in error"));
     }
 
     void aLongerRetentionSparesNoExistingSnapshot()

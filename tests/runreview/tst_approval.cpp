@@ -98,7 +98,10 @@ private Q_SLOTS:
             {"an import", [](Review &now) { now.items[0].isAdopted = true; }},
             {"wider access", [](Review &now) { now.items[0].isExposed = true; }},
             {"a side effect", [](Review &now) { now.items[0].effects = {events::EffectKind::Unmount}; }},
-            {"a new warning", [](Review &now) { now.notices = {{u"over budget"_s}}; }},
+            {"a new warning",
+             [](Review &now) {
+                 now.notices = {events::makeNote(events::Notice::OverBudget, u"over budget"_s)};
+             }},
             {"an unreadable plan", [](Review &now) { now.items[0].resources[0].attributes.clear(); }},
             {"a plan that is being read", [](Review &now) { now.loading = true; }},
             {"no gate", [](Review &now) { now.gates.clear(); }},
