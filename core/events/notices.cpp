@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/events/notices.h"
+#include "core/base/placeholders.h"
 
 #include <QCoreApplication>
 

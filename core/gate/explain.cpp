@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/explain.h"
+#include "core/base/placeholders.h"
 
 
 using namespace Qt::StringLiterals;

@@ -3,6 +3,7 @@
 #include "core/lifecycle/catchup.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/placeholders.h"
 #include "core/gate/projectedstate.h"
 #include "core/lifecycle/emit.h"
 #include "core/lifecycle/moves.h"

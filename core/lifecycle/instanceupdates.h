@@ -4,7 +4,6 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/base/accesschange.h"
-#include "core/base/placeholders.h"
 #include "core/base/settingchange.h"
 #include "core/meta/resources.h"
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/rootname.h"
 
+#include "core/base/placeholders.h"
 #include "core/config/singlefileloader.h"
 
 #include <QCoreApplication>

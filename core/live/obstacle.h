@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/placeholders.h"
+#include "core/base/remedy.h"
 
 #include <QString>
 

@@ -6,6 +6,7 @@
 #include "core/aws/instanceviews.h"
 #include "core/aws/storagetype.h"
 #include "core/base/jsontext.h"
+#include "core/base/placeholders.h"
 #include "core/meta/resources.h"
 #include "core/operations/say.h"
 #include "core/operations/settingsdrift.h"

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/placeholders.h"
 #include "core/cost/prices.h"
 #include "core/review/pendingchanges.h"
 

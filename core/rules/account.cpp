@@ -82,7 +82,8 @@ void judgeIdentity(const Subject &subject, Findings &findings)
     eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
         if (runtime.accountId.isEmpty() || !facts.identity || facts.identity->account == runtime.accountId)
             return;
-        Diagnostic &found = findings.add(runtime.ref(), u"account_id"_s, RuleText::tr("`account_id` is %1, but you are signed in to account %2. Correct it, or sign in to the right account.")
+        Diagnostic &found = findings.add(runtime.ref(), u"account_id"_s,
+                                         RuleText::tr("`account_id` is %1, but you are signed in to account %2. Correct it, or sign in to the right account.")
                                    .arg(runtime.accountId, facts.identity->account));
         found.advice.remedies = {Remedies::signIn(runtime.credentials.profileName)};
     });
@@ -254,7 +255,8 @@ void judgeAnswers(const Subject &subject, Findings &findings)
     eachRuntime(subject, [&](const model::AwsRuntime &runtime, const AccountFacts *answered) {
         const bool network = runtime.networking.has_value();
         if (!answered) {
-            Diagnostic &found = findings.add(runtime.ref(), u"name"_s, RuleText::tr("The account was not checked with this region and profile. Check it again."));
+            Diagnostic &found = findings.add(runtime.ref(), u"name"_s,
+                                             RuleText::tr("The account was not checked with this region and profile. Check it again."));
             found.advice.remedies = {Remedies::checkAccount()};
             return;
         }

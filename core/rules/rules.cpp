@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/rules.h"
 
+#include "core/base/placeholders.h"
 #include "core/base/plainmessage.h"
 #include "core/review/pendingchanges.h"
 #include "core/rules/areas.h"

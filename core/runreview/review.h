@@ -3,7 +3,6 @@
 #pragma once
 
 #include "core/aws/portrules.h"
-#include "core/base/placeholders.h"
 #include "core/cost/plancost.h"
 #include "core/events/notices.h"
 #include "core/model/item.h"

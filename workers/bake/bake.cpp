@@ -3,6 +3,7 @@
 #include "workers/bake/bake.h"
 
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/bakerecord.h"
 #include "workers/bake/packertool.h"
@@ -14,7 +15,6 @@
 #include "workers/files/system.h"
 #include "workers/process/aside.h"
 #include "workers/process/filelock.h"
-#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/rootrun.h"

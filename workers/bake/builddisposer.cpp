@@ -3,11 +3,11 @@
 #include "workers/bake/builddisposer.h"
 
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/operations/releaseplan.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"

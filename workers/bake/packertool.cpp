@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/bake/packertool.h"
 
+#include "core/base/placeholders.h"
 #include "core/live/executables.h"
 #include "core/packer/modification.h"
 #include "workers/cloud/awsconnection.h"
 #include "workers/cloud/credentials.h"
 #include "workers/cloud/toolsignin.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <QHostAddress>

@@ -10,7 +10,6 @@
 #include "workers/cloud/readinesscheck.h"
 #include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/say.h"
-#include "workers/process/hints.h"
 
 #include <QUrl>
 

@@ -4,9 +4,9 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/aws/projecttag.h"
+#include "core/base/remedies.h"
 #include "core/model/singlefile.h"
 #include "workers/cloud/say.h"
-#include "workers/process/hints.h"
 
 #include <QUrl>
 

@@ -11,7 +11,6 @@
 #include "workers/cloud/toolsignin.h"
 #include "workers/logging/diagnosticlog.h"
 #include "workers/process/command.h"
-#include "workers/process/hints.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -6,7 +6,6 @@
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/say.h"
-#include "workers/process/hints.h"
 
 #include <algorithm>
 

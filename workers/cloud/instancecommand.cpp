@@ -5,7 +5,6 @@
 #include "core/base/remedies.h"
 #include "workers/cloud/powerchange.h"
 #include "workers/cloud/say.h"
-#include "workers/process/hints.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;

@@ -3,6 +3,7 @@
 #include "workers/cloud/readinesscheck.h"
 
 #include "core/aws/projecttag.h"
+#include "core/base/remedies.h"
 #include "core/cost/instancetypes.h"
 #include "core/live/refusals.h"
 #include "workers/cloud/bootstrapsurvey.h"
@@ -10,7 +11,6 @@
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/say.h"
-#include "workers/process/hints.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

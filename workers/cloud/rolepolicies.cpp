@@ -9,7 +9,6 @@
 #include "core/live/awstables.h"
 #include "workers/cloud/requests.h"
 #include "workers/cloud/say.h"
-#include "workers/process/hints.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

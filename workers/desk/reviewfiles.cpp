@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/reviewfiles.h"
 
+#include "core/base/remedies.h"
 #include "core/events/codec.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/desk/runarchive.h"
-#include "workers/process/hints.h"
 #include "workers/runs/runfolder.h"
 
 #include <QCoreApplication>

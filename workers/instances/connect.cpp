@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/connect.h"
 
+#include "core/base/remedies.h"
 #include "workers/cloud/agentwait.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/process/foreground.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <QDir>

@@ -13,7 +13,6 @@
 #include "core/model/singlefile.h"
 #include "workers/files/backendcache.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectcopy.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"

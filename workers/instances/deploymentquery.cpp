@@ -13,7 +13,6 @@
 #include "workers/instances/snapshots.h"
 #include "workers/instances/statequery.h"
 #include "workers/instances/statusquery.h"
-#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"

@@ -3,12 +3,12 @@
 #include "workers/instances/images.h"
 
 #include "core/aws/instanceroot.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/model/instancekeys.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 

@@ -6,7 +6,6 @@
 #include "core/base/remedies.h"
 #include "core/base/suggest.h"
 #include "core/lifecycle/removals.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;

@@ -4,11 +4,11 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/volumemoves.h"
+#include "core/base/remedies.h"
 #include "core/gate/datalesstypes.h"
 #include "core/operations/liveupdate.h"
 
 #include "workers/cloud/instancecommand.h"
-#include "workers/process/hints.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"

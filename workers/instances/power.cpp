@@ -6,7 +6,6 @@
 #include "core/live/refusals.h"
 #include "workers/cloud/powerchange.h"
 #include "workers/instances/instancefinder.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>

@@ -4,12 +4,12 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/resources.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/bootstrapsurvey.h"
-#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"

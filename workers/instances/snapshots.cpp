@@ -15,7 +15,6 @@
 #include "core/yaml/edits.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"

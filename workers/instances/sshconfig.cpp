@@ -6,13 +6,13 @@
 #include "core/aws/memberkit.h"
 #include "core/aws/place.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/base/suggest.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/instances/connect.h"
 #include "workers/instances/instancefinder.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <QDir>

@@ -14,7 +14,6 @@
 #include "core/operations/recordedentry.h"
 #include "workers/files/system.h"
 #include "workers/instances/snapshots.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/project/removedentries.h"
 #include "workers/runs/planinputs.h"

@@ -3,6 +3,7 @@
 #include "workers/instances/unmount.h"
 
 #include "core/aws/volumemoves.h"
+#include "core/base/placeholders.h"
 #include "core/gate/receipts.h"
 #include "core/operations/unmount.h"
 #include "core/secrets/markers.h"
@@ -12,7 +13,6 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/instances/instanceupdater.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 

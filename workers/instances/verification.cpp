@@ -9,7 +9,6 @@
 #include "workers/files/system.h"
 #include "workers/instances/images.h"
 #include "workers/instances/instanceupdater.h"
-#include "workers/process/hints.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"

@@ -18,7 +18,6 @@
 #include "workers/instances/images.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/instances/snapshots.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/say.h"
 #include "workers/tools/providers.h"

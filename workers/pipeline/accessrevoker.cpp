@@ -12,7 +12,6 @@
 #include "workers/pipeline/applyrecorder.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/say.h"
 #include "workers/team/accesshistory.h"

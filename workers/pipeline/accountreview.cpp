@@ -16,7 +16,6 @@
 #include "workers/pipeline/grantreview.h"
 #include "workers/pipeline/preflight.h"
 #include "workers/pipeline/runchecks.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;

@@ -10,7 +10,6 @@
 #include "workers/pipeline/accountrecord.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/pipeline/testedprovider.h"
-#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/team/sharedbackend.h"

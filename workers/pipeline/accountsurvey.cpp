@@ -4,6 +4,7 @@
 
 #include "core/aws/projecttag.h"
 #include "core/aws/recordedsettings.h"
+#include "core/base/placeholders.h"
 #include "core/live/awstables.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapresources.h"
@@ -17,7 +18,6 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/applycheck.h"
 
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/gate/applycheck.h"
 #include "core/gate/guards.h"
@@ -12,7 +13,6 @@
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
 #include "workers/pipeline/sideeffects.h"
-#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/runs/tree.h"

@@ -3,6 +3,7 @@
 #include "workers/pipeline/applyrecorder.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/remedies.h"
 #include "core/gate/planfile.h"
 #include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/catchup.h"
@@ -11,7 +12,6 @@
 #include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
 #include "workers/instances/instanceupdater.h"
-#include "workers/process/hints.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"

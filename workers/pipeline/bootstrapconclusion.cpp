@@ -10,7 +10,6 @@
 #include "workers/cloud/readinesscheck.h"
 #include "workers/files/atomic.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/generation.h"
+#include "core/base/remedies.h"
 #include "workers/pipeline/preflight.h"
 
 #include "core/lifecycle/bakeplan.h"
@@ -11,7 +12,6 @@
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/initstamp.h"
 #include "workers/pipeline/testedprovider.h"
-#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/tools/tool.h"

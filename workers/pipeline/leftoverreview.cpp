@@ -6,12 +6,12 @@
 #include "core/aws/removalrecords.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/instanceupdates.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/statequery.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;

@@ -22,7 +22,6 @@
 #include "workers/cloud/readinesscheck.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>

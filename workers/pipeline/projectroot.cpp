@@ -27,7 +27,6 @@
 #include "workers/pipeline/speculativeproject.h"
 #include "workers/pipeline/stateexpectation.h"
 #include "workers/pipeline/testedprovider.h"
-#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/team/lockblock.h"

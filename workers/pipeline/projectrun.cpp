@@ -21,7 +21,6 @@
 #include "workers/pipeline/rootscheduler.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/runreport.h"
-#include "workers/process/hints.h"
 #include "workers/project/singlefileproject.h"
 #include "workers/runs/commit.h"
 #include "workers/runs/sandboxrecords.h"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/remains.h"
+#include "core/base/remedies.h"
 #include "workers/files/system.h"
 
 #include "core/aws/bootstraproot.h"
@@ -14,7 +15,6 @@
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/leftovers.h"
 #include "workers/cloud/pricelist.h"
-#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/say.h"

@@ -11,7 +11,6 @@
 #include "workers/cloud/pricelist.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>

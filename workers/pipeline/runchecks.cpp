@@ -20,7 +20,6 @@
 #include "workers/pipeline/applyrecorder.h"
 #include "workers/pipeline/lockrelease.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 #include "workers/team/metastatesync.h"

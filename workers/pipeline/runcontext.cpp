@@ -16,7 +16,6 @@
 #include "workers/files/materialize.h"
 #include "workers/files/system.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"

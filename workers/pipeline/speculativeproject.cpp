@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/speculativeproject.h"
 
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "workers/process/aside.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 #include "workers/runs/steps.h"
 #include "workers/runs/target.h"

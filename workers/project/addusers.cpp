@@ -3,10 +3,10 @@
 #include "workers/project/addusers.h"
 
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/config/itemedits.h"
 #include "core/operations/useraddition.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/project/keysources.h"
 #include "workers/project/projectedits.h"
 

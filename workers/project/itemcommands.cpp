@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/unfinishedwork.h"
+#include "core/base/remedies.h"
 #include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
 #include "core/config/singlefileloader.h"
@@ -13,7 +14,6 @@
 #include "core/meta/resources.h"
 #include "core/model/itemname.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 #include "workers/project/removedentries.h"
 #include "workers/runs/say.h"

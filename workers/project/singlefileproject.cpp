@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/project/singlefileproject.h"
 
+#include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/config/projectsplitter.h"
 #include "core/config/singlefileloader.h"
@@ -12,7 +13,6 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectcopy.h"
 #include "workers/runs/say.h"
 

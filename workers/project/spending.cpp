@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/project/spending.h"
 
+#include "core/base/remedies.h"
 #include "workers/cloud/accounts.h"
-#include "workers/process/hints.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 

@@ -9,7 +9,6 @@
 #include "core/meta/applied.h"
 #include "core/model/singlefile.h"
 #include "workers/cloud/accounts.h"
-#include "workers/process/hints.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;

@@ -11,7 +11,6 @@
 #include "core/gate/storedvalue.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
-#include "workers/process/hints.h"
 #include "workers/providers/reuse.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"

@@ -3,9 +3,9 @@
 #include "workers/runs/recordchanges.h"
 
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/lifecycle/moves.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/sandboxrecords.h"
 #include "workers/runs/say.h"

@@ -5,7 +5,6 @@
 #include "core/secrets/publicsafe.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
-#include "workers/process/hints.h"
 #include "workers/runs/runfolder.h"
 #include "workers/runs/say.h"
 #include "workers/runs/tree.h"

@@ -3,10 +3,10 @@
 #include "workers/runs/sandboxrecords.h"
 
 #include "core/base/names.h"
+#include "core/base/remedies.h"
 #include "core/meta/applied.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"

@@ -8,7 +8,6 @@
 #include "core/live/executables.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/process/command.h"
-#include "workers/process/hints.h"
 #include "workers/runs/runfolder.h"
 #include "workers/sandbox/sandbox.h"
 #include "workers/tools/providers.h"

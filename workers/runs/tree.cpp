@@ -7,7 +7,6 @@
 #include "core/rules/finish.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/tools/tool.h"
 
 #include <QDir>

@@ -8,7 +8,6 @@
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/rootrun.h"
 #include "workers/stateless/estaterecords.h"

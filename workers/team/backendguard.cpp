@@ -3,6 +3,7 @@
 #include "workers/team/backendguard.h"
 
 #include "core/base/names.h"
+#include "core/base/placeholders.h"
 #include "core/lifecycle/catchup.h"
 #include "core/meta/applied.h"
 #include "core/terraform/backendstateless.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/team/lockblock.h"
 
+#include "core/base/placeholders.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/command.h"
 #include "app/cli/console.h"
+#include "core/base/remedies.h"
 #include "workers/desk/preflight.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/runs/tree.h"
 #include "workers/tools/providers.h"
 

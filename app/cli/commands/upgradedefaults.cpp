@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "core/base/remedies.h"
 #include "core/config/defaultsupgrade.h"
 #include "core/model/singlefile.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/project/projectedits.h"
 
 using namespace Qt::StringLiterals;

@@ -3,6 +3,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/problemtext.h"
+#include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
 #include "core/events/codec.h"
 #include "app/cli/usagecheck.h"
@@ -14,7 +15,6 @@
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
-#include "workers/process/hints.h"
 #include "workers/runs/events.h"
 #include "workers/runs/tree.h"
 #include "workers/sandbox/sandbox.h"
@@ -129,7 +129,7 @@ public:
             printJson(list);
             return code();
         }
-                if (tree && config::isSingleFile(*tree->configuration)) // JSON keeps every rule
+        if (tree && config::isSingleFile(*tree->configuration)) // JSON keeps every rule
             rules::dropRepeatedProblems(found, tree->loaded().documents.value(model::singleFile).root);
         if (!tree)
             complain(u"Error reading config file : "_s + tree.error().message);
