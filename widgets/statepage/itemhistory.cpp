@@ -22,8 +22,11 @@ QString historyLine(const events::PendingItem &change, const model::ItemRef &sub
         own.access.removeIf([&subject](const AccessChange &one) { return one.user != subject.name; });
         return review::AccessText::sentences({own}).join(u' ');
     }
-    return withoutCodeMarks(
-        runreview::ReviewText::line(runreview::ChangeRows::ofPending({change}).rows.first()));
+    // A past run's advice may no longer hold.
+    runreview::ChangeRow row = runreview::ChangeRows::ofPending({change}).rows.first();
+    row.advice.clear();
+    row.isApplicable = true;
+    return withoutCodeMarks(runreview::ReviewText::line(row));
 }
 
 } // namespace
