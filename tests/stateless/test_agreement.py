@@ -363,7 +363,7 @@ class Stores(CaseTest):
         changes = self.changes("apply", "--yes", self.records, *rotation)
         self.assertEqual(changes, {"random_password.key": "replace", "aws_ssm_parameter.key": "update"})
         self.file.write_bytes(first)
-        self.assertIn("older than the estate", self.refusal(self.records))
+        self.assertIn("is older than its resources", self.refusal(self.records))
         self.assertEqual(self.changes("plan", self.records, "--accept-outdated-records"), {"aws_ssm_parameter.key": "update"})
         self.write(PROVIDER + 'resource "aws_sns_topic" "a" {}\n')
         self.assertIn("uses a record store", self.refusal())

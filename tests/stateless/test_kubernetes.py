@@ -214,7 +214,7 @@ class Cluster(RootTest):
         self.write(self.provider + config_map("early") + config_map("late"))
         self.assertEqual(self.apply(records), {"kubernetes_config_map_v1.late": "create"})
         file.write_bytes(first)
-        self.assertIn("older than the estate", self.stateless("plan", records, code=1).stderr)
+        self.assertIn("is older than its resources", self.stateless("plan", records, code=1).stderr)
         self.assertEqual(self.apply(records, "--accept-outdated-records"), {})
         self.assert_converged(records)
 

@@ -291,7 +291,9 @@ class RoundTrip(Results):
 
         self.stateless("apply", "--yes", "--init-records", "--outputs=first.json")
         self.continue_with_a_state("-replace=random_password.admin")
-        self.assertIn("different values for random_password.admin. Pass --prefer", self.refusal("import-state", "terraform.tfstate"))
+        self.assertRegex(
+            self.refusal("import-state", "terraform.tfstate"), r"(?s)different values for random_password\.admin\..*--prefer=state"
+        )
         for side, source in (("records", "first.json"), ("state", "terraform.tfstate")):
             self.stateless("import-state", "terraform.tfstate", "--yes", f"--prefer={side}")
             records = json.loads(next(self.root.rglob("records.json")).read_text())["records"]
