@@ -35,6 +35,24 @@ def support_public_addresses() -> None:
     backend.__init__ = with_default_route
     responses.modify_network_interface_attribute = modify_with_address
     interface.association = property(with_owner)
+    keep_elastic_addresses(interface)
+
+
+def keep_elastic_addresses(interface: Any) -> None:
+    """An Elastic IP stays through a stop and a start, and becomes free when its instance is terminated."""
+    start, stop, delete = interface.start, interface.stop, interface.delete
+
+    def elastic(one: Any) -> list[Any]:
+        return [address for address in one.ec2_backend.addresses if address.eni is one]
+
+    def delete_without_address(one: Any) -> None:
+        for address in elastic(one):
+            address.eni = address.instance = address.association_id = None
+        delete(one)
+
+    interface.start = lambda one: None if elastic(one) else start(one)
+    interface.stop = lambda one: None if elastic(one) else stop(one)
+    interface.delete = delete_without_address
 
 
 def route_to_internet(ec2: Any, vpc: Any) -> None:
