@@ -303,6 +303,7 @@ class StrictAccount(ProjectTest):
         left = [one for one in instances if one["State"]["Name"] != "terminated"] + ec2.describe_volumes()["Volumes"]
         left += [one for one in ec2.describe_vpc_endpoints()["VpcEndpoints"] if one["State"] != "deleted"]
         left += [one for one in ec2.describe_security_groups()["SecurityGroups"] if one["GroupName"] != "default"]
+        left += ec2.describe_addresses()["Addresses"]
         left += iam.list_roles()["Roles"] + iam.list_instance_profiles()["InstanceProfiles"]
         left += self.aws("dlm").get_lifecycle_policies()["Policies"] + self.aws("scheduler").list_schedules()["Schedules"]
         left += self.aws("ssm").get_parameters_by_path(Path="/csis", Recursive=True)["Parameters"]

@@ -49,7 +49,7 @@ VALUES = {
     "public_keys": [KEY], "admin_public_keys": [KEY], "members": ["alice"], "admins": ["bob"], "groups": ["operators"], "group": "operators",
     "address": "https://localhost/b", "lock_address": "https://localhost/b", "unlock_address": "https://localhost/b", "version": ">= 5.1",
     "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7}, "every_hours": 12,
-    "shell": "/bin/zsh", "internal_ports": [5432],
+    "shell": "/bin/zsh", "internal_ports": [5432], "ssh_from": ["192.0.2.0/24"],
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
     "availability_zone": "us-east-2b", "architecture": "arm64", "home": "other", "idle_stop": "1h", "mount_root": "/mnt", "users": ["alice"],
 }  # fmt: skip

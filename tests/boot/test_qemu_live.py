@@ -9,8 +9,11 @@ import base64
 import os
 import re
 import shutil
+import socket
 import struct
 import subprocess
+import threading
+import time
 
 from guest import Guest, main_with_guest
 from released import released_template
@@ -174,6 +177,124 @@ class Launched(Live):
         self.mount("copy")
         self.apply()
         self.assertEqual(self.output("dave", f"cat {NOTE} /mnt/copy/research/note"), "kept\nlater\nkept")
+
+
+class PlainSsh(Live):
+    """bob has only his key and the page of instructions. The guest's forwarded port simulates the fixed address."""
+
+    has_parameters = True
+
+    def respond(self, path, headers, body):
+        if not self.has_parameters and "urllib" in headers["User-Agent"]:
+            return 503, {"__type": "ServiceUnavailable"}
+        return super().respond(path, headers, body)
+
+    def prepare_laptop(self):
+        """Whatever host a command names, it reaches only the guest. ssh does not read $HOME, so the wrappers pass it on."""
+        self.laptop = self.home / "laptop"
+        (self.laptop / "bin").mkdir(parents=True, exist_ok=True)
+        (address,) = [one["PublicIp"] for one in self.ec2.describe_addresses()["Addresses"]]
+        hosts = self.laptop / ".ssh/known_hosts"
+        settings = f"HostName 127.0.0.1\nPort {self.port}\nUserKnownHostsFile {hosts}\nIdentityFile {self.project}/key\n"
+        settings += "IdentityAgent none\nBatchMode yes\nKexAlgorithms curve25519-sha256\n"
+        (self.laptop / "config").write_text(f"{settings}Host {address}\nHostKeyAlias {address}\n")
+        for name, option in {"ssh": f"-F {self.laptop}/config", "scp": f"-F {self.laptop}/config", "ssh-keygen": f"-f {hosts}"}.items():
+            (self.laptop / "bin" / name).write_text(f'#!/bin/sh\nexec {shutil.which(name)} {option} "$@"\n')
+            (self.laptop / "bin" / name).chmod(0o755)
+        self.laptop_path = f"{self.laptop}/bin:{self.env['PATH']}"
+
+    def type(self, command, typed="", code=0):
+        environment = self.env | {"HOME": str(self.laptop), "PATH": self.laptop_path}
+        script = command.replace("LOGIN", "bob")
+        done = subprocess.run(
+            ["sh", "-c", script], cwd=self.laptop, env=environment, input=typed, capture_output=True, text=True, check=False
+        )
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stdout + done.stderr
+
+    def accepts_password(self):
+        self.program("askpass", "echo secret")
+        environment = self.env | {"SSH_ASKPASS": str(self.home / "bin/askpass"), "SSH_ASKPASS_REQUIRE": "force"}
+        ssh, *rest = self.ssh_command("bob", "true")
+        command = [ssh, "-oBatchMode=no", "-oPubkeyAuthentication=no", "-oNumberOfPasswordPrompts=1", *rest]
+        done = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        self.assertTrue(done.returncode == 0 or "Permission denied (publickey)." in done.stderr, done.stderr)
+        return done.returncode == 0
+
+    def route_to_the_internet(self):
+        gateway = self.ec2.create_internet_gateway()["InternetGateway"]["InternetGatewayId"]
+        for table in self.ec2.describe_route_tables()["RouteTables"]:
+            if any(route.get("DestinationCidrBlock") == "0.0.0.0/0" for route in table["Routes"]):
+                self.ec2.delete_route(RouteTableId=table["RouteTableId"], DestinationCidrBlock="0.0.0.0/0")
+            self.ec2.create_route(RouteTableId=table["RouteTableId"], DestinationCidrBlock="0.0.0.0/0", GatewayId=gateway)
+
+    def test_a_student_follows_the_instructions(self):
+        self.route_to_the_internet()
+        self.edit(INSTANCES, "image: workbench", "image: workbench\n    internet: true")
+        self.apply("--no-wait")
+        self.launch()
+        drop_in = "echo PasswordAuthentication yes >/etc/ssh/sshd_config.d/00-aaa.conf"
+        self.output("csisadmin", f"sudo sh -c 'echo bob:secret | chpasswd; {drop_in}; systemctl restart ssh'")
+        self.assertTrue(self.accepts_password())
+        self.edit(INSTANCES, "image: workbench", "image: workbench\n    ssh_from: [192.0.2.0/24]")
+        self.apply()
+        self.assertFalse(self.accepts_password())
+        self.follow_the_instructions()
+        self.revoke_while_it_is_off()
+
+    def follow_the_instructions(self):
+        self.prepare_laptop()
+        page = re.sub(r"(?s)   Windows:.*?\n2\.", "", self.cli("ssh-instructions").stdout)
+        *setup, login, upload, download, forward = re.findall(r"(?m)^ {7}(\S.*)", page)
+        self.assertIn("Host key verification failed", self.type(login, code=255))
+        self.type("\n".join(setup))
+        self.assertIn("I am bob", self.type(login, "echo I am $(id -un)"))
+        self.type(f"echo homework >notes.txt && {upload} && rm notes.txt && {download}")
+        self.assertEqual((self.laptop / "notes.txt").read_text(), "homework\n")
+        # The local end is a socket file, so that the test needs no fixed port.
+        forward = forward.replace("LOGIN", "bob").replace("-L 8888", f"-L {self.laptop}/port")
+        self.start(["sh", "-c", f"exec {forward} 'echo served | busybox nc -l -p 8888'"], env=self.env | {"PATH": self.laptop_path})
+        self.wait_for(lambda: self.read_socket(self.laptop / "port") == b"served\n")
+
+        (self.laptop / ".ssh/known_hosts").unlink()
+        self.env, earlier = self.env | {"PATH": self.laptop_path}, self.env
+        self.assertEqual(self.cli("connect", "analysis", "--user", "bob", "--direct", "--command", "id -un").stdout, "bob\n")
+        self.env = earlier
+
+    @staticmethod
+    def read_socket(path):
+        with socket.socket(socket.AF_UNIX) as client:
+            return b"" if client.connect_ex(str(path)) else client.recv(100)
+
+    def revoke_while_it_is_off(self):
+        self.stop()
+        self.edit(PEOPLE, "[bob, carol]", "[carol]")
+        self.apply()
+        answers, done = [], threading.Event()
+
+        def try_to_log_in():
+            while not done.is_set():
+                result = self.ssh("bob", "echo inside")
+                answers.append(result.stdout + result.stderr)
+                time.sleep(1)
+
+        # Parameter Store fails, so sshd starts while the root volume still has bob's key.
+        self.has_parameters = False
+        knocking = threading.Thread(target=try_to_log_in)
+        knocking.start()
+        try:
+            self.restart()
+            self.wait_for(lambda: sum("Permission denied" in one for one in answers) >= 2, 300)
+            self.assert_locked_out("csisadmin")
+            self.has_parameters = True
+            self.wait_for(lambda: self.ssh("csisadmin", "true").returncode == 0, 600)
+        finally:
+            done.set()
+            knocking.join()
+        self.assertEqual([one for one in answers if "inside" in one], [])
+        self.assert_locked_out("bob")
+        self.assertEqual(self.output("csisadmin", "sudo cat ~bob/notes.txt"), "homework")
+        self.assertFalse(self.accepts_password())
 
 
 class Older(Live):

@@ -8,6 +8,7 @@ from contextlib import suppress
 
 from .accounts import configure_sshd, reconcile_accounts
 from .declaration import Declaration
+from .directssh import CURRENT, reconcile_ssh
 from .docker import reconcile_docker, reconcile_docker_group
 from .efsnames import pin_efs_names
 from .fetch import fetch
@@ -26,6 +27,7 @@ def refresh(state: State) -> bool:
         text, published = fetch() if state.fetches else (b"", 0)
         if text:
             state.offer(os.fsdecode(text), published)
+            write(CURRENT, "")
             return True
     return False
 
@@ -59,7 +61,9 @@ def converge(state: State, with_mounts: bool = True) -> None:
     # A section that is absent is not managed. It does not mean "remove everything".
     if WITH_ACCOUNTS and declaration.entries("accounts") and not state.has_fixed_accounts():
         reconcile_accounts(state, declaration)
-    if WITH_ACCOUNTS and declaration.users:
+    if WITH_LIVE:
+        reconcile_ssh(state, declaration)
+    if WITH_LIVE and declaration.entries("ssh") or WITH_ACCOUNTS and declaration.users:
         with state.step("sshd"):
             configure_sshd(state)
     if WITH_LIVE and declaration.entries("mounts"):
@@ -95,6 +99,7 @@ def reconcile(sent: tuple[str, float] | None = None) -> State:
         state.problems = []
         if WITH_LIVE and not refresh(state) and sent:
             state.offer(*sent)
+            write(CURRENT, "")
         if WITH_ACCOUNTS:
             check_packages(state)
         converge(state)

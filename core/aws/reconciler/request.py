@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Carries out a request that Systems Manager delivers: `update`, `revoke`, `report` or `unmount`.
+"""Carries out a request that Systems Manager delivers: `update`, `secure`, `revoke`, `report` or `unmount`.
 
 A request brings its own copy of the code, so it also works on an instance of an earlier version.
 """
@@ -17,7 +17,7 @@ from .inherited import inherit_accounts
 from .launch import LAUNCH_INPUT, begin_first_boot
 from .logins import logged_in_users
 from .mounttable import mounted_at
-from .reconcile import reconcile
+from .reconcile import converge, reconcile, refresh
 from .rehome import move_homes
 from .report import make_report
 from .revocation import revoke_grants
@@ -79,6 +79,23 @@ def update_instance() -> State:
     return state
 
 
+def secure_instance() -> State:
+    """Comes before the apply that opens the SSH port and publishes the entry `ssh`."""
+    with locked_state() as state:
+        state.problems = []
+        install_reconciler(state)
+        if not refresh(state):
+            causes = "".join(": " + one["message"] for one in state.problems)
+            raise Problem("it cannot fetch its accounts, so nobody could log in after a boot" + causes)
+        if not Declaration(state.text).entries("ssh"):
+            state.offer(state.text + "\nssh keys", state.time + 0.001)  # newer than what the next boot would fetch
+        converge(state, with_mounts=False)
+    for problem in state.problems:
+        if problem["kind"] in ("ssh", "sshd"):
+            raise Problem(problem["message"])
+    return state
+
+
 def has_launch_begun() -> bool:
     """The agent can answer before cloud-init has started the launch script, or before the loader has the program."""
     waiting = read(LAUNCH_INPUT)
@@ -97,7 +114,8 @@ def answer() -> None:
     report: dict[str, Any] = {"starting": True}
     if has_launch_begun():
         # What a pass found is reported from memory, because a full disk may not have taken it.
-        found = update_instance() if action == "update" else revoke_grants(REQUEST["grants"]) if action == "revoke" else None
+        changes = {"update": update_instance, "secure": secure_instance}
+        found = revoke_grants(REQUEST["grants"]) if action == "revoke" else changes[action]() if action in changes else None
         with lock("state"):
             report = make_report(found or State(), mounts)
         if action == "report":

@@ -23,7 +23,7 @@ def without_grants(text: str, grants: list[list[str]]) -> str:
 
 def revoke_grants(grants: list[list[str]]) -> State:
     with locked_state() as state:
-        state.problems = [problem for problem in state.problems if problem["kind"] not in ("user", "sshd", "fetch", "declaration")]
+        state.problems = [problem for problem in state.problems if problem["kind"] not in ("user", "ssh", "sshd", "fetch", "declaration")]
         refresh(state)
         text = without_grants(state.text, grants)
         if text != state.text:

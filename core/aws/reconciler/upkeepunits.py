@@ -7,6 +7,7 @@ import os
 from typing import Any
 
 from .declaration import Declaration
+from .directssh import confirm_ssh
 from .hold import IDLE, held_until, utc
 from .packages import is_installed
 from .state import State
@@ -50,6 +51,10 @@ def describe_upkeep(state: State, declaration: Declaration) -> dict[str, Any]:
         if state.docker or (declaration.entries("docker") and is_active("docker")):
             entries.append("docker 1")
     report: dict[str, Any] = {"entries": entries}
+    with state.step("ssh"):
+        if declaration.entries("ssh"):
+            report["host_key"] = confirm_ssh(state, declaration)
+            entries.append("ssh keys")
     for kind, unit in UNIT_OF_ENTRY.items():
         with state.step(kind):
             if declaration.entries(kind) and is_unit_running(unit):
