@@ -1,7 +1,7 @@
 # New instances fetch reconciler.py from these parameters, and check its digest.
 locals {
   reconciler      = replace(file("${path.module}/reconciler.py.gz.base64"), "/\\s/", "")
-  reconciler_part = ceil(length(local.reconciler) / 8)
+  reconciler_part = ceil(length(local.reconciler) / 9)
 }
 resource "aws_ssm_parameter" "csis_reconciler" {
   provider = aws.machines
@@ -14,10 +14,11 @@ resource "aws_ssm_parameter" "csis_reconciler" {
     "5" = "/csis/StandardSession/accounts/reconciler/standard_aws-machines/5"
     "6" = "/csis/StandardSession/accounts/reconciler/standard_aws-machines/6"
     "7" = "/csis/StandardSession/accounts/reconciler/standard_aws-machines/7"
+    "8" = "/csis/StandardSession/accounts/reconciler/standard_aws-machines/8"
   }
   name      = each.value
   type      = "String"
-  value     = "8 ${sha256(local.reconciler)} ${substr(local.reconciler, basename(each.key) * local.reconciler_part, local.reconciler_part)}"
+  value     = "9 ${sha256(local.reconciler)} ${substr(local.reconciler, basename(each.key) * local.reconciler_part, local.reconciler_part)}"
   overwrite = true
   tags      = { "csis_config" = "standard-aws" }
   lifecycle {
