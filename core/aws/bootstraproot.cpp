@@ -103,7 +103,8 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
                 view.identity && !view.identity->iamRole.isEmpty() ? view.identity->iamRole : shared;
             needs.instances.append(
                 {QStringList{view.name, view.tags.value(u"Name"_s, view.name)} + instance->movedFrom,
-                 view.machineType, profile, view.internet, false, view.zone, needsRepositories(view)});
+                 view.machineType, profile, view.internet, false, view.zone, needsRepositories(view),
+                 !view.sshFrom.isEmpty()});
             QStringList &locations = needs.instanceProfiles[profile];
             for (const MountView &mount : view.mounts) {
                 needs.usesEfs = needs.usesEfs || mount.type == "efs"_L1;

@@ -25,6 +25,7 @@ struct InstanceNeeds
     bool isReplaced = false;
     QString zone = {};              ///< unless it is that of the subnet
     bool needsRepositories = false; ///< its first boot installs packages from the internet
+    bool hasFixedAddress = false;
 };
 
 /// A monthly budget for the whole account.

@@ -3,9 +3,11 @@
 #include "core/aws/declaration.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/pythonmodules.h"
 #include "core/base/names.h"
 #include "core/meta/resources.h"
+#include "core/model/sshranges.h"
 
 #include <algorithm>
 
@@ -79,6 +81,8 @@ QList<ScriptPart> upkeepEntries(const InstanceView &instance)
         entries.append({updatesEntry, {instance.key(u"updates"_s)}});
     if (instance.idleMinutes > 0)
         entries.append({idleEntry + QString::number(instance.idleMinutes), {instance.key(u"idle_stop"_s)}});
+    if (!instance.sshFrom.isEmpty())
+        entries.append({keysOnlyEntry, {instance.key(model::sshFromKey)}});
     return entries;
 }
 

@@ -18,7 +18,8 @@ inline constexpr QLatin1StringView updatesEntry{"updates security"};
 inline constexpr QLatin1StringView dockerEntry{"docker 1"};
 inline constexpr QLatin1StringView idleEntry{"idle "}; ///< followed by the minutes
 QString packageEntry(const QString &name);
-/// Those that come from `packages`, `docker`, `updates` and `idle_stop`. A report lists the ones in effect.
+/// Those that come from `packages`, `docker`, `updates`, `idle_stop` and `ssh_from`. A report lists the ones
+/// in effect.
 QList<ScriptPart> upkeepEntries(const InstanceView &instance);
 /// The inverse: sets `packages`, `docker`, `securityUpdates` and `idleMinutes`.
 void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &instance);

@@ -80,6 +80,9 @@ public:
                       "ec2:StopInstances ec2:TerminateInstances");
         if (!m_scope.hasVolumes)
             allowInRegion("RootSnapshots", "ec2:CreateSnapshot ec2:DeleteSnapshot");
+        if (m_scope.hasFixedAddresses)
+            allowInRegion("FixedAddresses", "ec2:AllocateAddress ec2:AssociateAddress "
+                                            "ec2:DisassociateAddress ec2:ReleaseAddress");
         allow("PassRoles", "iam:PassRole", iamArns(u"role/"_s),
               equals(u"iam:PassedToService"_s, u"ec2.amazonaws.com"_s));
         allow(
@@ -284,6 +287,7 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     scope.hasTags = !needs.tags.isEmpty();
     scope.hasRoleSettings = !needs.boundary.isEmpty() || !needs.access.isEmpty();
     scope.budget = needs.budget ? needs.name : QString();
+    scope.hasFixedAddresses = std::ranges::any_of(needs.instances, &InstanceNeeds::hasFixedAddress);
     scope.bakes = configuration.settings.config.bakeImages;
     scope.bakeRole = runtime.iamInstanceProfile;
     scope.usesSsm = !runtime.sessionMechanism.isEmpty();

@@ -29,6 +29,7 @@ struct PolicyScope
     bool hasTags = false;
     bool hasRoleSettings = false; ///< a boundary, or `access`
     QString budget = {};
+    bool hasFixedAddresses = false;
 };
 
 PolicyScope policyScopeOf(const config::Configuration &configuration, const model::AwsRuntime &runtime,

@@ -3,7 +3,9 @@
 #include "core/aws/instanceparts.h"
 
 #include "core/aws/declaration.h"
+#include "core/aws/directssh.h"
 #include "core/base/settingchange.h"
+#include "core/model/sshranges.h"
 #include "core/secrets/markers.h"
 
 using namespace Qt::StringLiterals;
@@ -30,9 +32,16 @@ qsizetype accountParameterCount(const Scope &scope, const InstanceView &instance
     return (text.toUtf8().size() + bytesEach - 1) / bytesEach;
 }
 
+bool isSshPart(const QString &part)
+{
+    return part == sshGroupPart || part == sshAddressPart;
+}
+
 bool isDeclared(const Scope &scope, const InstanceView &instance, const QString &part, const QString &id)
 {
     const QString key = part.section(u'"', 1, 1);
+    if (isSshPart(part))
+        return !instance.sshFrom.isEmpty();
     if (part.startsWith(schedulePrefix))
         return instance.schedule &&
                !(key == "start"_L1 ? instance.schedule->start : instance.schedule->stop).isEmpty();
@@ -45,7 +54,15 @@ bool isDeclared(const Scope &scope, const InstanceView &instance, const QString 
 
 bool isOptionalPart(const QString &part)
 {
-    return part.startsWith(accountsPrefix) || part.startsWith(schedulePrefix);
+    return part.startsWith(accountsPrefix) || part.startsWith(schedulePrefix) || isSshPart(part);
+}
+
+bool addsNoGroupOfRuntime(const InstanceRootView &root, const meta::ResourceRecord &record)
+{
+    const QStringList applied =
+        entriesOfListValue(record.settings.value(u"networking.addl_security_groups"_s));
+    return std::ranges::all_of(root.runtime.additionalGroups,
+                               [&](const QString &id) { return applied.contains(id); });
 }
 
 } // namespace
@@ -55,13 +72,15 @@ QList<terraform::Sanction> droppedParts(const Scope &scope, const InstanceView &
 {
     QList<terraform::Sanction> sanctions;
     for (const auto &[part, id] : record.parts.asKeyValueRange()) {
-        if (!isOptionalPart(part) || (!getsNewId && isDeclared(scope, instance, part, id)))
+        const bool goesWithId = getsNewId && !isSshPart(part);
+        if (!isOptionalPart(part) || (!goesWithId && isDeclared(scope, instance, part, id)))
             continue;
         const QString reason =
-            getsNewId ? u"it belongs to the old instance %1"_s : u"the settings of instance %1 changed"_s;
-        sanctions.append({instance.module() + u'.' + part, reason.arg(instance.name),
-                          liveSources(instance) + firstBootSources(instance) +
-                              terraform::SourceList{instance.key(u"schedule"_s)}});
+            goesWithId ? u"it belongs to the old instance %1"_s : u"the settings of instance %1 changed"_s;
+        sanctions.append(
+            {instance.module() + u'.' + part, reason.arg(instance.name),
+             liveSources(instance) + firstBootSources(instance) +
+                 terraform::SourceList{instance.key(u"schedule"_s), instance.key(model::sshFromKey)}});
     }
     return sanctions;
 }
@@ -82,10 +101,7 @@ QMap<QString, QString> keptParts(const Scope &scope, const InstanceView &instanc
 QStringList mountsThatAddGroups(const Scope &scope, const InstanceRootView &root,
                                 const InstanceView &instance, const meta::ResourceRecord &record)
 {
-    const QStringList applied =
-        entriesOfListValue(record.settings.value(u"networking.addl_security_groups"_s));
-    if (!std::ranges::all_of(root.runtime.additionalGroups,
-                             [&](const QString &id) { return applied.contains(id); }))
+    if (!addsNoGroupOfRuntime(root, record))
         return {};
     QStringList storages;
     for (const MountView &mount : instance.mounts) {
@@ -95,6 +111,13 @@ QStringList mountsThatAddGroups(const Scope &scope, const InstanceRootView &root
             storages.append(mount.storage);
     }
     return storages;
+}
+
+bool joinsSshGroup(const InstanceRootView &root, const InstanceView &instance,
+                   const meta::ResourceRecord &record)
+{
+    return !instance.sshFrom.isEmpty() && !record.settings.contains(model::sshFromKey) &&
+           addsNoGroupOfRuntime(root, record);
 }
 
 } // namespace csis::aws

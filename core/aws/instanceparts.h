@@ -8,8 +8,8 @@
 
 namespace csis::aws {
 
-// Besides the instance and its attachments, a module has the account list and the schedules. They hold no
-// data and are named after the instance's ID.
+// Besides the instance and its attachments, a module has parts that hold no data. The account list and the
+// schedules are named after the instance's ID. The group and the address of `ssh_from` outlive a replacement.
 
 /// Allows destroying the recorded ones that the configuration dropped, or that go with the instance.
 QList<terraform::Sanction> droppedParts(const Scope &scope, const InstanceView &instance,
@@ -23,5 +23,9 @@ QMap<QString, QString> keptParts(const Scope &scope, const InstanceView &instanc
 /// another group.
 QStringList mountsThatAddGroups(const Scope &scope, const InstanceRootView &root,
                                 const InstanceView &instance, const meta::ResourceRecord &record);
+
+/// The same for the group of `ssh_from`.
+bool joinsSshGroup(const InstanceRootView &root, const InstanceView &instance,
+                   const meta::ResourceRecord &record);
 
 } // namespace csis::aws

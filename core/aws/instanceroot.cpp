@@ -3,6 +3,7 @@
 #include "core/aws/instanceroot.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/imagevariables.h"
 #include "core/aws/instanceparts.h"
 #include "core/aws/publishedprogram.h"
@@ -15,6 +16,7 @@
 #include "core/base/names.h"
 #include "core/base/settingchange.h"
 #include "core/gate/guards.h"
+#include "core/model/sshranges.h"
 #include "core/secrets/references.h"
 
 #include <QCoreApplication>
@@ -218,6 +220,10 @@ void addInPlaceChanges(terraform::GatedRoot &gated, terraform::RootResult &resul
         add(terraform::EffectKind::AssignAddresses, u"internet"_s);
     else if (record.tags.contains(internetTag))
         add(terraform::EffectKind::ReleaseAddresses, u"internet"_s);
+    if (mustSecureSsh(scope.meta, *scope.configuration.instance(instance.name)))
+        add(terraform::EffectKind::SecureSsh, model::sshFromKey);
+    if (joinsSshGroup(root, instance, record))
+        result.allowed.append({instance.module(), u"security-groups"_s, u"instance %1 has ssh_from"_s.arg(instance.name)});
     if (instance.docker)
         result.allowed.append({instance.module(), u"metadata-hops"_s, u"the containers of instance %1 use its role"_s.arg(instance.name)});
     for (const QString &storage : mountsThatAddGroups(scope, root, instance, record))
@@ -389,6 +395,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         if (const Leftover leftover = scope.leftovers.value(instance->ref()); leftover.id.isEmpty() && !leftover.parts.isEmpty())
             changes.import(made->view.module(), keptParts(scope, made->view, {.id = meta::Resources(scope.meta).find(instance->kind, instance->name).id, .parts = leftover.parts}),
                            u"an unfinished apply left it"_s, made->view.key(u"name"_s));
+        if (const QStringList &ranges = instance->sshFrom; !ranges.isEmpty() && !model::admitsEveryone(ranges))
+            result.allowed.append({made->view.module() + u'.' + sshGroupPart, u"ingress"_s, u"ssh_from lists %1"_s.arg(ranges.join(u", "_s))});
         for (const MountView &mount : made->view.mounts) {
             if (mount.mayFormat)
                 result.root.newVolumes.append(mount.storage);

@@ -11,8 +11,8 @@ namespace csis::aws {
 
 LeftoverKind leftoverKindOf(const QString &id)
 {
-    constexpr std::array prefixes{"default/csis-"_L1, "/csis/"_L1, "i-"_L1,    "policy-"_L1,
-                                  "vol-"_L1,          "fsap-"_L1,  "fsmt-"_L1, "sg-"_L1};
+    constexpr std::array prefixes{"default/csis-"_L1, "/csis/"_L1, "i-"_L1,  "policy-"_L1,  "vol-"_L1,
+                                  "fsap-"_L1,         "fsmt-"_L1,  "sg-"_L1, "eipalloc-"_L1};
     static_assert(prefixes.size() == std::size_t(LeftoverKind::Unknown));
     const auto found =
         std::ranges::find_if(prefixes, [&](QLatin1StringView one) { return id.startsWith(one); });

@@ -31,6 +31,7 @@ enum class LeftoverKind {
     AccessPoint,
     MountTarget,
     SecurityGroup,
+    Address,
     Unknown
 };
 

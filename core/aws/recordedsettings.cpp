@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/declaration.h"
 #include "core/base/settingchange.h"
+#include "core/model/sshranges.h"
 #include "core/secrets/opener.h"
 
 using namespace Qt::StringLiterals;
@@ -50,6 +51,7 @@ void RecordedSettings::readInto(model::InstanceOptions &instance) const
         instance.rootVolumeSize = size;
     if (const QString internet = value(u"internet"_s); !internet.isEmpty())
         instance.internet = internet == "true"_L1;
+    instance.sshFrom = model::sshRanges(entriesOfListValue(value(model::sshFromKey)));
     if (const QString zone = value(u"schedule.time_zone"_s); zone == unsetValue)
         instance.schedule.reset();
     else if (!zone.isEmpty())

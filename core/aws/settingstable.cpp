@@ -3,8 +3,10 @@
 #include "core/aws/settingstable.h"
 
 #include "core/aws/declaration.h"
+#include "core/aws/directssh.h"
 #include "core/aws/membertags.h"
 #include "core/aws/storagetype.h"
+#include "core/model/sshranges.h"
 #include "core/secrets/markers.h"
 
 #include <algorithm>
@@ -395,6 +397,12 @@ Tracked<InstanceCall> accessSetting(const QString &key, QStringList model::Acces
             .consequence = Consequence::Access};
 }
 
+QString appliedSshRanges(const ModuleState &state)
+{
+    return listValue(
+        inOrder(state.at(sshGroupPart + u".ingress[0].cidr_blocks"_s).toVariant().toStringList()));
+}
+
 Value subnetArgument(const InstanceCall &c)
 {
     if (!c.item.zone.isEmpty())
@@ -538,6 +546,12 @@ const QList<Setting<InstanceCall>> &instanceSettings()
          [](auto &c) { return SourceList{c.item.key(u"name"_s), c.item.key(u"internet"_s)}; },
          {{.read = [](auto &s) { return flagValue(s.at(u"aws_instance.this.tags."_s + internetTag).isString()); },
            .plan = {u"tags."_s + internetTag}}}},
+        {model::sshFromKey, "ssh_from", [](auto &c) { return ifSet(Value::texts(c.item.sshFrom)); }, {},
+         {{.read = appliedSshRanges,
+           .plan = {sshGroupPart, sshAddressPart, u"tags."_s + sshTag, u"aws_instance.this.vpc_security_group_ids"_s, accounts},
+           .consequence = Access, .isOptional = true},
+          {.key = sshAddressKey, .declared = leftOpen, .attribute = sshAddressPart + u".public_ip"_s}}},
+        {model::sshFromKey, "vpc_id", [](auto &c) { return onlyIf(!c.item.sshFrom.isEmpty(), Expression("data.aws_vpc.csis_instances.id")); }},
         {u"idle_stop"_s, "shutdown_behavior", [](auto &c) { return onlyIf(c.item.idleMinutes > 0, u"stop"_s); }},
         {u"docker"_s, "metadata_hop_limit", [](auto &c) { return onlyIf(c.item.docker, 2); }},
         {u"permissions_boundary"_s, {}, {}, [](auto &c) { return runtimeKey(c, u"permissions_boundary"_s); },

@@ -89,30 +89,12 @@ inline constexpr std::array names<AccessChange::Kind>{"loses-login",  "loses-sud
                                                       "loses-docker", "has-no-key"};
 
 template<>
-inline constexpr std::array names<EffectKind>{"check",
-                                              "stop",
-                                              "snapshot",
-                                              "snapshot",
-                                              "empty",
-                                              "delete-snapshot",
-                                              "delete-snapshot",
-                                              "update",
-                                              "unmount",
-                                              "check",
-                                              "snapshot",
-                                              "set-type",
-                                              "release-address",
-                                              "assign-address",
-                                              "detach",
-                                              "delete-leftover",
-                                              "retire",
-                                              "alias",
-                                              "bake",
-                                              "release",
-                                              "tag-release",
-                                              "untag-release",
-                                              "delete-image",
-                                              "unknown"};
+inline constexpr std::array names<EffectKind>{
+    "check",           "stop",           "snapshot", "snapshot",    "empty",           "delete-snapshot",
+    "delete-snapshot", "update",         "unmount",  "check",       "snapshot",        "set-type",
+    "release-address", "assign-address", "detach",   "secure-ssh",  "delete-leftover", "retire",
+    "alias",           "bake",           "release",  "tag-release", "untag-release",   "delete-image",
+    "unknown"};
 static_assert(names<EffectKind>.size() == std::size_t(EffectKind::Unknown) + 1);
 
 template<class T> inline constexpr auto of = nullptr;
@@ -219,12 +201,12 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
             ifSet("settings", &T::settings), ifSet("attached", &T::attached), ifSet("detached", &T::detached),
             ifSet("updates", &T::updates), ifSet("restated", &T::restated),
             ifSet("changedInAws", &T::changedInAws), ifSet("joinsGroups", &T::joinsGroups),
-            ifSet("access", &T::access), ifSet("keepsSnapshot", &T::keepsSnapshot),
-            ifSet("startsEmpty", &T::startsEmpty), ifSet("unfinished", &T::isUnfinished),
-            ifSet("obstacle", &T::obstacle), always("power", &T::power),
-            ifSet("updatesAtBoot", &T::updatesAtBoot), always("monthly", &T::monthly),
-            ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice),
-            ifSet("advice", &T::advice));
+            ifSet("changesHostKey", &T::changesHostKey), ifSet("access", &T::access),
+            ifSet("keepsSnapshot", &T::keepsSnapshot), ifSet("startsEmpty", &T::startsEmpty),
+            ifSet("unfinished", &T::isUnfinished), ifSet("obstacle", &T::obstacle),
+            always("power", &T::power), ifSet("updatesAtBoot", &T::updatesAtBoot),
+            always("monthly", &T::monthly), ifSet("addsUsage", &T::addsUsage),
+            ifSet("unknownPrice", &T::hasUnknownPrice), ifSet("advice", &T::advice));
 CSIS_FIELDS(Forecast, always("items", &T::items), ifSet("drift", &T::drift));
 CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),

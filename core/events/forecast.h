@@ -38,11 +38,12 @@ struct PendingItem
     double monthly = 0; ///< the difference in US dollars
     bool addsUsage = false;
     bool hasUnknownPrice = false;
-    Advice advice = {};            ///< for `obstacle`
-    QStringList restated = {};     ///< those of `updates` that only repeat one of `settings`
-    bool joinsGroups = false;      ///< those of the file systems in `attached`, and no other security group
+    Advice advice = {};        ///< for `obstacle`
+    QStringList restated = {}; ///< those of `updates` that only repeat one of `settings`
+    bool joinsGroups = false;  ///< those of `ssh_from` and of the file systems in `attached`, and no other
     QStringList changedInAws = {}; ///< keys; only in Forecast::drift
     bool isUnfinished = false;     ///< an instance whose launch did not finish exists, and is billed
+    bool changesHostKey = false;   ///< a replacement answers at the same fixed address
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }

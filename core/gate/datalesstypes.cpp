@@ -21,6 +21,11 @@ bool isAccountList(QStringView address)
     return address.startsWith("module.instance_"_L1) && address.contains(".aws_ssm_parameter.accounts["_L1);
 }
 
+bool isFixedAddress(QStringView address)
+{
+    return address.startsWith("module.instance_"_L1) && address.endsWith(".aws_eip.ssh[0]"_L1);
+}
+
 bool holdsNoData(QStringView type)
 {
     static constexpr std::array types{

@@ -13,6 +13,8 @@ bool holdsNoData(QStringView type);
 
 /// Whether the address is a parameter that the instance module derives from the declared accounts.
 bool isAccountList(QStringView address);
+/// Whether it is the Elastic IP of `ssh_from`.
+bool isFixedAddress(QStringView address);
 
 /// The parameters with a copy of the reconciler. They come and go with the instances that fetch it.
 inline constexpr QLatin1StringView publishedProgram{"aws_ssm_parameter.csis_reconciler"};

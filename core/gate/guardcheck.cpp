@@ -182,7 +182,7 @@ private:
             const bool recorded = standing.contains(change.address);
             if (change.action != PlanAction::Create || change.isData || !(recorded || vanished.contains(change.address)))
                 continue;
-            if (!recorded && (holdsNoData(change.type) || isAccountList(change.address) || isPublishedProgram(change.address))) {
+            if (!recorded && (holdsNoData(change.type) || isAccountList(change.address) || isFixedAddress(change.address) || isPublishedProgram(change.address))) {
                 m_shown.append(u"Deleted outside and created again: %1"_s.arg(change.address));
             } else if (const GuardSanction *sanction = sanctionOf(change.address, u"recreate"_s)) {
                 m_recreated += recorded && !vanished.contains(change.address);

@@ -219,7 +219,7 @@ void dropCompanions(Plan &plan)
     }
     for (Change &change : plan.changes) {
         const Owner *row = ownerRow(change.type);
-        if (!row || change.action != PlanAction::Create || change.losses.isEmpty())
+        if (!row || change.action != PlanAction::Create || change.losses.isEmpty() || json::toText(row->owner) == change.type)
             continue;
         const auto names = made.constFind({moduleOf(change.address, change.type).toString(), json::toText(row->owner)});
         if (names != made.constEnd() && (change.owner.isEmpty() || names->contains(change.owner)))

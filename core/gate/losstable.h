@@ -70,6 +70,8 @@ inline constexpr LossRule lossRules[] = {
     {"aws_s3_object", "object-source", loss, "source_hash", Test::Changes, "", QT_TRANSLATE_NOOP("csis::gate", "the object would be overwritten")},
 
     // networks
+    {"aws_security_group", "ingress", exposure, "tags.csis_ssh", Test::IsSetTo, "anywhere", QT_TRANSLATE_NOOP("csis::gate", "everyone on the internet could reach its SSH port"), true},
+    {"aws_security_group", "ingress", exposure, "tags.csis_ssh", Test::IsSetTo, "ranges", QT_TRANSLATE_NOOP("csis::gate", "its SSH port would be open to address ranges on the internet"), true},
     {"aws_security_group", "ingress", exposure, "ingress", Test::GainsTraffic, "", QT_TRANSLATE_NOOP("csis::gate", "it would allow more inbound traffic")},
     {"aws_security_group", "egress", exposure, "egress", Test::GainsTraffic, "", QT_TRANSLATE_NOOP("csis::gate", "it would allow more outbound traffic")},
     {"aws_security_group", "ingress-gone", outage, "ingress", Test::LosesTraffic, "", "some inbound traffic would be blocked"},

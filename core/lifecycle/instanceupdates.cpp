@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/declaration.h"
+#include "core/aws/directssh.h"
 #include "core/aws/grants.h"
 #include "core/aws/reconciler.h"
 #include "core/aws/recordedsettings.h"
@@ -420,6 +421,8 @@ void InstanceUpdates::compareUpkeep(const aws::InstanceView &view, const QString
                                                 : tr("turn off security updates"));
         addSetting(update, {u"updates"_s, text(applied.securityUpdates), text(view.securityUpdates)});
     }
+    if (!view.sshFrom.isEmpty() && !known.contains(aws::keysOnlyEntry))
+        update.changes.append(tr("turn off password logins"));
     if (view.idleMinutes != applied.idleMinutes) {
         update.addRestated(view.idleMinutes > 0 ? tr("stop it after %1 idle minutes").arg(view.idleMinutes)
                                                 : tr("turn off idle stop"));
@@ -522,6 +525,9 @@ InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, Inst
     if (isComplete)
         known.fileSystems.removeIf(
             [&](const auto &entry) { return !wanted.fileSystems.contains(entry.key()); });
+    // It may drop that entry at any boot, so it has to confirm it again before its port reopens.
+    if (view.sshFrom.isEmpty())
+        known.upkeep.removeAll(aws::keysOnlyEntry);
     known.postponed =
         isComplete && isStopped && !compare(view, known).isEmpty() ? contentsDigest(wanted) : QString();
     // The digests vouch for the names of the values, except for the gid.

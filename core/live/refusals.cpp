@@ -57,6 +57,9 @@ Advice adviceAfter(const QString &error, const QString &instance, bool isLaunche
         return {RefusalText::tr("Stop another instance, apply a smaller `machine_type`, or request a higher "
                                 "vCPU quota in Service Quotas. Then try again.") +
                 u' ' + freePlanQuotaAdvice()};
+    if (error.contains("AddressLimitExceeded"_L1))
+        return {RefusalText::tr("Each instance with `ssh_from` needs an Elastic IP. Release unused ones, or "
+                                "request more in Service Quotas. Then try again.")};
     if (error.contains("IncorrectModificationState"_L1))
         return {RefusalText::tr("AWS is still optimizing the volume after its last change, which can take "
                                 "hours. Try again later.")};

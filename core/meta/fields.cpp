@@ -190,7 +190,8 @@ CSIS_STORED(UpkeepReport::Updates,
     field("reboot", &T::needsReboot))
 CSIS_STORED(UpkeepReport,
     field("idle", &T::idle, OmitEmpty),
-    field("updates", &T::updates, OmitEmpty))
+    field("updates", &T::updates, OmitEmpty),
+    field("host_key", &T::hostKey, OmitEmpty))
 CSIS_STORED(InstanceReport::DiskUse,
     field("used", &T::used),
     field("total", &T::total))

@@ -12,7 +12,7 @@
 
 namespace csis::meta {
 
-/// The part of an instance's report about idle stop and security updates.
+/// The part of an instance's report about idle stop, security updates and SSH.
 struct UpkeepReport
 {
     struct Idle
@@ -34,6 +34,7 @@ struct UpkeepReport
 
     std::optional<Idle> idle;
     std::optional<Updates> updates;
+    QString hostKey = {}; ///< sshd's public key, if the instance has `ssh_from`
 
     QStringList lines() const;
 

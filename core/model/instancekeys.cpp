@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/model/describecommon.h"
+#include "core/model/sshranges.h"
 #include "core/schema/scalars.h"
 #include "core/schema/shorthand.h"
 #include "core/yaml/derived.h"
@@ -54,6 +55,16 @@ schema::Expansion expandPackages(const yaml::Node &scalar)
     return yaml::derivedList(scalar, names);
 }
 
+schema::Expansion expandRanges(const yaml::Node &scalar)
+{
+    if (!scalar.text().contains(u','))
+        return expandOff(scalar);
+    QList<yaml::Node> ranges;
+    for (const QString &range : scalar.text().split(u','))
+        ranges.append(yaml::derivedScalar(scalar, range.trimmed()));
+    return yaml::derivedList(scalar, ranges);
+}
+
 schema::Expansion expandUpdates(const yaml::Node &scalar)
 {
     return schema::booleanWord(scalar.text()).value_or(false) ? yaml::derivedScalar(scalar, u"security"_s)
@@ -81,6 +92,11 @@ QString checkPackage(const QString &name, const QString &value)
         .arg(name, value);
 }
 
+QString checkSshFrom(const QString &name, const QString &value)
+{
+    return saysNone(value) ? QString() : checkSshRange(name, value);
+}
+
 QString checkMountRoot(const QString &name, const QString &value)
 {
     return value.startsWith(u'/')
@@ -98,6 +114,8 @@ void describeDailyUse(schema::Describe<Instance> &d)
     static const schema::Shorthand home{.expand = expandHome, .doc = off.doc, .words = off.words};
     static const schema::Shorthand packages{
         .expand = expandPackages, .doc = Say::tr("Names with commas between them need no brackets.")};
+    static const schema::Shorthand ranges{
+        .expand = expandRanges, .doc = off.doc, .words = {anywhereWord, noneWord}};
     static const schema::Shorthand updates{.expand = expandUpdates,
                                            .doc = Say::tr("`true` and `false` are accepted too."),
                                            .words = {u"true"_s, u"false"_s}};
@@ -133,6 +151,23 @@ void describeDailyUse(schema::Describe<Instance> &d)
               .doc = Say::tr("Gives it a public address for outbound traffic. No port is opened."),
               .synonyms = {u"public_ip"_s, u"public_address"_s, u"associate_public_ip_address"_s},
               .form = {Say::tr("Internet access"), Section::Access}})
+        .custom(
+            {.name = sshFromKey,
+             .type = FieldType::TextList,
+             .mayBeEncrypted = false,
+             .doc = Say::tr("Opens SSH to these address ranges, such as 192.0.2.0/24, or to `anywhere`, and "
+                            "gives it a fixed address. Its users then need only their SSH key."),
+             .check = checkSshFrom,
+             .shorthand = &ranges,
+             .synonyms = {u"ssh"_s, u"allow_ssh"_s, u"ssh_cidr"_s, u"ssh_cidrs"_s},
+             .form = {.label = Say::tr("Open SSH to"),
+                      .section = Section::Access,
+                      .control = schema::Control::Words}},
+            [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
+                QStringList entries;
+                binder.read(entries, node, field);
+                instance.sshFrom = sshRanges(entries);
+            })
         .add(&Instance::packages,
              {.name = u"packages"_s,
               .type = FieldType::TextList,

@@ -32,6 +32,7 @@ struct InstanceOptions {
     QString userdata;
     std::optional<Schedule> schedule;
     bool internet = false;
+    QStringList sshFrom; ///< see sshRanges()
     std::optional<QStringList> users; ///< canonical; unset: the whole group
     QStringList packages;
     bool docker = false;

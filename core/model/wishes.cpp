@@ -17,15 +17,17 @@ schema::Wish wishFor(const QString &keys, const QString &answer)
 QList<schema::Wish> sharedWishes()
 {
     return {
-        wishFor(u"ports port open_ports expose allow_from allow_ports ingress firewall"_s,
-                Say::tr("To open a port between the project's instances, list it under the project's "
-                        "`internal_ports`. To reach one from your computer, forward it when you connect. No "
-                        "port is opened to the internet.")),
+        wishFor(
+            u"ports port open_ports expose allow_from allow_ports ingress firewall"_s,
+            Say::tr("To open a port between the project's instances, list it under the project's "
+                    "`internal_ports`. To reach one from your computer, forward it when you connect. Only "
+                    "SSH can be opened to the internet, with an instance's `ssh_from`.")),
         wishFor(u"spot use_spot spot_price preemptible instance_market_options"_s,
                 Say::tr("Spot instances are not supported. An instance's `idle_stop` or `schedule` lowers "
                         "its cost instead.")),
         wishFor(u"domain dns elastic_ip static_ip load_balancer"_s,
-                Say::tr("Domain names, fixed public addresses and load balancers are not supported.")),
+                Say::tr("Domain names and load balancers are not supported. An instance gets a fixed public "
+                        "address only together with `ssh_from`.")),
     };
 }
 

@@ -35,10 +35,12 @@ LiveUpdate::LiveUpdate(Action action, const config::Configuration &configuration
     const std::optional<aws::AccountList> accounts = updates.declaredAccounts(view, known);
     m_accountsDigest = accounts ? accounts->digest() : QString();
     const aws::RecordedMounts mounts = aws::recordedMounts(configuration, meta, view);
-    m_request = {{u"action"_s, action == Action::Update ? u"update"_s : u"report"_s},
+    m_request = {{u"action"_s, action == Action::Update   ? u"update"_s
+                               : action == Action::Secure ? u"secure"_s
+                                                          : u"report"_s},
                  {u"mounts"_s, normalized(mounts.text)},
                  {u"awaits_launch"_s, known.hasReconciler && known.report.time.isEmpty()}};
-    if (action != Action::Update)
+    if (action == Action::Report)
         return;
     m_withoutId = mounts.withoutId;
     QString declaration = accounts ? aws::textOf(accounts->entries()) : QString();
@@ -195,6 +197,10 @@ void LiveUpdate::readUpkeep(QJsonObject upkeep, Outcome &outcome) const
     for (QString &entry : contents.upkeep)
         entry = printable(entry);
     for (QJsonValueRef part : upkeep) {
+        if (part.isString()) {
+            part = printable(part.toString());
+            continue;
+        }
         QJsonObject values = part.toObject();
         for (QJsonValueRef value : values) {
             if (value.isString())

@@ -15,7 +15,9 @@ class LiveUpdate
     Q_DECLARE_TR_FUNCTIONS(csis::operations::LiveUpdate)
 
 public:
-    enum class Action { Update, Report };
+    /// Secure installs the reconciler and turns off password logins, ahead of the declaration that asks for
+    /// it.
+    enum class Action { Update, Report, Secure };
 
     /// `launchScript` says which accounts an earlier version created.
     LiveUpdate(Action action, const config::Configuration &configuration, const meta::MetaState &meta,

@@ -3,6 +3,7 @@
 #include "core/operations/sideeffects.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/leftover.h"
 #include "core/aws/storageviews.h"
@@ -80,6 +81,7 @@ public:
                     .arg(step.item.section(u':', 1), m_item, id));
             break;
         case SetTypes:
+        case SecureSsh:
         case ReleaseAddresses:
         case AssignAddresses:
             return changeInPlace(step.kind, step.item);
@@ -212,11 +214,30 @@ private:
             const gate::ResourceChange change = instanceChange();
             if (instance.type != root || change.priorId().isEmpty() || change.destroys())
                 continue;
-            if (kind != terraform::EffectKind::SetTypes)
+            Result<void> listed;
+            if (kind == terraform::EffectKind::SetTypes)
+                listed = setType(instance, change);
+            else if (kind == terraform::EffectKind::SecureSsh)
+                listed = secureSsh(instance, change);
+            else
                 switchAddress(kind == terraform::EffectKind::AssignAddresses, instance, change);
-            else if (Result<void> listed = setType(instance, change); !listed)
+            if (!listed)
                 return listed;
         }
+        return {};
+    }
+
+    Result<void> secureSsh(const model::Instance &instance, const gate::ResourceChange &change)
+    {
+        if (!aws::mustSecureSsh(m_meta, instance))
+            return {};
+        if (change.before["instance_state"_L1].toString().startsWith("stop"_L1)) {
+            const Advice advice = aws::startToSecureSsh(m_item);
+            return unsafe(offering(advice), advice);
+        }
+        add(SecureSsh, aws::instancesKind, change.priorId(),
+            tr("Turn off password logins on instance %1 (%2) before its SSH port opens")
+                .arg(m_item, change.priorId()));
         return {};
     }
 
@@ -265,7 +286,8 @@ private:
             tr("Delete the unrecorded volume %1 after a snapshot"),
             tr("Delete the access point %1, which an unfinished apply left"),
             tr("Delete the mount target %1, which an unfinished apply left"),
-            tr("Delete the security group %1, which an unfinished apply left")};
+            tr("Delete the security group %1, which an unfinished apply left"),
+            tr("Release the Elastic IP %1, which an unfinished apply left")};
         if (!m_plannedIds.contains(id))
             m_effects.append({m_step, DeleteLeftover, item, id, texts.at(std::size_t(kind)).arg(id),
                               kind == Kind::Instance || kind == Kind::Volume});

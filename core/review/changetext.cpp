@@ -7,6 +7,7 @@
 #include "core/base/remedies.h"
 #include "core/events/notices.h"
 #include "core/model/internalports.h"
+#include "core/model/sshranges.h"
 #include "core/review/accounttext.h"
 
 using namespace Qt::StringLiterals;
@@ -86,6 +87,12 @@ QString ChangeText::list(const QStringList &all)
                : tr("%1 and %2").arg(names(all.first(all.size() - 1)), all.last());
 }
 
+QString ChangeText::ranges(const QString &value)
+{
+    const QStringList all = entriesOfListValue(value);
+    return model::admitsEveryone(all) ? tr("everyone on the internet") : all.join(u", "_s);
+}
+
 QString ChangeText::key(const SettingChange &change)
 {
     return change.owner.isEmpty() ? change.key : tr("%1 of %2").arg(change.key, change.owner);
@@ -146,6 +153,8 @@ QStringList ChangeText::creationPhrases(const PendingItem &item)
             phrases.append(tr("schedule %1").arg(after));
         else if (key == "idle_stop"_L1)
             phrases.append(tr("stops when idle for %1").arg(after));
+        else if (key == model::sshFromKey)
+            phrases.append(tr("SSH open to %1 at a fixed address").arg(ranges(after)));
         else if (key == model::internalPortsKey)
             phrases.append(tr("open to the project's instances on %1").arg(names(entriesOfListValue(after))));
         else

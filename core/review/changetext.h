@@ -44,6 +44,8 @@ public:
     static QString names(const QStringList &all);
     /// The same within a sentence, as in "a, b and c".
     static QString list(const QStringList &all);
+    /// A value of `ssh_from`. It names every range, however many there are.
+    static QString ranges(const QString &value);
 };
 
 /// The most serious consequence of an item's changes.

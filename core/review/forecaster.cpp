@@ -10,6 +10,7 @@
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/model/instancekeys.h"
+#include "core/model/sshranges.h"
 #include "core/review/changetext.h"
 #include "core/review/rowtext.h"
 #include "core/secrets/opener.h"
@@ -38,6 +39,8 @@ void describeCreation(events::PendingItem &item, const config::Configuration &co
         add(u"machine_type"_s, view->machineType);
         add(u"image"_s, view->image);
         add(u"internet"_s, flagValue(view->internet));
+        if (!view->sshFrom.isEmpty())
+            add(model::sshFromKey, listValue(view->sshFrom));
         add(u"schedule"_s, view->schedule ? RowText::schedule(*view->schedule) : QString());
         add(u"idle_stop"_s, view->idleMinutes > 0 ? model::idleStopValue(view->idleMinutes) : QString());
         const model::AwsRuntime *runtime =

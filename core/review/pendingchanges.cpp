@@ -3,6 +3,7 @@
 #include "core/review/pendingchanges.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/grants.h"
 #include "core/aws/instanceparts.h"
 #include "core/aws/removalrecords.h"
@@ -248,7 +249,10 @@ private:
                 item.attached.append(mount.storage);
         }
         item.joinsGroups =
-            !aws::mountsThatAddGroups(m_scope, call.root, view, comparison.recorded().record()).isEmpty();
+            !aws::mountsThatAddGroups(m_scope, call.root, view, comparison.recorded().record()).isEmpty() ||
+            aws::joinsSshGroup(call.root, view, comparison.recorded().record());
+        item.changesHostKey = view.replaced && !view.sshFrom.isEmpty() &&
+                              !comparison.recorded().stored(aws::sshAddressKey).isEmpty();
         bool isKnown = true;
         if (durable) {
             comparison.compareTable(aws::instanceSettings(), call);

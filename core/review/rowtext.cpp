@@ -7,6 +7,7 @@
 #include "core/base/remedies.h"
 #include "core/model/internalports.h"
 #include "core/model/schedule.h"
+#include "core/model/sshranges.h"
 #include "core/review/accounttext.h"
 #include "core/review/changetext.h"
 
@@ -35,6 +36,20 @@ QString daysInWords(const QStringList &days)
         names.append(QLocale().dayName(int(week.indexOf(day)) + 1, QLocale::ShortFormat));
     const bool isRange = days.size() > 2 && week.mid(week.indexOf(days.first()), days.size()) == days;
     return isRange ? QString(names.first() + u'–' + names.last()) : names.join(u", "_s);
+}
+
+ChangeLine sshLine(const SettingChange &change, const QString &text)
+{
+    if (change.after == unsetValue)
+        return {RowText::tr("%1, which closes SSH to the internet and gives up its fixed address for good")
+                    .arg(text),
+                ChangeLine::Weight::Irreversible};
+    const QString who = model::admitsEveryone(entriesOfListValue(change.after))
+                            ? ChangeText::ranges(change.after)
+                            : RowText::tr("those addresses");
+    return {(change.before == unsetValue ? RowText::tr("%1, which opens SSH to %2 at a new fixed address")
+                                         : RowText::tr("%1, which opens SSH to %2"))
+                .arg(text, who)};
 }
 
 QString snapshotInWords(const SettingChange &snapshot)
@@ -98,6 +113,8 @@ ChangeLine RowText::line(const SettingChange &change)
         return {text};
     if (change.key == model::internalPortsKey && change.consequence == Consequence::Access)
         return {tr("%1, which gives the project's other instances wider access to it").arg(text)};
+    if (change.key == model::sshFromKey)
+        return sshLine(change, text);
     if (change.key == "docker"_L1)
         return {
             (change.after == flagValue(true)
@@ -155,6 +172,9 @@ QList<ChangeLine> RowText::fate(const events::PendingItem &item, const QStringLi
                                 root};
         if (item.keepsSnapshot)
             lines.append({ChangeText::offDuringSnapshot()});
+        if (item.changesHostKey)
+            lines.append({tr("It keeps its fixed address but gets a new host key, so its users need the SSH "
+                             "instructions again.")});
         return lines;
     }
     if (verb == Verb::Move)

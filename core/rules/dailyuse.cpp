@@ -11,6 +11,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/instanceviewing.h"
 #include "core/schema/scalars.h"
 
 #include <algorithm>
@@ -19,25 +20,6 @@ using namespace Qt::StringLiterals;
 
 namespace csis::rules {
 namespace {
-
-// Views are made only for the instances that `selects` picks.
-void forEachView(const Subject &subject, const std::function<bool(const model::Instance &)> &selects,
-                 const std::function<void(const aws::InstanceView &, const model::AwsRuntime &)> &check)
-{
-    if (std::ranges::none_of(subject.configuration.instances, selects))
-        return;
-    const aws::Scope scope{.configuration = subject.configuration, .meta = subject.meta};
-    for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
-        const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
-        if (!runtime)
-            continue;
-        aws::InstanceViews views(scope, *runtime);
-        for (const model::Instance *instance : owner.instances) {
-            if (selects(*instance) && subject.configuration.image(instance->image))
-                check(views.of(*instance), *runtime);
-        }
-    }
-}
 
 QString upkeepKeyOf(const model::InstanceOptions &instance)
 {

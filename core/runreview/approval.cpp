@@ -5,6 +5,7 @@
 #include "core/gate/datalesstypes.h"
 #include "core/gate/guards.h"
 #include "core/model/internalports.h"
+#include "core/model/sshranges.h"
 #include "core/runreview/reviewtext.h"
 #include "core/runreview/unlistedchanges.h"
 
@@ -52,6 +53,8 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
         return kind == Stop || kind == Snapshot || kind == Detach || kind == Retire || kind == Alias;
     if (kind == Unmount || kind == Detach)
         return !expected.detached.isEmpty();
+    if (kind == SecureSsh)
+        return expected.setting(model::sshFromKey.toString()) != nullptr;
     if (kind == SetTypes)
         return expected.setting(u"machine_type") != nullptr;
     if (kind == AssignAddresses || kind == ReleaseAddresses)

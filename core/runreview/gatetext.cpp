@@ -50,6 +50,7 @@ QString GateText::part(const QString &type, const QString &address)
     const QList<std::pair<QLatin1StringView, QString>> byPrefix{
         {"aws_instance"_L1, tr("the instance")},
         {"aws_ebs_volume"_L1, tr("the volume")},
+        {"aws_eip"_L1, tr("the fixed address")},
         {"aws_scheduler_"_L1, tr("the schedule")},
         {"aws_ssm_parameter"_L1, tr("the published list of accounts")},
         {"aws_dlm_"_L1, tr("the backup policy")},

@@ -5,6 +5,7 @@
 #include "core/aws/accountsettings.h"
 #include "core/aws/membertags.h"
 #include "core/aws/settingstable.h"
+#include "core/model/sshranges.h"
 #include "core/runreview/reviewtext.h"
 
 #include <QRegularExpression>
@@ -160,7 +161,9 @@ bool isListedValue(const SettingChange &planned, const events::PendingItem &list
 bool isImpliedExposure(const QString &rule, const events::PendingItem &listed)
 {
     const SettingChange *docker = listed.setting(u"docker");
-    return (rule == "metadata-hops"_L1 && docker && docker->after == flagValue(true)) ||
+    const SettingChange *ssh = listed.setting(model::sshFromKey.toString());
+    return (rule == "ingress"_L1 && ssh && !model::admitsEveryone(entriesOfListValue(ssh->after))) ||
+           (rule == "metadata-hops"_L1 && docker && docker->after == flagValue(true)) ||
            (rule == "security-groups"_L1 && listed.joinsGroups);
 }
 

@@ -27,6 +27,7 @@ enum class EffectKind {
     ReleaseAddresses,
     AssignAddresses,
     Detach,
+    SecureSsh,
     DeleteLeftover,
     // A run carries these out itself.
     Retire,
@@ -40,11 +41,11 @@ enum class EffectKind {
 };
 
 /// The steps as runner scripts spell them, in the order of the enumerators.
-inline constexpr std::array<QStringView, 16> effectNames{
-    u"check-detached",  u"stop",      u"snapshot",          u"final-snapshot",   u"empty",
-    u"delete-snapshot", u"restore",   u"update-instances",  u"unmount",          u"check-image",
-    u"root-snapshot",   u"set-types", u"release-addresses", u"assign-addresses", u"detach",
-    u"delete-leftover"};
+inline constexpr std::array<QStringView, 17> effectNames{
+    u"check-detached",  u"stop",           u"snapshot",          u"final-snapshot",   u"empty",
+    u"delete-snapshot", u"restore",        u"update-instances",  u"unmount",          u"check-image",
+    u"root-snapshot",   u"set-types",      u"release-addresses", u"assign-addresses", u"detach",
+    u"secure-ssh",      u"delete-leftover"};
 
 inline QString effectName(EffectKind kind)
 {

@@ -228,8 +228,8 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     using enum EffectKind;
     // Checks come first and deletions last, so that a failure leaves as much as possible.
     // A run plans again after a detach, so that comes before whatever else changes an instance.
-    appendEffects(root, std::ranges::contains(root.effects, Detach, &EffectStep::kind) ? QList{CheckDetached, Stop, Detach, SetTypes, ReleaseAddresses}
-                                                                                       : QList{CheckDetached, SetTypes, ReleaseAddresses, Stop}, steps);
+    appendEffects(root, std::ranges::contains(root.effects, Detach, &EffectStep::kind) ? QList{CheckDetached, SecureSsh, Stop, Detach, SetTypes, ReleaseAddresses}
+                                                                                       : QList{CheckDetached, SecureSsh, SetTypes, ReleaseAddresses, Stop}, steps);
     appendEffects(root, {RootSnapshot, Snapshot, FinalSnapshot, Empty, DeleteSnapshot, DeleteLeftover}, steps);
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
                            say("Applies exactly the plan that passed the gate.")),

@@ -160,6 +160,7 @@ class AccountView:
         declaration = base64.b64decode(
             "".join(part["Value"].split()[2] for part in sorted(parts, key=lambda part: part["Name"]) if one["InstanceId"] in part["Name"])
         ).decode()
+        addresses = self.ec2.describe_addresses()["Addresses"]
         # A device name, the permission to format a new volume and a user's former names are meant to depend on the past.
         declaration = re.sub(r"(?m)^(mount ebs \S+) \S+ (\S+) \S+|^former .*", r"\1 \2", declaration)
         self.put(
@@ -171,6 +172,7 @@ class AccountView:
             root_volume_tags=tags_of(root.get("Tags")),
             availability_zone=one["Placement"]["AvailabilityZone"],
             internet=bool(one.get("PublicIpAddress")),
+            fixed_address=[tags_of(address["Tags"]) for address in addresses if address.get("InstanceId") == one["InstanceId"]],
             security_groups=len(one["SecurityGroups"]),
             storages=sorted(map(self.named, volumes.values())),
             protect=self.ec2.describe_instance_attribute(**this, Attribute="disableApiTermination")["DisableApiTermination"]["Value"],

@@ -101,6 +101,8 @@ Constant callModuleFunction(QByteArrayView name, std::span<const Constant> argum
         return Constant::text(QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha256).toHex());
     if (name == "substr")
         return constantOf(text.mid(in[1].toInt(), in[2].toInt()));
+    if (name == "anytrue")
+        return constantOf(in[0].toArray().contains(true));
     if (name == "ceil")
         return constantOf(std::ceil(in[0].toDouble()));
     if (name == "replace" && in[1].toString().startsWith(u'/'))

@@ -85,6 +85,24 @@ variable "vpc_security_group_ids" {
   default     = null
 }
 
+variable "ssh_from" {
+  description = "IPv4 ranges that may reach port 22. With any, the instance also gets an Elastic IP. It requires vpc_id and vpc_security_group_ids."
+  type        = list(string)
+  default     = []
+  nullable    = false
+
+  validation {
+    condition     = alltrue([for range in var.ssh_from : can(cidrnetmask(range))])
+    error_message = "ssh_from: every entry must be an IPv4 range such as '192.0.2.0/24'."
+  }
+}
+
+variable "vpc_id" {
+  description = "VPC of the security group that ssh_from creates."
+  type        = string
+  default     = null
+}
+
 variable "subnet_id" {
   description = "Subnet the instance is launched in. Null: a default subnet of the default VPC."
   type        = string

@@ -43,7 +43,7 @@ Result<QString> keptFile(const model::AwsRuntime &runtime, const aws::BootstrapI
     const QString endpoint = AwsConnection({{}, withProfileSettings(runtime, environment)}, runtime.region).urlOf({.service = u"ec2"_s}).value_or(QString());
     QStringList launches = sourceIds + needs.stateBuckets + needs.serviceRoles.keys();
     for (const aws::InstanceNeeds &instance : needs.instances)
-        launches.append(instance.machineType + (instance.internet ? u'+' : u'-'));
+        launches.append(instance.machineType + (instance.hasFixedAddress ? u'=' : instance.internet ? u'+' : u'-'));
     const QString whose = QStringList{launches.join(u' '), runtime.region, profile, keyId + environment.value(u"AWS_ROLE_ARN"_s), user.digest, endpoint, needs.subnet,
                                       needs.usesEfs ? u"efs"_s : QString(), (needs.interfaceEndpoints + needs.instanceProfiles.keys()).join(u' ')}.join(u'\n');
     const QString base =

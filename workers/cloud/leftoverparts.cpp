@@ -61,11 +61,25 @@ live::AwsCall deletionOf(const QString &id)
         return at(u"efs"_s, u"DeleteAccessPoint"_s, u"2015-02-01/access-points/"_s);
     case MountTarget:
         return at(u"efs"_s, u"DeleteMountTarget"_s, u"2015-02-01/mount-targets/"_s);
+    case Address:
+        return inEc2(u"ReleaseAddress"_s, u"AllocationId"_s);
     case SecurityGroup:
     case Unknown:
         break;
     }
     return inEc2(u"DeleteSecurityGroup"_s, u"GroupId"_s);
+}
+
+Result<void> disassociate(const AwsClient &client, const QString &allocation)
+{
+    return elasticAddresses(client).and_then([&](const QList<ElasticAddress> &all) -> Result<void> {
+        const auto found = std::ranges::find(all, allocation, &ElasticAddress::id);
+        if (found == all.end() || found->association.isEmpty())
+            return {};
+        const auto answer = client.call(live::queryCall(
+            {u"ec2"_s, u"DisassociateAddress"_s, {{u"AssociationId"_s, found->association}}}));
+        return answer || saysNotFound(answer.error()) ? Result<void>() : std::unexpected(answer.error());
+    });
 }
 
 // A zone has room for one mount target, and a terminated instance frees its security groups.
@@ -137,6 +151,23 @@ Result<QStringList> usersOfGroup(const AwsClient &client, const QString &group)
         });
 }
 
+Result<QList<ElasticAddress>> elasticAddresses(const AwsClient &client)
+{
+    // This list has no pages.
+    return client.query({u"ec2"_s, u"DescribeAddresses"_s, {}}).transform([](const live::Element &answer) {
+        QList<ElasticAddress> addresses;
+        for (const live::Element &one : answer["addressesSet"_L1].children) {
+            const QString pool = one["publicIpv4Pool"_L1].text;
+            addresses.append(
+                {{one["allocationId"_L1].text, one["tagSet"_L1].tags()},
+                 one["associationId"_L1].text,
+                 one["instanceId"_L1].text,
+                 (pool.isEmpty() || pool == "amazon"_L1) && one["serviceManaged"_L1].text.isEmpty()});
+        }
+        return addresses;
+    });
+}
+
 Result<QList<TaggedPart>> accessPointsOf(const AwsClient &client, const QString &fileSystem)
 {
     return efsParts(client, efsPages(u"access-points?FileSystemId="_s + forUrl(fileSystem), u"NextToken"_s),
@@ -194,6 +225,10 @@ Result<QString> rootVolumeOf(const AwsClient &client, const QString &instance)
 
 Result<void> deleteLeftover(const AwsClient &client, const QString &id)
 {
+    if (aws::leftoverKindOf(id) == aws::LeftoverKind::Address) {
+        if (Result<void> free = disassociate(client, id); !free)
+            return free;
+    }
     bool isRequested = false;
     const auto isDeleted = [&]() -> Result<bool> {
         const Result<QByteArray> answer = isRequested ? QByteArray() : client.call(deletionOf(id));

@@ -25,6 +25,15 @@ Result<QList<TaggedPart>> groupsNamed(const AwsClient &client, const QString &pr
 /// The IDs of the network interfaces that have this security group.
 Result<QStringList> usersOfGroup(const AwsClient &client, const QString &group);
 
+struct ElasticAddress : TaggedPart
+{
+    QString association;
+    QString instance;
+    bool isFromAmazon = true; ///< only those count against the quota
+};
+
+Result<QList<ElasticAddress>> elasticAddresses(const AwsClient &client);
+
 Result<QList<TaggedPart>> accessPointsOf(const AwsClient &client, const QString &fileSystem);
 
 struct MountTarget

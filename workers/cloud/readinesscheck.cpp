@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/readinesscheck.h"
 
+#include "core/aws/directssh.h"
 #include "core/aws/projecttag.h"
 #include "core/base/remedies.h"
 #include "core/cost/instancetypes.h"
 #include "core/live/refusals.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/budget.h"
+#include "workers/cloud/leftoverparts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/rolepolicies.h"
 #include "workers/cloud/say.h"
@@ -72,6 +74,7 @@ public:
         m_result.areOnlyLimitsUnchecked = m_result.unchecked.isEmpty();
         note(tr("the zone's instance types"), checkOfferings());
         note(tr("the vCPU quotas"), checkQuotas());
+        note(tr("the quota of Elastic IPs"), checkAddressQuota());
         if (!m_changed.isEmpty())
             checkKey();
         return m_result;
@@ -260,19 +263,60 @@ private:
                 true);
     }
 
+    Result<QJsonValue> quotaOf(const QString &code) const
+    {
+        const QJsonObject request{{u"ServiceCode"_s, u"ec2"_s}, {u"QuotaCode"_s, code}};
+        return m_client
+            .call(u"service-quotas"_s, u"ServiceQuotasV20190624.GetServiceQuota"_s,
+                  QJsonDocument(request).toJson())
+            .and_then([](const QByteArray &body) -> Result<QJsonValue> {
+                const QJsonValue quota = QJsonDocument::fromJson(body)["Quota"_L1];
+                if (!quota["Value"_L1].isDouble())
+                    return failure(u"aws.answer"_s, tr("the response has no quota"));
+                return quota;
+            });
+    }
+
+    // An address that the same apply releases still counts, because it may be released last.
+    Result<void> checkAddressQuota()
+    {
+        if (std::ranges::none_of(m_needs.instances, &aws::InstanceNeeds::hasFixedAddress))
+            return {};
+        const Result<QList<ElasticAddress>> addresses = elasticAddresses(m_client);
+        if (!addresses)
+            return std::unexpected(addresses.error());
+        const qsizetype wanted = std::ranges::count_if(m_needs.instances, [&](const aws::InstanceNeeds &one) {
+            return one.hasFixedAddress &&
+                   std::ranges::none_of(*addresses, [&](const ElasticAddress &address) {
+                       const QString project = address.tags.value(aws::projectTag);
+                       return address.tags.contains(aws::sshTag) &&
+                              one.names.contains(address.tags.value(u"Name"_s)) &&
+                              (project.isEmpty() || m_needs.projectTags.contains(project));
+                   });
+        });
+        if (wanted == 0)
+            return {};
+        return quotaOf(u"L-0263D0A3"_s).transform([&](const QJsonValue &quota) {
+            const qsizetype used = std::ranges::count(*addresses, true, &ElasticAddress::isFromAmazon);
+            if (const int limit = quota["Value"_L1].toInt(); wanted + used > limit)
+                add(ShortfallKind::Quota,
+                    tr("`ssh_from` needs %1 more Elastic IPs, but %2 allows %3 and has %4. Release unused "
+                       "ones, or request %5 for “EC2-VPC Elastic IPs” in Service Quotas and wait for the "
+                       "approval.")
+                        .arg(QString::number(wanted), m_client.region(), QString::number(limit),
+                             QString::number(used), QString::number(wanted + used)));
+        });
+    }
+
     Result<void> checkQuotas()
     {
         for (const auto &[code, wanted] : m_wanted.asKeyValueRange()) {
             if (code.isEmpty() || wanted == 0)
                 continue;
-            const QJsonObject request{{u"ServiceCode"_s, u"ec2"_s}, {u"QuotaCode"_s, code}};
-            const auto body = m_client.call(u"service-quotas"_s, u"ServiceQuotasV20190624.GetServiceQuota"_s,
-                                            QJsonDocument(request).toJson());
-            if (!body)
-                return std::unexpected(body.error());
-            const QJsonValue quota = QJsonDocument::fromJson(*body)["Quota"_L1];
-            if (!quota["Value"_L1].isDouble())
-                return failure(u"aws.answer"_s, tr("the response has no quota"));
+            const Result<QJsonValue> found = quotaOf(code);
+            if (!found)
+                return std::unexpected(found.error());
+            const QJsonValue &quota = *found;
             if (const int limit = quota["Value"_L1].toInt(); wanted + m_used.value(code) > limit)
                 add(ShortfallKind::Quota,
                     tr("The instances need %1 more vCPUs of the quota \"%2\", but it allows %3 and %4 are in "

@@ -3,17 +3,19 @@
 #include "workers/instances/instanceupdater.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/remedies.h"
 #include "core/gate/datalesstypes.h"
-#include "core/operations/liveupdate.h"
 
+#include "core/operations/verification.h"
 #include "workers/cloud/instancecommand.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 
 #include <QDeadlineTimer>
+#include <QJsonArray>
 #include <QMutex>
 #include <QThreadPool>
 
@@ -21,6 +23,8 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
+
+constexpr int commandSeconds = 300;
 
 /// What a plan does to one instance.
 struct PlannedInstance
@@ -71,7 +75,6 @@ struct InstanceUpdater::Job
     /// Repeats the update while something may still succeed by itself.
     void run(const cloud::AwsClient &client, const cloud::Progress &progress)
     {
-        constexpr int commandSeconds = 300;
         const auto limit = cloud::reportWaitLimit().value_or(std::chrono::seconds(isFirstBoot() ? 600 : 90));
         const QDeadlineTimer longestInstallation(cloud::reportWaitLimit() ? std::chrono::hours(0)
                                                                           : std::chrono::hours(1));
@@ -176,7 +179,7 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
     };
     std::vector<Job> jobs;
     for (const auto &[name, id] : instances.asKeyValueRange()) {
-        if (Result<Job> job = prepare(client, name, id))
+        if (Result<Job> job = prepare(client, name, id, operations::LiveUpdate::Action::Update))
             jobs.push_back(std::move(*job));
         else
             report(name, job.error());
@@ -202,8 +205,39 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
                        {{}, remedies});
 }
 
+Result<void> InstanceUpdater::secureSsh(const cloud::AwsClient &client, const QString &name,
+                                        const QString &id) const
+{
+    const Result<live::Invocation> answer =
+        prepare(client, name, id, operations::LiveUpdate::Action::Secure).and_then([&](const Job &job) {
+            const auto script = [&](const QDateTime &givesUp) {
+                return job.update.script(QDateTime::currentDateTimeUtc(), givesUp);
+            };
+            return cloud::runOnInstance(client,
+                                        {name, id, script, commandSeconds, u"secure "_s + name, m_progress});
+        });
+    if (answer && operations::isSimulated(answer->out)) {
+        m_progress(tr("Password logins are off on instance %1 (simulated)").arg(name));
+        return {};
+    }
+    if (answer && operations::reportIn(answer->out)
+                      .value("upkeep"_L1)["entries"_L1]
+                      .toArray()
+                      .contains(QString(aws::keysOnlyEntry)))
+        return {};
+    constexpr qsizetype longestCause = 500;
+    const QString cause = !answer                 ? answer.error().message
+                          : answer->err.isEmpty() ? tr("it has not confirmed that password logins are off")
+                                                  : answer->err.simplified().right(longestCause);
+    return failureWith(
+        u"live.failed"_s,
+        tr("The SSH port of instance %1 stays closed: %2. Fix the cause, and apply again.").arg(name, cause),
+        {{}, answer ? QList<Remedy>() : answer.error().advice.remedies});
+}
+
 Result<InstanceUpdater::Job> InstanceUpdater::prepare(const cloud::AwsClient &client, const QString &name,
-                                                      const QString &id) const
+                                                      const QString &id,
+                                                      operations::LiveUpdate::Action action) const
 {
     const Result<QString> launchScript = cloud::launchScriptOf(client, id);
     if (!launchScript)
@@ -218,8 +252,7 @@ Result<InstanceUpdater::Job> InstanceUpdater::prepare(const cloud::AwsClient &cl
     return Job{
         .name = name,
         .id = id,
-        .update = {operations::LiveUpdate::Action::Update, *m_configuration, m_tree.meta, *view, *known,
-                   *launchScript},
+        .update = {action, *m_configuration, m_tree.meta, *view, *known, *launchScript},
         .known = *known,
         .revokesAccess = !updates.compare(*view, *known).revoked.isEmpty(),
         .hasBoundary =

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/instanceupdates.h"
+#include "core/operations/liveupdate.h"
 #include "core/operations/sideeffects.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/runs/tree.h"
@@ -26,10 +27,14 @@ public:
     /// revoked.
     Result<void> perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances);
 
+    /// Turns off password logins on a running instance, and fails unless it confirms that.
+    Result<void> secureSsh(const cloud::AwsClient &client, const QString &name, const QString &id) const;
+
 private:
     struct Job;
 
-    Result<Job> prepare(const cloud::AwsClient &client, const QString &name, const QString &id) const;
+    Result<Job> prepare(const cloud::AwsClient &client, const QString &name, const QString &id,
+                        operations::LiveUpdate::Action action) const;
     Result<void> finish(const Job &job);
 
     LoadedTree &m_tree;

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/bootstraproot.h"
+#include "core/aws/directssh.h"
 #include "core/aws/instanceparts.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/projecttag.h"
@@ -60,7 +61,9 @@ public:
             importOrDelete(name, ids[name], found);
         if (!m_isThorough)
             return;
+        findSshParts(ids);
         deleteUnusedGroups(u"csis-instances-"_s);
+        deleteUnusedGroups(aws::sshGroupPrefix);
         if (!m_run.request.isShutdown && !ids.isEmpty())
             findAttachments(ids);
     }
@@ -311,6 +314,35 @@ private:
                     part, lifecycle::isPublicValue(*m_run.tree.configuration, partId) ? partId : QString());
             else
                 deleteStray(item, partId);
+        }
+    }
+
+    // Both are named after their instance, and can exist before it does. One that an instance of another root
+    // module uses stays.
+    void findSshParts(const QMap<QString, QString> &ids)
+    {
+        const auto isLeft = [this](const cloud::TaggedPart &part) {
+            return part.tags.contains(aws::sshTag) && isOwn(part) && !knownIds().contains(part.id);
+        };
+        const auto adopts = [&](const cloud::TaggedPart &part, const QString &address) {
+            const model::Instance *instance = m_run.emitted->instance(part.tags.value(u"Name"_s));
+            if (!instance || instance->type != m_builder.name || instance->sshFrom.isEmpty() ||
+                m_run.request.isShutdown || !ids.contains(instance->name) ||
+                m_resources.find(instance->kind, instance->name).parts.contains(address) ||
+                m_run.leftovers.value(instance->ref()).parts.contains(address))
+                return false;
+            m_run.leftovers[instance->ref()].parts.insert(address, part.id);
+            m_knownIds->insert(part.id);
+            return true;
+        };
+        for (const cloud::TaggedPart &group : ask(cloud::groupsNamed, QString(aws::sshGroupPrefix))) {
+            if (isLeft(group))
+                adopts(group, aws::sshGroupPart);
+        }
+        for (const cloud::ElasticAddress &address : ask(cloud::elasticAddresses)) {
+            if (isLeft(address) && (address.association.isEmpty() || !ids.key(address.instance).isEmpty()) &&
+                !adopts(address, aws::sshAddressPart))
+                deleteStray({{}, m_builder.name}, address.id);
         }
     }
 

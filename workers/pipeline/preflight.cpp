@@ -4,6 +4,7 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/volumemoves.h"
 #include "core/base/remedies.h"
@@ -13,6 +14,7 @@
 #include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
+#include "core/model/sshranges.h"
 #include "core/review/changetext.h"
 #include "workers/cloud/accountcomparison.h"
 #include "workers/cloud/accounts.h"
@@ -63,7 +65,8 @@ bool changesLaunches(const RunContext &context, const lifecycle::Root &root)
                 gainsBucket(context, instance) ||
                 record[u"settings"_s][u"machine_type"_s].text() !=
                     aws::machineTypeOf(*context.emitted, instance) ||
-                record[u"tags"_s].has(aws::internetTag) != instance.internet);
+                record[u"tags"_s].has(aws::internetTag) != instance.internet ||
+                (!instance.sshFrom.isEmpty() && !record[u"settings"_s].has(aws::sshAddressKey)));
     };
     return !meta::appliedRoots(meta).contains(root.name) ||
            std::ranges::any_of(context.emitted->instances, isChanged);
@@ -143,15 +146,19 @@ StageResult checkStoppedInstances(RunContext &context)
     const QList<lifecycle::Root> &roots = context.emission.roots;
     for (const model::Instance &instance : context.emitted->instances) {
         const auto root = std::ranges::find(roots, instance.type, &lifecycle::Root::name);
-        const QString reason = root != roots.end() && context.isStopped.value(instance.name)
-                                   ? reasonToStart(context, *root, instance)
-                                   : QString();
+        if (root == roots.end() || !context.isStopped.value(instance.name))
+            continue;
+        QString reason = reasonToStart(context, *root, instance);
+        Advice advice{tr("Instance %1 is stopped, and must run for this change of its storages. Start "
+                         "it, and review again.")
+                          .arg(instance.name),
+                      {Remedies::start(instance.name)}};
+        if (aws::mustSecureSsh(context.tree.meta, instance) && !isReplaced(context, instance)) {
+            advice = aws::startToSecureSsh(instance.name);
+            reason = offering(advice);
+        }
         if (reason.isEmpty())
             continue;
-        const Advice advice{tr("Instance %1 is stopped, and must run for this change of its storages. Start "
-                               "it, and review again.")
-                                .arg(instance.name),
-                            {Remedies::start(instance.name)}};
         if (context.request.applies())
             result = context.block({u"stopped"_s, reason, advice});
         else

@@ -233,6 +233,8 @@ private:
             return cloud::deleteSnapshot(client, id).and_then([&] {
                 return snapshots(client).record(m_item, {});
             });
+        case SecureSsh:
+            return updater().secureSsh(client, m_item, id);
         case SetTypes:
             if (const model::Instance *instance = m_tree.configuration->instance(m_item))
                 return cloud::setInstanceType(client, id,

@@ -5,6 +5,7 @@
 #include "app/cli/console.h"
 #include "app/cli/policyoutput.h"
 #include "core/aws/bootstraproot.h"
+#include "core/aws/directssh.h"
 #include "core/aws/memberaccess.h"
 #include "core/aws/place.h"
 #include "core/aws/policydocument.h"
@@ -66,8 +67,10 @@ public:
         if (aws::bootstrapNeeds(configuration, *runtime).lacksAccountId)
             return tell(global, runs::refusal(tr("iam-policy: the project's buckets are named after its "
                                                  "account. Add `account_id` to csis.yaml.")));
-        const aws::PolicyScope scope =
+        aws::PolicyScope scope =
             aws::policyScopeOf(configuration, *runtime, live::partitionOf(runtime->region));
+        // The apply that removes the last `ssh_from` has to release its address.
+        scope.hasFixedAddresses |= !aws::SshEndpoint::all(tree->meta).isEmpty();
         if (m_roles) {
             printJson(
                 QJsonObject{{u"roles"_s, aws::roleDocuments(aws::bootstrapNeeds(configuration, *runtime),

@@ -21,25 +21,26 @@ public:
                           DryRun::rejected(tr("`plan` lists the side effects of an apply.")),
                           {Globals::Project}};
         };
-        return {"side-effect",
-                "List or perform the work that a gated plan needs outside OpenTofu",
-                CommandGroup::Scripts,
-                {step("list", "Record the side effects of the plan with their resource IDs"),
-                 step("check-detached", "Check that no instance uses a storage"),
-                 step("detach", "Detach the volumes that move to another instance, or one that is replaced"),
-                 step("stop", "Stop an instance"),
-                 step("snapshot", "Take the snapshot that archives a volume"),
-                 step("final-snapshot", "Take the final snapshot of a volume"),
-                 step("root-snapshot", "Take the final snapshot of an instance's root volume"),
-                 step("empty", "Delete all objects in a bucket"),
-                 step("delete-snapshot", "Delete the snapshot of an archived storage"),
-                 step("delete-leftover", "Delete what an unfinished apply left outside the state"),
-                 step("set-types", "Change the types of a builder's stopped instances"),
-                 step("release-addresses", "Release the public addresses of a builder's instances"),
-                 step("assign-addresses", "Give a builder's instances their public addresses"),
-                 step("update-instances",
-                      "Update the accounts and file systems of a builder's running instances"),
-                 step("restore", "Check a restored volume, and delete the snapshot that it came from")}};
+        return {
+            "side-effect",
+            "List or perform the work that a gated plan needs outside OpenTofu",
+            CommandGroup::Scripts,
+            {step("list", "Record the side effects of the plan with their resource IDs"),
+             step("check-detached", "Check that no instance uses a storage"),
+             step("detach", "Detach the volumes that move to another instance, or one that is replaced"),
+             step("stop", "Stop an instance"), step("snapshot", "Take the snapshot that archives a volume"),
+             step("final-snapshot", "Take the final snapshot of a volume"),
+             step("root-snapshot", "Take the final snapshot of an instance's root volume"),
+             step("empty", "Delete all objects in a bucket"),
+             step("delete-snapshot", "Delete the snapshot of an archived storage"),
+             step("delete-leftover", "Delete what an unfinished apply left outside the state"),
+             step("set-types", "Change the types of a builder's stopped instances"),
+             step("release-addresses", "Release the public addresses of a builder's instances"),
+             step("secure-ssh", "Turn off password logins before a builder's instances open their SSH port"),
+             step("assign-addresses", "Give a builder's instances their public addresses"),
+             step("update-instances",
+                  "Update the accounts and file systems of a builder's running instances"),
+             step("restore", "Check a restored volume, and delete the snapshot that it came from")}};
     }
 
     void declare(OptionSet &options) override
