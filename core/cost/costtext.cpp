@@ -107,6 +107,8 @@ QString CostText::label(const CostLine &line)
         return tr("Data through the endpoints");
     case Meter::PublicAddress:
         return tr("Public IPv4 address");
+    case Meter::FixedAddress:
+        return tr("Fixed address, also while stopped");
     }
     return line.variant;
 }
@@ -116,8 +118,8 @@ QString CostText::charge(const CostLine &line)
     if (!line.rate)
         return tr("price unknown");
     const QString rate = u'$' + number(*line.rate, 2, 6);
-    const bool isHourly =
-        line.meter == Meter::Instance || line.meter == Meter::Endpoint || line.meter == Meter::PublicAddress;
+    const bool isHourly = line.meter == Meter::Instance || line.meter == Meter::Endpoint ||
+                          line.meter == Meter::PublicAddress || line.meter == Meter::FixedAddress;
     if (!line.quantity) {
         if (line.meter == Meter::EndpointData)
             return tr("%1 per GiB").arg(rate);

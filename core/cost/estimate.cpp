@@ -197,7 +197,9 @@ private:
         if (instance.ephemeral)
             root.quantity.reset();
         QList<CostLine> lines{runningLine(instance, type), root};
-        if (instance.internet)
+        if (!instance.sshFrom.isEmpty())
+            lines.append({Meter::FixedAddress, {}, hoursPerMonth});
+        else if (instance.internet)
             lines.append({Meter::PublicAddress, {}, lines.first().quantity});
         return lines;
     }

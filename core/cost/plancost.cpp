@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/cost/costtext.h"
+#include "core/gate/datalesstypes.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -15,37 +16,40 @@ using namespace Qt::StringLiterals;
 namespace csis::cost {
 namespace {
 
-/// The cron expressions that start and stop an instance.
-struct PlannedSchedule
+/// What the other resources of its module mean for the price of an instance.
+struct PlannedParts
 {
-    QString start;
+    QString start; ///< a cron expression, like `stop`
     QString stop;
+    bool hasFixedAddress = false;
 };
 
 /// By module address.
-using PlannedSchedules = QHash<QString, PlannedSchedule>;
+using PartsByModule = QHash<QString, PlannedParts>;
 
 using gate::ResourceChange;
 /// `before` or `after`.
 using PlanSide = QJsonValue ResourceChange::*;
 
-PlannedSchedules schedulesIn(const gate::DetailedPlan &plan, PlanSide side)
+PartsByModule partsIn(const gate::DetailedPlan &plan, PlanSide side)
 {
-    PlannedSchedules schedules;
+    PartsByModule parts;
     for (const ResourceChange &entry : plan.resources) {
+        if (gate::isFixedAddress(entry.address))
+            parts[entry.module].hasFixedAddress = (entry.*side).isObject();
         if (entry.type != "aws_scheduler_schedule"_L1)
             continue;
-        PlannedSchedule &schedule = schedules[entry.module];
+        PlannedParts &schedule = parts[entry.module];
         const QString expression = (entry.*side)["schedule_expression"_L1].toString();
         if (entry.index == "start"_L1)
             schedule.start = expression;
         else if (entry.index == "stop"_L1)
             schedule.stop = expression;
     }
-    return schedules;
+    return parts;
 }
 
-std::optional<double> hoursOf(const PlannedSchedule &schedule)
+std::optional<double> hoursOf(const PlannedParts &schedule)
 {
     static const QRegularExpression cron(uR"(^cron\((\d+) (\d+) \? \* (\*|[A-Z,]+) \*\)$)"_s);
     if (schedule.stop.isEmpty() || schedule.start.isEmpty())
@@ -62,7 +66,7 @@ std::optional<double> hoursOf(const PlannedSchedule &schedule)
 }
 
 QList<CostLine> instanceLinesIn(const ResourceChange &entry, const QJsonValue &values,
-                                const PlannedSchedules &schedules)
+                                const PartsByModule &parts)
 {
     // What a replacement takes from its AMI is not known yet, and is assumed to stay the same.
     const auto rootValue = [&](QLatin1StringView name) {
@@ -71,9 +75,9 @@ QList<CostLine> instanceLinesIn(const ResourceChange &entry, const QJsonValue &v
     };
     const QString module = entry.module;
     QList<CostLine> lines{
-        {Meter::Instance, values["instance_type"_L1].toString(), hoursOf(schedules.value(module))},
+        {Meter::Instance, values["instance_type"_L1].toString(), hoursOf(parts.value(module))},
         rootVolumeLine(rootValue("volume_size"_L1).toInt(), rootValue("volume_type"_L1).toString())};
-    if (values["tags"_L1][aws::internetTag].isString())
+    if (values["tags"_L1][aws::internetTag].isString() && !parts.value(module).hasFixedAddress)
         lines.append({Meter::PublicAddress, {}, lines.first().quantity});
     // Only the module of an ephemeral instance has a `count`.
     if (module.startsWith("module.instance_"_L1) && module.endsWith("[0]"_L1)) {
@@ -83,7 +87,7 @@ QList<CostLine> instanceLinesIn(const ResourceChange &entry, const QJsonValue &v
     return lines;
 }
 
-QList<CostLine> linesIn(const ResourceChange &entry, PlanSide side, const PlannedSchedules &schedules)
+QList<CostLine> linesIn(const ResourceChange &entry, PlanSide side, const PartsByModule &parts)
 {
     static const QHash<QString, Meter> usageBased{{u"aws_efs_file_system"_s, Meter::FileSystem},
                                                   {u"aws_efs_backup_policy"_s, Meter::FileSystemBackup},
@@ -94,7 +98,9 @@ QList<CostLine> linesIn(const ResourceChange &entry, PlanSide side, const Planne
     if (!values.isObject())
         return {};
     if (type == "aws_instance"_L1)
-        return instanceLinesIn(entry, values, schedules);
+        return instanceLinesIn(entry, values, parts);
+    if (gate::isFixedAddress(entry.address))
+        return {{Meter::FixedAddress, {}, hoursPerMonth}};
     if (type == "aws_ebs_volume"_L1) {
         if (!values["size"_L1].isDouble())
             return {{Meter::Volume}}; // no rate has an empty volume type
@@ -166,16 +172,16 @@ Difference &Difference::operator+=(const Difference &other)
 
 PlanCost planCost(const gate::DetailedPlan &plan, const PriceBook &prices)
 {
-    const PlannedSchedules schedulesBefore = schedulesIn(plan, &ResourceChange::before);
-    const PlannedSchedules schedulesAfter = schedulesIn(plan, &ResourceChange::after);
+    const PartsByModule partsBefore = partsIn(plan, &ResourceChange::before);
+    const PartsByModule partsAfter = partsIn(plan, &ResourceChange::after);
     PlanCost cost;
     QStringList regions;
     for (const ResourceChange &entry : plan.resources) {
         // A resource that is only forgotten stays in AWS, and is still billed.
         if (entry.isData || entry.action == gate::PlanAction::Forget)
             continue;
-        const QList<CostLine> before = linesIn(entry, &ResourceChange::before, schedulesBefore);
-        const QList<CostLine> after = linesIn(entry, &ResourceChange::after, schedulesAfter);
+        const QList<CostLine> before = linesIn(entry, &ResourceChange::before, partsBefore);
+        const QList<CostLine> after = linesIn(entry, &ResourceChange::after, partsAfter);
         if (before == after)
             continue;
         const QString region = regionOf(entry, plan);

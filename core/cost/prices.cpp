@@ -33,6 +33,7 @@ const QMap<Meter, QString> &meterNames()
         {Meter::Endpoint, u"endpoint"_s},
         {Meter::EndpointData, u"endpoint_data"_s},
         {Meter::PublicAddress, u"public_address"_s},
+        {Meter::FixedAddress, u"fixed_address"_s},
     };
     return names;
 }
@@ -46,7 +47,7 @@ QString meterName(Meter meter)
 
 std::optional<double> PriceTable::rate(Meter meter, const QString &variant) const
 {
-    const auto variants = rates.constFind(meter);
+    const auto variants = rates.constFind(meter == Meter::FixedAddress ? Meter::PublicAddress : meter);
     if (variants == rates.cend())
         return std::nullopt;
     const auto found = variants->constFind(variant);

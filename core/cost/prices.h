@@ -26,6 +26,7 @@ enum class Meter {
     Endpoint,         ///< per hour
     EndpointData,     ///< per GiB
     PublicAddress,    ///< per hour
+    FixedAddress,     ///< the same rate, but also while its instance is stopped
 };
 
 /// The meter's name in price tables and in the output of `cost --json`.
