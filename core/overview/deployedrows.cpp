@@ -88,6 +88,7 @@ private:
         row.idleMinutes = applied.idleMinutes;
         row.areSettingsKnown = !recorded.value(u"schedule.time_zone"_s).isEmpty();
         row.id = meta::instanceId(m_meta, name);
+        row.ssh = aws::SshEndpoint::recorded(name, record);
         row.formerName = record.movedFrom.value(0);
         row.gibibytes = applied.rootVolumeSize.value_or(0);
         row.isUnfinished = !record.unconfirmed.isEmpty();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/directssh.h"
 #include "core/model/schedule.h"
 #include "core/overview/facts.h"
 
@@ -17,6 +18,7 @@ struct DeployedRow
     QString state;                                  ///< as AWS reported it; empty if it was not read
     QString id;
     QString address;
+    std::optional<aws::SshEndpoint> ssh; ///< if the last apply left its SSH port open
     /// Its entry in the list of pending changes. A person also has those of the instances on which their
     /// access changes.
     QList<events::PendingItem> pending;

@@ -95,6 +95,15 @@ QString OverviewText::logins(const DeployedRow &row, const QDateTime &now)
                : tr("Logged in to %1 %2: %3.").arg(row.item.name, time, row.loggedIn->join(u", "_s));
 }
 
+QString OverviewText::ssh(const DeployedRow &row)
+{
+    if (!row.ssh)
+        return {};
+    const QString ranges = review::ChangeText::ranges(listValue(row.ssh->ranges));
+    return row.ssh->address.isEmpty() ? tr("SSH is open to %1, but it has no fixed address yet.").arg(ranges)
+                                      : tr("SSH is open to %1 at %2.").arg(ranges, row.ssh->address);
+}
+
 QString OverviewText::backup(const DeployedRow &row, const QDateTime &now)
 {
     if (!row.isDeployed || row.isInstance() || row.isPerson())

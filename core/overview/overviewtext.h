@@ -25,6 +25,8 @@ public:
     static QString stopping(const DeployedRow &row, const QDateTime &now);
     /// Who is logged in, as a sentence with the age of that knowledge.
     static QString logins(const DeployedRow &row, const QDateTime &now);
+    /// Who can reach its SSH port, and where. Empty if the port is closed.
+    static QString ssh(const DeployedRow &row);
     static QString backup(const DeployedRow &row, const QDateTime &now);
     /// What an apply would do to the item. Empty if nothing.
     static QString pending(const DeployedRow &row);

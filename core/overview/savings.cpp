@@ -45,13 +45,15 @@ private:
         m_found.append(advice);
     }
 
-    // Others may depend on an instance that has internal ports, however little its CPU has to do.
+    // Others may depend on an instance that has internal ports, however little its CPU has to do. The users
+    // of `ssh_from` could not start theirs again.
     bool mayStopWhenIdle(const model::Instance &instance) const
     {
         const model::Builder *builder = m_project.builder(config::BuilderClass::Instance, instance.type);
         const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_project, *builder) : nullptr;
         return runtime && m_project.settings.config.liveUpdates && !runtime->sessionMechanism.isEmpty() &&
-               !instance.ephemeral && (!runtime->networking || runtime->networking->internalPorts.isEmpty());
+               !instance.ephemeral && instance.sshFrom.isEmpty() &&
+               (!runtime->networking || runtime->networking->internalPorts.isEmpty());
     }
 
     void addQuietInstance(const DeployedRow &row, const ItemUsage &usage)

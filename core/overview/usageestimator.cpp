@@ -31,13 +31,13 @@ bool isBusyHour(const HourOfUse &use, const QString &type)
     return !hardware || hardware->cpus == 0 || use.peakCpu / 100 * hardware->cpus >= busyCores;
 }
 
-// Nothing if one of them has no price.
-std::optional<double> monthlyOfVolumes(const cost::ItemCost &item)
+// What is billed whether or not an instance runs. Nothing if a part of it has no price.
+std::optional<double> monthlyAtRest(const cost::ItemCost &item)
 {
     double sum = 0;
     for (const cost::CostLine &line : item.lines) {
         if (line.meter != cost::Meter::Volume && line.meter != cost::Meter::Iops &&
-            line.meter != cost::Meter::Throughput)
+            line.meter != cost::Meter::Throughput && line.meter != cost::Meter::FixedAddress)
             continue;
         if (!line.rate)
             return std::nullopt;
@@ -235,7 +235,7 @@ ItemUsage UsageEstimator::instanceUsage(const QString &name, const Metrics &metr
     const qint64 firstObserved = hourOf(m_now.toUTC().addDays(-observedDays));
     ItemUsage usage{.hours = 0, .cost = 0};
     for (const Generation &generation : m_generations.value(name)) {
-        addIfKnown(usage.cost, applied ? monthlyOfVolumes(*applied) : assumedRoot.monthly(),
+        addIfKnown(usage.cost, applied ? monthlyAtRest(*applied) : assumedRoot.monthly(),
                    shareOfMonth(generation.opened, generation.closed));
         const auto running = runningHours(generation, metrics);
         if (!running) {
@@ -287,7 +287,7 @@ std::optional<ItemUsage> UsageEstimator::volumeUsage(const QString &name, const 
         return std::nullopt;
     const cost::ItemCost *applied = m_applied.find({aws::storagesKind, name});
     ItemUsage usage{.cost = 0};
-    addIfKnown(usage.cost, applied ? monthlyOfVolumes(*applied) : std::nullopt, share);
+    addIfKnown(usage.cost, applied ? monthlyAtRest(*applied) : std::nullopt, share);
     const QDateTime firstObserved = m_now.addDays(-observedDays);
     const auto attached = metrics.constFind(m_unmounted.value(name));
     usage.isUnused = attached != metrics.cend() && since.isValid() && since < firstObserved &&

@@ -95,7 +95,7 @@ CASES = {
     "side-effect list": [rejected(f"stop:web {STEP}")],
     **{
         f"side-effect {action}": [rejected(f"machines {STEP} --no-dry-run")]
-        for action in ("set-types", "release-addresses", "assign-addresses", "detach")
+        for action in ("set-types", "release-addresses", "assign-addresses", "detach", "secure-ssh")
     },
     **{
         f"side-effect {action}": [rejected(f"results {STEP} --no-dry-run")]
@@ -103,6 +103,7 @@ CASES = {
     },
     "side-effect delete-leftover": [rejected(f"storages/results:vol-0123 {STEP} --no-dry-run")],
     "ssh-config": [Case("--user bob --out hosts.conf", "Host web")],
+    "ssh-instructions": [Case("--out login.txt", "No instance has its SSH port open", 1)],
     "start": [Case("web", "is running")],
     "state import": [rejected()],
     "state query": [Case()],

@@ -107,6 +107,9 @@ private Q_SLOTS:
         m_lab->edit("users:\n", "internal_ports: [5432]\nusers:\n");
         QCOMPARE(advice(9), QString());
         m_lab->edit("internal_ports: [5432]\n", "");
+        m_lab->edit("name: web,", "name: web, ssh_from: anywhere,");
+        QVERIFY(advice(9).contains("gpu ran"_L1) && !advice(9).contains("web ran"_L1));
+        m_lab->edit(" ssh_from: anywhere,", "");
     }
 
     void anArchiveIsNoOldSnapshot()

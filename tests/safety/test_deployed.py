@@ -56,7 +56,7 @@ class AfterCi(Deployed):
         with self.editing() as project:
             project["storages"][0]["size"] = 12
             project["storages"].append({"name": "notes"})
-            project["instances"].append({"name": "calc", "storages": ["notes"]})
+            project["instances"].append({"name": "calc", "storages": ["notes"], "ssh_from": ["192.0.2.0/24"]})
         self.commit()
         with self.clone("ci"):
             self.apply()
@@ -93,6 +93,10 @@ class AfterCi(Deployed):
         self.assertLessEqual({"ec2:RebootInstances", "ec2:GetConsoleOutput"}, sent)
         self.assertIn(self.id_of("web"), self.cli("connect", "web", "--print").stdout)
         self.assertIn(self.id_of("calc"), self.cli("ssh-config", "--user", "owner").stdout)
+
+    @case("ssh-instructions")
+    def instructions(self):
+        self.assertIn("ssh LOGIN@" + self.instances()["calc"]["PublicIpAddress"], self.cli("ssh-instructions").stdout)
 
     @case("replace")
     def replacing(self):

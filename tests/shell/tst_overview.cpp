@@ -356,6 +356,25 @@ private Q_SLOTS:
         CSIS_SHOWS(window(), u"SKIPPED"_s);
     }
 
+    void anOpenSshPortHasItsAddressAndItsInstructions()
+    {
+        deploy(labProject().replace("name: web,", "name: web, ssh_from: 192.0.2.0/24,"));
+        open();
+        awaitEverything();
+        selectDeployed(*m_studio, u"gpu"_s);
+        QVERIFY(!visibleText(window()).contains("SSH is open"_L1));
+        selectDeployed(*m_studio, u"web"_s);
+        CSIS_SHOWS(window(), u"SSH is open to 192.0.2.0/24 at 203.0.113.5."_s);
+        picture(u"ssh"_s);
+        click(*window().findChild<shell::ResourceDetails *>(), u"Write SSH instructions…"_s);
+        QTRY_VERIFY(dialog());
+        picture(u"ssh-instructions"_s);
+        click(*dialog(), u"Write the page"_s);
+        const QString page = QDir::homePath() + u"/how-to-log-in.txt"_s;
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(page), 30'000);
+        QVERIFY(fileBytes(page).contains("ssh LOGIN@203.0.113.5"));
+    }
+
     void aClassFitsTheScreenAndWorksByKeyboard()
     {
         deployClass(10);

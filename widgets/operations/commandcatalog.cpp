@@ -163,6 +163,8 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
     CommandField entries = requiredField(tr("Write to"), u"--out"_s, Browse::SaveFile);
     if (const auto project = m_workspace->configuration())
         entries.value = u"~/.ssh/%1.conf"_s.arg(project->settings.id);
+    CommandField page = requiredField(tr("Write to"), u"--out"_s, Browse::SaveFile);
+    page.value = u"~/how-to-log-in.txt"_s;
     Requests all{
         {u"ssh-config"_s, declared(u"ssh-config"_s, tr("Set up SSH and VS Code"),
                                    tr("Writes host entries for the instances, which ssh, scp and VS Code use "
@@ -175,6 +177,11 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
              tr("Writes scripts and instructions with which a user starts, stops and logs in to their own "
                 "instances, without Studio. It contains no credentials. They also need their AWS policy."),
              tr("Export"), {member, requiredField(tr("Directory"), u"--export"_s, Browse::Directory)})},
+        {u"ssh-instructions"_s,
+         declared(u"ssh-instructions"_s, tr("Write SSH instructions"),
+                  tr("Writes one page that tells all users how to log in to the instances whose SSH "
+                     "port is open, and how to copy files. It has no secret and names nobody."),
+                  tr("Write the page"), {page})},
         {u"member-policy"_s, declared(u"iam-policy"_s, tr("Show a user's AWS policy"),
                                       tr("Attach this policy to their IAM user, role or permission "
                                          "set. Do not attach it to someone who also applies the project."),

@@ -55,6 +55,8 @@ void ResourceDetails::refresh()
                                      : RowCommands(m_workspace, rows).buttons();
     } else if (!rows.isEmpty()) {
         lines = describe(row);
+        if (row.ssh)
+            entries.append(RowCommands(m_workspace, rows).sshInstructions());
         if (row.isDeclared)
             entries.append({{}, tr("Show its history"), {}, {}, [this, item = row.item] {
                                 m_workspace->showItem(item);
@@ -94,6 +96,7 @@ QStringList ResourceDetails::describeInstance(const overview::DeployedRow &row) 
 {
     const QDateTime &now = m_view->resources()->summary().facts.now;
     QStringList lines{row.isRunning() ? OverviewText::logins(row, now) : OverviewText::stopping(row, now)};
+    lines << OverviewText::ssh(row);
     meta::InstanceReport report = row.report;
     // What kept it awake at an earlier apply says nothing about now.
     if (row.loggedIn)

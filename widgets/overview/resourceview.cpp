@@ -225,7 +225,7 @@ void ResourceView::showMenu(const QPoint &position)
     QStringList addresses;
     for (const overview::DeployedRow &row : rows) {
         ids.append(row.id);
-        addresses.append(row.address);
+        addresses.append(row.ssh ? row.ssh->address : row.address);
     }
     for (const operations::BilledResource &one : selectedBilled())
         ids.append(one.id);

@@ -119,8 +119,10 @@ RowCells::Cell RowCells::people() const
     }
     if (!m_row.isInstance())
         return {};
-    const QString accounts =
+    QString accounts =
         m_row.people.isEmpty() ? QString() : tr("%n account(s)", nullptr, int(m_row.people.size()));
+    if (m_row.ssh)
+        accounts = accounts.isEmpty() ? tr("SSH open") : tr("%1, SSH open").arg(accounts);
     if (!m_row.isRunning())
         return {{}, accounts};
     if (!m_row.loggedIn)

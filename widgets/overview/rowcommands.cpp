@@ -61,6 +61,8 @@ QList<PaletteEntry> RowCommands::entries() const
     add(u"duplicate"_s, tr("Snapshot…"), snapshot());
     add(u"undo"_s, tr("Restore a snapshot…"), restore());
     add(u"runs"_s, tr("Roll back…"), rollBack());
+    if (std::ranges::any_of(m_rows, [](const DeployedRow &row) { return row.ssh.has_value(); }))
+        all.append(sshInstructions());
     for (const CommandRequest &request : others())
         add({}, request.title + u'…', request);
     return all;
@@ -87,6 +89,12 @@ QList<PaletteEntry> RowCommands::buttons() const
         add(tr("Snapshot…"), snapshot(),
             [](const DeployedRow &row) { return row.state == "in-use"_L1 || row.state == "available"_L1; });
     return all;
+}
+
+PaletteEntry RowCommands::sshInstructions() const
+{
+    const CommandRequest request = CommandCatalog(m_workspace).request(u"ssh-instructions"_s);
+    return entry({}, request.title + u'…', request);
 }
 
 bool RowCommands::isBusy(const DeployedRow &row) const
@@ -233,20 +241,25 @@ Result<CommandRequest> RowCommands::connect() const
         CommandField user = userField();
         user.pattern.clear();
         user.choices.prepend({{}, tr("None: a Systems Manager shell")});
-        return CommandRequest{.title = tr("Connect to %1").arg(name),
-                              .explanation =
-                                  tr("Opens a terminal. Logging in as a user requires that user's SSH key."),
-                              .arguments = {u"connect"_s, name},
-                              .confirmation = tr("Open terminal"),
-                              .fields = {user,
-                                         identityField(),
-                                         {.label = tr("Command"),
-                                          .option = u"--command"_s,
-                                          .hint = tr("a shell"),
-                                          .isAdvanced = true}},
-                              .interactive = true,
-                              .items = {{u"instances"_s, name}},
-                              .activity = tr("connecting…")};
+        CommandRequest request{.title = tr("Connect to %1").arg(name),
+                               .explanation =
+                                   tr("Opens a terminal. Logging in as a user requires that user's SSH key."),
+                               .arguments = {u"connect"_s, name},
+                               .confirmation = tr("Open terminal"),
+                               .fields = {user,
+                                          identityField(),
+                                          {.label = tr("Command"),
+                                           .option = u"--command"_s,
+                                           .hint = tr("a shell"),
+                                           .isAdvanced = true}},
+                               .interactive = true,
+                               .items = {{u"instances"_s, name}},
+                               .activity = tr("connecting…")};
+        if (m_rows.first().ssh)
+            request.fields.append({.label = tr("Use its fixed address instead of Systems Manager"),
+                                   .option = u"--direct"_s,
+                                   .type = CommandField::Type::Flag});
+        return request;
     });
 }
 

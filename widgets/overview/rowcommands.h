@@ -29,6 +29,9 @@ public:
     /// The few of those that get a button, because they suit the state of all the rows.
     QList<PaletteEntry> buttons() const;
 
+    /// It covers all instances that have `ssh_from`, whichever are selected.
+    PaletteEntry sshInstructions() const;
+
     Result<CommandRequest> start() const;
     Result<CommandRequest> stop() const;
     Result<CommandRequest> restart() const;

@@ -62,7 +62,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                {"go.palette"}});
     QMenu *project = menu(MenuText::tr("&Project"),
                           {{"project.add-users", "project.add-instances", "project.add-storages"},
-                           {"project.settings", "command.ssh-config"}});
+                           {"project.settings", "command.ssh-config", "command.ssh-instructions"}});
     menu(MenuText::tr("AWS account"),
          {{"command.sign-in", "tools.account", "command.iam-policy", "command.self-test"},
           {"tools.bootstrap", "command.bootstrap", "command.bootstrap-remove"}},

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/connect.h"
 
+#include "core/aws/directssh.h"
 #include "core/base/remedies.h"
 #include "workers/cloud/agentwait.h"
 #include "workers/cloud/toolsignin.h"
@@ -27,14 +28,14 @@ process::Command startSession(const model::AwsRuntime &runtime, const QString &i
     return command;
 }
 
-process::Command sessionCommand(const ConnectRequest &request, const model::AwsRuntime &runtime,
-                                const QString &id)
+process::Command sshCommand(const ConnectRequest &request, process::Command command,
+                            const QStringList &options, const QString &host)
 {
-    process::Command command = startSession(runtime, id);
-    if (request.user.isEmpty())
-        return command;
     command.program = u"ssh"_s;
-    command.arguments = {u"-o"_s, u"ProxyCommand="_s + sshProxyCommand(runtime, id), u"-l"_s, request.user};
+    command.arguments.clear();
+    for (const QString &option : options)
+        command.arguments << u"-o"_s << option;
+    command.arguments << u"-l"_s << request.user;
     // Session Manager ends a session after 20 idle minutes.
     command.arguments << u"-o"_s << u"ServerAliveInterval=60"_s;
     if (!request.identityFile.isEmpty())
@@ -46,8 +47,47 @@ process::Command sessionCommand(const ConnectRequest &request, const model::AwsR
         command.arguments << u"-o"_s << u"ExitOnForwardFailure=yes"_s;
     if (request.hasTerminal && !request.command.isEmpty())
         command.arguments << u"-t"_s;
-    command.arguments << u"--"_s << id << request.command;
+    command.arguments << u"--"_s << host << request.command;
     return command;
+}
+
+process::Command sessionCommand(const ConnectRequest &request, const model::AwsRuntime &runtime,
+                                const QString &id)
+{
+    const process::Command session = startSession(runtime, id);
+    return request.user.isEmpty()
+               ? session
+               : sshCommand(request, session, {u"ProxyCommand="_s + sshProxyCommand(runtime, id)}, id);
+}
+
+CommandAnswer readyToConnect(const ConnectRequest &request)
+{
+    return {0, {tr("Nothing is known that would prevent a session on %1.").arg(request.instance)}, {}};
+}
+
+CommandAnswer sessionResult(const Result<int> &code)
+{
+    return code ? CommandAnswer{*code, {}, {}} : refusal(u"connect: "_s + code.error().message);
+}
+
+// It trusts only the host key that the instance has reported through Systems Manager.
+CommandAnswer connectDirectly(const ConnectRequest &request, const std::optional<aws::SshEndpoint> &endpoint)
+{
+    if (!endpoint)
+        return refusal(tr("connect: instance '%1' has no fixed address. Give it `ssh_from`, and apply.")
+                           .arg(request.instance));
+    if (!endpoint->isComplete() || endpoint->hostKey.isEmpty())
+        return refusal(u"connect: "_s + aws::SshEndpoint::whyIncomplete(request.instance));
+    const process::Command command = sshCommand(
+        request, {{}, {}, QDir::currentPath(), QProcessEnvironment::systemEnvironment()},
+        {u"KnownHostsCommand=/bin/echo "_s + endpoint->knownHostsLine(), u"UserKnownHostsFile=/dev/null"_s,
+         u"StrictHostKeyChecking=yes"_s, u"ConnectTimeout=20"_s},
+        endpoint->address);
+    if (request.printOnly)
+        return {0, {command.line()}, {}};
+    request.progress(tr("Using the fixed address %1, which is open to %2.")
+                         .arg(endpoint->address, endpoint->ranges.join(u", "_s)));
+    return request.checksOnly ? readyToConnect(request) : sessionResult(process::runInForeground(command));
 }
 
 } // namespace
@@ -74,14 +114,21 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
         return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `%4`")
                            .arg(request.instance, found->machine.id, found->machine.state,
                                 mention(Remedies::start(request.instance))));
+    const model::ItemRef item = found->access.instance->ref();
+    const std::optional<aws::SshEndpoint> endpoint = aws::SshEndpoint::recorded(
+        item.name, meta::Resources(project.tree().meta).find(item.kind, item.name));
+    if (request.isDirect)
+        return connectDirectly(request, endpoint);
     process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
     if (request.printOnly)
         return {0, {command.line()}, {}};
     for (const QString &program : {u"aws"_s, u"session-manager-plugin"_s}) {
-        if (!process::resolveProgram(program, command.environment))
-            return refusal(
-                tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
-                    .arg(program));
+        if (process::resolveProgram(program, command.environment))
+            continue;
+        if (endpoint && !request.user.isEmpty())
+            return connectDirectly(request, endpoint);
+        return refusal(tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
+                           .arg(program));
     }
     const Result<void> reached =
         cloud::awaitStartingAgent(found->access.client, request.instance, found->machine.id, [&] {
@@ -95,14 +142,14 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
              reached.error().advice.remedies + QList{messages}});
     }
     if (request.checksOnly)
-        return {0, {tr("Nothing is known that would prevent a session on %1.").arg(request.instance)}, {}};
+        return readyToConnect(request);
     // By itself, the AWS CLI would renew a login in the region of the session.
     const Result<int> code = cloud::withCliProfiles(command.environment, found->access.runtime->region)
                                  .and_then([&](const QProcessEnvironment &signedIn) {
                                      command.environment = signedIn;
                                      return process::runInForeground(command);
                                  });
-    return code ? CommandAnswer{*code, {}, {}} : refusal(u"connect: "_s + code.error().message);
+    return sessionResult(code);
 }
 
 } // namespace csis::runs

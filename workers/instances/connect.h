@@ -21,6 +21,7 @@ struct ConnectRequest
     QStringList command;         ///< requires `user`
     QList<PortForward> forwards; ///< require `user`
     bool checksOnly = false;
+    bool isDirect = false; ///< to the fixed address of `ssh_from`; requires `user`
     bool printOnly = false;
     bool hasTerminal = false; ///< `command` then gets one too, so that Ctrl+C reaches it
     std::function<void(const QString &)> progress = [](const QString &) {};
@@ -29,7 +30,7 @@ struct ConnectRequest
 /// The value of ssh's ProxyCommand that reaches an instance through SSM.
 QString sshProxyCommand(const model::AwsRuntime &runtime, const QString &id);
 
-/// Opens a session on an instance through SSM and returns the session's exit code.
+/// Opens a session on an instance through SSM or at its fixed address, and returns the session's exit code.
 CommandAnswer connectToInstance(const DeployedProject &project, const ConnectRequest &request);
 
 } // namespace csis::runs

@@ -50,6 +50,10 @@ public:
         options.text("--command", m_command, "Run this instead of a shell (requires --user)");
         options.list("--forward", m_forwards,
                      "Forward PORT, or LOCAL:PORT, to the instance during the session (requires --user)");
+        options
+            .flag("--direct", m_request.isDirect,
+                  "Use the fixed address of ssh_from instead of Systems Manager")
+            .needs("--user");
         options.flag("--print", m_request.printOnly, "Print the command instead of running it");
         options
             .flag("--check", m_request.checksOnly,

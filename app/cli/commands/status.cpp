@@ -50,6 +50,8 @@ QStringList instanceTable(const overview::Summary &summary, bool withAddress)
         lines.append(QString());
         if (const overview::DeployedRow *row = summary.row({u"instances"_s, one.name})) {
             lines.append(one.name + u": "_s + activityOf(*row, summary.facts));
+            if (row->ssh)
+                lines.append(one.name + u": "_s + overview::OverviewText::ssh(*row));
             if (row->loggedIn || !row->loginsProblem.isEmpty())
                 lines.append(one.name + u": "_s + overview::OverviewText::logins(*row, summary.facts.now));
         }
@@ -131,13 +133,17 @@ QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, boo
         QJsonObject instance = value.toObject();
         const overview::DeployedRow *row =
             summary.row({u"instances"_s, instance.value("name"_L1).toString()});
-        if (!row || !row->isRunning())
+        if (!row)
             continue;
+        if (row->ssh) {
+            instance.insert("ssh_address"_L1, row->ssh->address);
+            instance.insert("ssh_from"_L1, QJsonArray::fromStringList(row->ssh->ranges));
+        }
         if (const QDateTime stop =
                 overview::nextStop(row->schedule.value_or(model::Schedule()), summary.facts.now);
-            stop.isValid())
+            row->isRunning() && stop.isValid())
             instance.insert("next_stop"_L1, stop.toUTC().toString(Qt::ISODate));
-        if (row->idleMinutes > 0)
+        if (row->isRunning() && row->idleMinutes > 0)
             instance.insert("idle_stop_minutes"_L1, row->idleMinutes);
         value = instance;
     }

@@ -1,0 +1,147 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A class in a simulated AWS. The emulator has addresses and rules, but carries no traffic."""
+
+import json
+import re
+
+from lab import KEY, Lab
+from policies import denied_by
+
+CAMPUS = "192.0.2.0/24"
+PROJECT = f"""defaults: 2
+id: lab
+region: us-east-2
+state: s3
+users:
+  - {{name: owner, admin: true, public_keys: [{KEY}]}}
+instances:
+  - {{name: room, home: none}}
+  - {{name: office, home: none}}
+"""
+
+
+class Classroom(Lab):
+    def set_ranges(self, ranges):
+        with self.editing() as project:
+            project["instances"][0].pop("ssh_from", None)
+            project["instances"][0] |= {"ssh_from": ranges} if ranges else {}
+
+    def open_to(self):
+        """The ranges outside the VPC that reach each instance, with their ports."""
+        (vpc,) = self.ec2.describe_vpcs()["Vpcs"]
+        groups = {one["GroupId"]: one["IpPermissions"] for one in self.ec2.describe_security_groups()["SecurityGroups"]}
+        found = {
+            name: sorted(
+                f"{source['CidrIp']}:{rule['FromPort']}-{rule['ToPort']}"
+                for group in instance["SecurityGroups"]
+                for rule in groups[group["GroupId"]]
+                for source in rule["IpRanges"]
+                if source["CidrIp"] != vpc["CidrBlock"]
+            )
+            for name, instance in self.instances().items()
+        }
+        return {name: rules for name, rules in found.items() if rules}
+
+    def addresses(self):
+        return {one["PublicIp"]: one.get("InstanceId") for one in self.ec2.describe_addresses()["Addresses"]}
+
+    def ids(self):
+        return {name: one["InstanceId"] for name, one in self.instances().items()}
+
+    def actions_since(self, count):
+        return [one.action for one in self.requests[count:]]
+
+
+class Exposure(Classroom):
+    def set_address_quota(self, count):
+        """Simulates Service Quotas, which the emulator lacks for EC2."""
+        answer = (200, {}, json.dumps({"Quota": {"QuotaName": "EC2-VPC Elastic IPs", "Value": count}}))
+        self.intercept = lambda request: answer if b"L-0263D0A3" in request.body else None
+
+    def test_from_the_closed_port_to_destroy(self):
+        self.write("csis.yaml", PROJECT)
+        self.apply()
+        self.commit()
+        self.assertEqual((self.open_to(), self.addresses()), ({}, {}))
+        self.assertNotIn("Address", self.cli("iam-policy").stdout)
+        self.assertIn("Give one `ssh_from`", self.cli("ssh-instructions", code=1).text)
+        self.set_ranges([CAMPUS])
+        self.nothing_opens_too_early()
+        self.open_the_port()
+        self.anywhere_needs_a_decision()
+        self.the_address_outlives_its_instance()
+
+        policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
+        self.cli("destroy", "--yes", "--delete-state")
+        for snapshot in self.ec2.describe_snapshots(Filters=[{"Name": "tag:csis_config", "Values": ["lab"]}])["Snapshots"]:
+            self.ec2.delete_snapshot(SnapshotId=snapshot["SnapshotId"])
+        self.assert_account_is_empty()
+        self.assertEqual(denied_by(policies, self.requests, self.instance_tags()), [])
+
+    def nothing_opens_too_early(self):
+        foreign = self.ec2.allocate_address(Domain="vpc")
+        self.set_address_quota(1)
+        self.assertIn("needs 1 more Elastic IPs, but us-east-2 allows 1 and has 1", self.cli("apply", "--yes", code=1).text)
+        self.ec2.release_address(AllocationId=foreign["AllocationId"])
+
+        self.cli("stop", "room", "--yes")
+        self.assertRegex(self.cli("apply", "--yes", code=1).text, "must run to turn off password logins.*start room")
+        self.cli("start", "room")
+        with self.denying("ssm:SendCommand"):
+            self.assertIn("The SSH port of instance room stays closed", self.cli("apply", "--yes", code=1).text)
+        self.assertEqual((self.open_to(), self.addresses()), ({}, {}))
+
+    def open_the_port(self):
+        ids, since = self.ids(), len(self.requests)
+        self.assertIn(f"ssh_from: none → [{CAMPUS}], which opens SSH to those addresses at a new", self.cli("apply", "--yes").text)
+        actions = self.actions_since(since)
+        self.assertLess(actions.index("ssm:SendCommand"), actions.index("ec2:AuthorizeSecurityGroupIngress"))
+        self.assertEqual((self.ids(), self.open_to()), (ids, {"room": [f"{CAMPUS}:22-22"]}))
+        ((self.address, holder),) = self.addresses().items()
+        self.assertEqual(holder, ids["room"])
+        self.assertEqual(self.changes(roots=1), [])
+
+        room, office = self.status()["instances"]
+        self.assertEqual((room["ssh_address"], room["ssh_from"], "ssh_from" in office), (self.address, [CAMPUS], False))
+        self.assertIn(f"room: SSH is open to {CAMPUS} at {self.address}.", self.cli("status").stdout)
+        self.assertIn("no fixed address", self.cli("connect", "office", "--user", "owner", "--direct", code=1).text)
+        self.write("mine.txt", "mine")
+        self.assertIn("so it is kept", self.cli("ssh-instructions", "--out", "mine.txt", code=1).text)
+        for _ in range(2):
+            self.cli("ssh-instructions", "--out", "login.txt")
+        self.assertEqual(self.read("mine.txt"), "mine")
+        self.assertRegex(self.read("login.txt"), rf"(?s)room has the address {self.address}.*simulated.*ssh LOGIN@{self.address}")
+        self.assertNotRegex(self.read("login.txt"), "owner|office")
+
+        self.cli("stop", "room", "--yes")
+        self.assertEqual(self.changes(roots=1), [])
+        self.cli("start", "room")
+        self.commit()
+
+    def anywhere_needs_a_decision(self):
+        for ranges in (["0.0.0.0/1", "128.0.0.0/1"], "anywhere"):
+            self.set_ranges(ranges)
+            blocked = self.cli("apply", "--yes", code=1).text
+            self.assertIn("everyone on the internet could reach its SSH port", blocked)
+            self.assertEqual(self.open_to(), {"room": [f"{CAMPUS}:22-22"]})
+        self.apply("--allow-change", re.search(r"--allow-change '?([^\s'`]+)", blocked)[1])
+        self.assertEqual(self.open_to(), {"room": ["0.0.0.0/0:22-22"]})
+        self.set_ranges([CAMPUS, "198.51.100.7"])
+        self.assertIn("warning: the next apply changes how to reach room", self.cli("ssh-instructions").stderr)
+        self.assertIn(f"ssh_from: [0.0.0.0/0] → [{CAMPUS}, 198.51.100.7/32]", self.cli("apply", "--yes").text)
+        self.assertEqual(self.open_to(), {"room": [f"{CAMPUS}:22-22", "198.51.100.7/32:22-22"]})
+        self.commit()
+
+    def the_address_outlives_its_instance(self):
+        before = self.ids()["room"]
+        self.cli("rename", "instance", "room", "hall")
+        self.apply()
+        self.assertEqual(self.addresses(), {self.address: before})
+        self.commit()
+        self.cli("replace", "hall")
+        self.assertIn("keeps its fixed address but gets a new host key", self.cli("apply", "--yes").text)
+        self.assertNotEqual(self.ids()["hall"], before)
+        self.assertEqual((self.addresses(), list(self.open_to())), ({self.address: self.ids()["hall"]}, ["hall"]))
+        self.assertEqual(self.changes(roots=1), [])
+        self.commit()

@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/instructionsfile.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/recordedsettings.h"
+#include "core/aws/sshinstructions.h"
+#include "core/base/remedies.h"
+#include "core/review/rowtext.h"
+#include "workers/files/atomic.h"
+#include "workers/files/diskfiles.h"
+#include "workers/runs/say.h"
+
+#include <QFileInfo>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+QString appliedHours(const meta::MetaState &meta, const QString &instance)
+{
+    const model::ItemRef item{aws::instancesKind, instance};
+    model::InstanceOptions applied;
+    aws::RecordedSettings(meta, item, meta::Resources(meta).find(item.kind, instance), nullptr)
+        .readInto(applied);
+    return applied.schedule ? review::RowText::schedule(*applied.schedule) : QString();
+}
+
+// What the next apply will make outdated.
+QStringList pendingSshNotes(const LoadedTree &tree, const QList<aws::SshEndpoint> &endpoints)
+{
+    QStringList notes;
+    for (const model::Instance &instance : tree.configuration->instances) {
+        const auto applied = std::ranges::find(endpoints, instance.name, &aws::SshEndpoint::instance);
+        const bool isOpen = applied != endpoints.end();
+        if (instance.sshFrom != (isOpen ? applied->ranges : QStringList()) ||
+            (isOpen && tree.meta.pins.pendingReplacements.contains(instance.name)))
+            notes.append(tr("warning: the next apply changes how to reach %1. Write the instructions again "
+                            "after it.")
+                             .arg(instance.name));
+    }
+    return notes;
+}
+
+CommandAnswer refusalWithReview(const QString &sentence)
+{
+    const Advice advice{sentence, {Remedies::review()}};
+    return refusal(u"ssh-instructions: "_s + offering(advice), advice);
+}
+
+} // namespace
+
+CommandAnswer writeSshInstructions(const DeployedProject &project, const QString &file)
+{
+    if (const auto failed = project.failure())
+        return *failed;
+    const LoadedTree &tree = project.tree();
+    const QList<aws::SshEndpoint> endpoints = aws::SshEndpoint::all(tree.meta);
+    if (endpoints.isEmpty())
+        return refusalWithReview(tr("No instance has its SSH port open. Give one `ssh_from`, and apply."));
+    QList<aws::SshDestination> destinations;
+    for (const aws::SshEndpoint &endpoint : endpoints) {
+        if (!endpoint.isComplete())
+            return refusalWithReview(aws::SshEndpoint::whyIncomplete(endpoint.instance));
+        destinations.append({endpoint, appliedHours(tree.meta, endpoint.instance)});
+    }
+    const QString page = aws::sshInstructions(tree.configuration->forEmission().settings.id, destinations);
+    const QStringList notes = pendingSshNotes(tree, endpoints);
+    if (file.isEmpty())
+        return {0, {page.trimmed()}, notes};
+    if (QFileInfo::exists(file) &&
+        !files::DiskFiles().read(file).value_or(QByteArray()).trimmed().endsWith(aws::sshInstructionsMark))
+        return refusal(
+            tr("ssh-instructions: %1 was not written by this command, so it is kept. Choose another file.")
+                .arg(file));
+    if (const Result<void> saved = files::replaceFile(file, page.toUtf8()); !saved)
+        return refusal(u"ssh-instructions: "_s + saved.error().message);
+    return {0, {tr("Wrote %1. Send it to everyone; it has no secret and names nobody.").arg(file)}, notes};
+}
+
+} // namespace csis::runs
