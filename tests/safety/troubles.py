@@ -23,6 +23,7 @@ storages:
 instances:
   - name: web
     home: none
+    ssh_from: [192.0.2.0/24]
     storages: [data, shared]
     schedule: {{start: "08:00", stop: "18:00", time_zone: UTC}}
 """
@@ -40,7 +41,9 @@ def kind_of(request):
     elif request.action == "ssm:PutParameter":
         details.append("program" if b"/reconciler/" in request.body else "accounts")
     elif request.action == "ec2:CreateSecurityGroup":
-        details.append("efs" if b"csis-efs-" in request.body else "instances")
+        details.append(re.search(rb"GroupName=csis-([a-z]+)", request.body)[1].decode())
+    elif request.action == "ec2:AuthorizeSecurityGroupIngress" and b"192.0.2.0" in request.body:
+        details.append("ssh")
     return "-".join([request.action, *details])
 
 
@@ -80,6 +83,7 @@ class TroubledLab(Lab):
             "volumes": [one["VolumeId"] for one in ec2.describe_volumes()["Volumes"]],
             "snapshots": [one["SnapshotId"] for one in snapshots],
             "groups": [one["GroupId"] for one in ec2.describe_security_groups()["SecurityGroups"] if one["GroupName"] != "default"],
+            "addresses": [one["AllocationId"] for one in ec2.describe_addresses()["Addresses"]],
             "endpoints": [one["VpcEndpointId"] for one in ec2.describe_vpc_endpoints()["VpcEndpoints"] if one["State"] != "deleted"],
             "file systems": systems,
             "mount targets": [
@@ -211,6 +215,8 @@ class TroubledLab(Lab):
         after, web, data = self.inventory(), self.instances()["web"], self.volumes()["data"]
         self.assertEqual(len(after["snapshots"]), snapshots)
         self.assertEqual([web["State"]["Name"], data["Attachments"][0]["InstanceId"]], ["running", web["InstanceId"]])
+        (address,) = self.ec2.describe_addresses()["Addresses"]
+        self.assertEqual([[address["AllocationId"]], address["InstanceId"]], [before["addresses"], web["InstanceId"]])
         self.assertEqual(web["InstanceId"] in before["instances"], operation == "rollback")
         self.assertEqual(data["VolumeId"] in before["volumes"], operation == "replacement")
         if operation == "move":
