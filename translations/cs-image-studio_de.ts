@@ -662,6 +662,14 @@
         <source>the bucket of state backend &apos;%1&apos;, whose region, profile, role or endpoint differs from the runtime&apos;s</source>
         <translation>den Bucket des State-Backends &apos;%1&apos;, dessen Region, Profil, Rolle oder Endpunkt von der Runtime abweicht</translation>
     </message>
+    <message>
+        <source>Instance %1 is stopped, and must run to turn off password logins before its SSH port opens. Start it, and apply again.</source>
+        <translation>Instanz %1 ist gestoppt und muss laufen, um die Anmeldung mit Passwort abzuschalten, bevor ihr SSH-Port geöffnet wird. Starten Sie sie und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>The address or the host key of %1 is not known yet. Apply while it runs.</source>
+        <translation>Die Adresse oder der Hostschlüssel von %1 ist noch nicht bekannt. Wenden Sie an, während die Instanz läuft.</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws::MemberAccess</name>
@@ -2106,6 +2114,10 @@
         <source>The sandbox is not running.</source>
         <translation>Die Sandbox läuft nicht.</translation>
     </message>
+    <message>
+        <source>Prints the instructions instead of writing them.</source>
+        <translation>Gibt die Anleitung aus, statt sie zu schreiben.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2660,6 +2672,14 @@
     <message>
         <source>Choose one of the VPCs of %1%2: %3</source>
         <translation>Wählen Sie eine der VPCs von %1%2: %3</translation>
+    </message>
+    <message>
+        <source>the quota of Elastic IPs</source>
+        <translation>das Kontingent für Elastic IPs</translation>
+    </message>
+    <message>
+        <source>`ssh_from` needs %1 more Elastic IPs, but %2 allows %3 and has %4. Release unused ones, or request %5 for “EC2-VPC Elastic IPs” in Service Quotas and wait for the approval.</source>
+        <translation>`ssh_from` braucht %1 weitere Elastic IPs, aber %2 erlaubt %3 und hat %4. Geben Sie ungenutzte frei, oder beantragen Sie in Service Quotas %5 für „EC2-VPC Elastic IPs“ und warten Sie auf die Genehmigung.</translation>
     </message>
 </context>
 <context>
@@ -3369,6 +3389,10 @@
     <message>
         <source>If the instances run all month, the estimate of %1/month exceeds the monthly budget of %2 by %3.</source>
         <translation>Wenn die Instanzen den ganzen Monat laufen, übersteigt die Schätzung von %1/Monat das Monatsbudget von %2 um %3.</translation>
+    </message>
+    <message>
+        <source>Fixed address, also while stopped</source>
+        <translation>Feste Adresse, auch im gestoppten Zustand</translation>
     </message>
 </context>
 <context>
@@ -4621,6 +4645,14 @@
         <source>it would allow more traffic between its instances</source>
         <translation>es würde mehr Verkehr zwischen seinen Instanzen erlauben</translation>
     </message>
+    <message>
+        <source>everyone on the internet could reach its SSH port</source>
+        <translation>alle im Internet könnten ihren SSH-Port erreichen</translation>
+    </message>
+    <message>
+        <source>its SSH port would be open to address ranges on the internet</source>
+        <translation>ihr SSH-Port wäre für Adressbereiche im Internet offen</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle</name>
@@ -4794,6 +4826,10 @@
     <message>
         <source>add the accounts of %1</source>
         <translation>die Konten von %1 anlegen</translation>
+    </message>
+    <message>
+        <source>turn off password logins</source>
+        <translation>Anmeldung mit Passwort abschalten</translation>
     </message>
 </context>
 <context>
@@ -5433,6 +5469,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>`%1` keeps trying. A small type is enough to reach the files.</source>
         <translation>`%1` versucht es weiter. Ein kleiner Typ genügt, um an die Dateien zu kommen.</translation>
+    </message>
+    <message>
+        <source>Each instance with `ssh_from` needs an Elastic IP. Release unused ones, or request more in Service Quotas. Then try again.</source>
+        <translation>Jede Instanz mit `ssh_from` braucht eine Elastic IP. Geben Sie ungenutzte frei, oder beantragen Sie weitere in Service Quotas. Versuchen Sie es dann erneut.</translation>
     </message>
 </context>
 <context>
@@ -8257,16 +8297,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Eine Person, die sich mit einem SSH-Schlüssel an den Instanzen anmeldet.</translation>
     </message>
     <message>
-        <source>To open a port between the project&apos;s instances, list it under the project&apos;s `internal_ports`. To reach one from your computer, forward it when you connect. No port is opened to the internet.</source>
-        <translation>Um einen Port zwischen den Instanzen des Projekts zu öffnen, tragen Sie ihn unter `internal_ports` des Projekts ein. Um einen von Ihrem Computer aus zu erreichen, leiten Sie ihn beim Verbinden weiter. Zum Internet wird kein Port geöffnet.</translation>
-    </message>
-    <message>
         <source>Spot instances are not supported. An instance&apos;s `idle_stop` or `schedule` lowers its cost instead.</source>
         <translation>Spot-Instanzen werden nicht unterstützt. Stattdessen senken `idle_stop` oder `schedule` die Kosten einer Instanz.</translation>
-    </message>
-    <message>
-        <source>Domain names, fixed public addresses and load balancers are not supported.</source>
-        <translation>Domainnamen, feste öffentliche Adressen und Load Balancer werden nicht unterstützt.</translation>
     </message>
     <message>
         <source>Managed databases are not supported. Run one on an instance, and list its port under `internal_ports`.</source>
@@ -8311,6 +8343,34 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Users log in with the SSH keys under `public_keys`, and have no password.</source>
         <translation>Benutzer melden sich mit den SSH-Schlüsseln unter `public_keys` an und haben kein Passwort.</translation>
+    </message>
+    <message>
+        <source>Opens SSH to these address ranges, such as 192.0.2.0/24, or to `anywhere`, and gives it a fixed address. Its users then need only their SSH key.</source>
+        <translation>Öffnet SSH für diese Adressbereiche, etwa 192.0.2.0/24, oder mit `anywhere` für alle, und gibt ihr eine feste Adresse. Ihre Benutzer brauchen dann nur ihren SSH-Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Open SSH to</source>
+        <translation>SSH öffnen für</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: ssh_from has the IPv6 range &apos;%2&apos;, but the instance&apos;s address is IPv4. Write the IPv4 range of that network.</source>
+        <translation>Instanz „%1“: ssh_from enthält den IPv6-Bereich „%2“, aber die Instanz hat eine IPv4-Adresse. Schreiben Sie den IPv4-Bereich dieses Netzes.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; is not an address range. Write one such as 192.0.2.0/24, a single address such as 192.0.2.7, or `anywhere`.</source>
+        <translation>Instanz „%1“: „%2“ ist kein Adressbereich. Schreiben Sie einen Bereich wie 192.0.2.0/24, eine einzelne Adresse wie 192.0.2.7 oder `anywhere`.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: %2 is not the start of a range. Write %3 for the whole range, or %4 for that address alone.</source>
+        <translation>Instanz „%1“: %2 ist nicht der Anfang eines Bereichs. Schreiben Sie %3 für den ganzen Bereich oder %4 für nur diese Adresse.</translation>
+    </message>
+    <message>
+        <source>To open a port between the project&apos;s instances, list it under the project&apos;s `internal_ports`. To reach one from your computer, forward it when you connect. Only SSH can be opened to the internet, with an instance&apos;s `ssh_from`.</source>
+        <translation>Um einen Port zwischen den Instanzen des Projekts zu öffnen, tragen Sie ihn unter `internal_ports` des Projekts ein. Um einen von Ihrem Computer aus zu erreichen, leiten Sie ihn beim Verbinden weiter. Zum Internet lässt sich nur SSH öffnen, mit `ssh_from` einer Instanz.</translation>
+    </message>
+    <message>
+        <source>Domain names and load balancers are not supported. An instance gets a fixed public address only together with `ssh_from`.</source>
+        <translation>Domainnamen und Load Balancer werden nicht unterstützt. Eine feste öffentliche Adresse erhält eine Instanz nur zusammen mit `ssh_from`.</translation>
     </message>
 </context>
 <context>
@@ -8711,6 +8771,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Delete the security group %1, which an unfinished apply left</source>
         <translation>Die Sicherheitsgruppe %1 löschen, die ein abgebrochenes Anwenden hinterlassen hat</translation>
+    </message>
+    <message>
+        <source>Turn off password logins on instance %1 (%2) before its SSH port opens</source>
+        <translation>Anmeldung mit Passwort auf Instanz %1 (%2) abschalten, bevor ihr SSH-Port geöffnet wird</translation>
+    </message>
+    <message>
+        <source>Release the Elastic IP %1, which an unfinished apply left</source>
+        <translation>Die Elastic IP %1 freigeben, die ein unvollendetes Anwenden hinterlassen hat</translation>
     </message>
 </context>
 <context>
@@ -9458,6 +9526,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>on %1 at %2</source>
         <translation>am %1 um %2</translation>
+    </message>
+    <message>
+        <source>SSH is open to %1, but it has no fixed address yet.</source>
+        <translation>SSH ist für %1 offen, aber es gibt noch keine feste Adresse.</translation>
+    </message>
+    <message>
+        <source>SSH is open to %1 at %2.</source>
+        <translation>SSH ist für %1 unter %2 offen.</translation>
     </message>
 </context>
 <context>
@@ -10690,6 +10766,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>%1 is blocked.</source>
         <translation>%1 ist blockiert.</translation>
     </message>
+    <message>
+        <source>everyone on the internet</source>
+        <translation>alle im Internet</translation>
+    </message>
+    <message>
+        <source>SSH open to %1 at a fixed address</source>
+        <translation>SSH für %1 unter einer festen Adresse offen</translation>
+    </message>
 </context>
 <context>
     <name>csis::review::CommonChanges</name>
@@ -10913,6 +10997,26 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>It is unavailable until that is complete, which can take hours.</source>
         <translation>Bis er fertig ist, steht der Speicher nicht zur Verfügung. Das kann Stunden dauern.</translation>
+    </message>
+    <message>
+        <source>It keeps its fixed address but gets a new host key, so its users need the SSH instructions again.</source>
+        <translation>Sie behält ihre feste Adresse, erhält aber einen neuen Hostschlüssel. Ihre Benutzer brauchen die SSH-Anleitung daher erneut.</translation>
+    </message>
+    <message>
+        <source>%1, which closes SSH to the internet and gives up its fixed address for good</source>
+        <translation>%1; das schließt SSH zum Internet und gibt die feste Adresse endgültig auf</translation>
+    </message>
+    <message>
+        <source>those addresses</source>
+        <translation>diese Adressen</translation>
+    </message>
+    <message>
+        <source>%1, which opens SSH to %2 at a new fixed address</source>
+        <translation>%1; das öffnet SSH für %2 unter einer neuen festen Adresse</translation>
+    </message>
+    <message>
+        <source>%1, which opens SSH to %2</source>
+        <translation>%1; das öffnet SSH für %2</translation>
     </message>
 </context>
 <context>
@@ -12588,6 +12692,46 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>The project&apos;s state is not where it is now configured, so a plan would create everything again. Migrate the state, unless this is a copy of another project.</source>
         <translation>Der State des Projekts liegt nicht dort, wo er jetzt konfiguriert ist, daher würde ein Plan alles neu erstellen. Migrieren Sie den State, sofern dies keine Kopie eines anderen Projekts ist.</translation>
     </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot launch with `ssh_from`, because its baked image accepts the keys in it until the first boot has run. Add the key after the launch.</source>
+        <translation>Instanz „%1“ kann nicht mit `ssh_from` starten, weil ihr gebautes Image die darin enthaltenen Schlüssel annimmt, bis der erste Start durchgelaufen ist. Ergänzen Sie `ssh_from` danach.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; has more ranges under `ssh_from` than the 60 that AWS allows in a security group. Combine them.</source>
+        <translation>Instanz „%1“ hat unter `ssh_from` mehr als die 60 Bereiche, die AWS in einer Sicherheitsgruppe erlaubt. Fassen Sie sie zusammen.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is ephemeral, so it cannot have `ssh_from`.</source>
+        <translation>Instanz „%1“ ist kurzlebig und kann daher `ssh_from` nicht haben.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot have `ssh_from`, because nothing on it would turn off passwords and revoke keys. That needs live updates, and accounts that this project manages.</source>
+        <translation>Instanz „%1“ kann `ssh_from` nicht haben, weil dort nichts Passwörter abschalten und Schlüssel widerrufen würde. Dafür sind Live-Updates nötig und Konten, die dieses Projekt verwaltet.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot have `ssh_from` while its runtime has no `networking`.</source>
+        <translation>Instanz „%1“ kann `ssh_from` nicht haben, solange ihre Runtime kein `networking` hat.</translation>
+    </message>
+    <message>
+        <source>The fixed address of `ssh_from` gives instance &apos;%1&apos; internet access. Set `internet: true` as well, or remove the key.</source>
+        <translation>Die feste Adresse von `ssh_from` gibt Instanz „%1“ Internetzugang. Setzen Sie auch `internet: true`, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; does not have the reconciler yet, which turns off passwords. Apply once without `ssh_from` while it runs.</source>
+        <translation>Instanz „%1“ hat den Reconciler noch nicht, der Passwörter abschaltet. Wenden Sie einmal ohne `ssh_from` an, während sie läuft.</translation>
+    </message>
+    <message>
+        <source>Nobody reaches instance &apos;%1&apos; from %2, because that is private. Write the public range that your network has on the internet.</source>
+        <translation>Aus %2 erreicht niemand Instanz „%1“, weil das ein privater Bereich ist. Schreiben Sie den öffentlichen Bereich, den Ihr Netz im Internet hat.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; stops by itself, and users without an AWS identity cannot start it. Give its `schedule` a `start`.</source>
+        <translation>Instanz „%1“ stoppt von selbst, und Benutzer ohne AWS-Identität können sie nicht starten. Geben Sie ihrem `schedule` ein `start`.</translation>
+    </message>
+    <message>
+        <source>Once instance &apos;%1&apos; has stopped for being idle, users without an AWS identity must wait for its next scheduled start. Remove `idle_stop`, and let the `schedule` stop it.</source>
+        <translation>Hat Instanz „%1“ wegen Leerlaufs gestoppt, müssen Benutzer ohne AWS-Identität auf den nächsten geplanten Start warten. Entfernen Sie `idle_stop` und lassen Sie den `schedule` sie stoppen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -13956,6 +14100,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>%1: %2. Allowed, because you requested it.</source>
         <translation>%1: %2. Erlaubt, weil Sie es angefordert haben.</translation>
+    </message>
+    <message>
+        <source>the fixed address</source>
+        <translation>die feste Adresse</translation>
     </message>
 </context>
 <context>
@@ -16958,6 +17106,42 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>Nothing keeps other runs out, because %1 is applied without a lease: %2</source>
         <translation>Nichts hält andere Läufe fern, weil %1 ohne Lease angewendet wird: %2</translation>
     </message>
+    <message>
+        <source>connect: instance &apos;%1&apos; has no fixed address. Give it `ssh_from`, and apply.</source>
+        <translation>connect: Instanz „%1“ hat keine feste Adresse. Geben Sie ihr `ssh_from` und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>Using the fixed address %1, which is open to %2.</source>
+        <translation>Die feste Adresse %1 wird verwendet. Sie ist für %2 offen.</translation>
+    </message>
+    <message>
+        <source>Password logins are off on instance %1 (simulated)</source>
+        <translation>Die Anmeldung mit Passwort ist auf Instanz %1 abgeschaltet (simuliert)</translation>
+    </message>
+    <message>
+        <source>it has not confirmed that password logins are off</source>
+        <translation>sie hat nicht bestätigt, dass die Anmeldung mit Passwort abgeschaltet ist</translation>
+    </message>
+    <message>
+        <source>The SSH port of instance %1 stays closed: %2. Fix the cause, and apply again.</source>
+        <translation>Der SSH-Port von Instanz %1 bleibt geschlossen: %2. Beheben Sie die Ursache und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>warning: the next apply changes how to reach %1. Write the instructions again after it.</source>
+        <translation>Warnung: Das nächste Anwenden ändert, wie %1 zu erreichen ist. Schreiben Sie die Anleitung danach erneut.</translation>
+    </message>
+    <message>
+        <source>No instance has its SSH port open. Give one `ssh_from`, and apply.</source>
+        <translation>Bei keiner Instanz ist der SSH-Port offen. Geben Sie einer `ssh_from` und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>ssh-instructions: %1 was not written by this command, so it is kept. Choose another file.</source>
+        <translation>ssh-instructions: %1 wurde nicht von diesem Befehl geschrieben und bleibt daher erhalten. Wählen Sie eine andere Datei.</translation>
+    </message>
+    <message>
+        <source>Wrote %1. Send it to everyone; it has no secret and names nobody.</source>
+        <translation>%1 wurde geschrieben. Senden Sie die Datei an alle; sie enthält kein Geheimnis und nennt niemanden.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::KeySite</name>
@@ -18888,6 +19072,18 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>Deletes all of this project&apos;s instances, storages and images, and what was created to prepare the account. You first see the list and type the project&apos;s name. Afterward, the Overview shows what is still billed.</source>
         <translation>Löscht alle Instanzen, Speicher und Images dieses Projekts und was zur Vorbereitung des Kontos erstellt wurde. Sie sehen zuerst die Liste und geben den Projektnamen ein. Danach zeigt der Überblick, was weiter berechnet wird.</translation>
+    </message>
+    <message>
+        <source>Write SSH instructions</source>
+        <translation>SSH-Anleitung schreiben</translation>
+    </message>
+    <message>
+        <source>Write the page</source>
+        <translation>Seite schreiben</translation>
+    </message>
+    <message>
+        <source>Writes one page that tells all users how to log in to the instances whose SSH port is open, and how to copy files. It has no secret and names nobody.</source>
+        <translation>Schreibt eine englische Seite, die allen Benutzern erklärt, wie sie sich bei den Instanzen mit offenem SSH-Port anmelden und Dateien kopieren. Sie enthält kein Geheimnis und nennt niemanden.</translation>
     </message>
 </context>
 <context>
@@ -21780,6 +21976,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Use</source>
         <translation>Nutzung</translation>
     </message>
+    <message>
+        <source>SSH open</source>
+        <translation>SSH offen</translation>
+    </message>
+    <message>
+        <source>%1, SSH open</source>
+        <translation>%1, SSH offen</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::RowCommands</name>
@@ -22050,6 +22254,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>connecting…</source>
         <translation>wird verbunden…</translation>
+    </message>
+    <message>
+        <source>Use its fixed address instead of Systems Manager</source>
+        <translation>Die feste Adresse statt Systems Manager verwenden</translation>
     </message>
 </context>
 <context>
