@@ -10,6 +10,7 @@
 #include "core/yaml/writtentree.h"
 
 #include <map>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -71,8 +72,12 @@ Place placeOfMention(ProjectEdit &edit, const Mention &mention)
 }
 
 // Backward, so that an edit does not shift the places that are still needed.
-void removeMentions(ProjectEdit &edit, const QList<Place> &places)
+void removeMentions(ProjectEdit &edit, QList<Place> places)
 {
+    std::ranges::stable_sort(places, [](const Place &a, const Place &b) {
+        const auto order = [](const yaml::PathStep &step) { return std::pair(step.key, step.index); };
+        return std::ranges::lexicographical_compare(a.path, b.path, {}, order, order);
+    });
     for (auto place = places.crbegin(); place != places.crend(); ++place)
         removeMention(edit, *place);
 }
@@ -130,6 +135,36 @@ QString fallbackValue(const Configuration &tree, const schema::Field &field, con
     return builder && builder->ref() != gone ? builder->displayName : QString();
 }
 
+QList<Mention> mentionsToRemove(const Loaded &loaded, const model::ItemRef &ref,
+                                const QList<Mention> &mentions, Referrers referrers)
+{
+    QList<Mention> found = referrers == Referrers::Keep ? QList<Mention>() : mentions;
+    QSet<std::pair<QString, qsizetype>> kept;
+    if (referrers == Referrers::Remove) {
+        for (const Fallback &fallback : fallbacksOf(loaded, ref, found))
+            kept.insert({fallback.mention.where.file, fallback.mention.where.range.begin.offset});
+    }
+    found.removeIf([&](const Mention &one) {
+        const bool goesWithItem = one.from == ref && one.key != "name"_L1;
+        return goesWithItem || kept.contains({one.where.file, one.where.range.begin.offset});
+    });
+    return found;
+}
+
+ProjectEdit editWithout(const Loaded &loaded, const TextOf &text, const QList<Mention> &mentions)
+{
+    ProjectEdit edit(loaded, text);
+    QList<Place> places;
+    for (const Mention &mention : mentions)
+        places.append(placeOfMention(edit, mention));
+    removeMentions(edit, places);
+    if (const std::optional<QList<FileEdit>> shared = sharedRemoval(edit, text, mentions)) {
+        edit = ProjectEdit(loaded, text);
+        edit.take(*shared);
+    }
+    return edit;
+}
+
 } // namespace
 
 void addRequest(ProjectEdit &edit, const model::RemovalRequest &request)
@@ -177,29 +212,27 @@ Result<QList<FileEdit>> deleteItem(const Loaded &loaded, const model::ItemRef &r
     if (const Result<void> unused = item ? requireNoHome(*loaded.configuration, ref) : Result<void>();
         !unused)
         return std::unexpected(unused.error());
-    ProjectEdit edit(loaded, text);
-    QList<Mention> found = referrers == Referrers::Keep ? QList<Mention>() : mentions;
-    QSet<std::pair<QString, qsizetype>> kept;
-    if (referrers == Referrers::Remove) {
-        for (const Fallback &fallback : fallbacksOf(loaded, ref, found))
-            kept.insert({fallback.mention.where.file, fallback.mention.where.range.begin.offset});
-    }
-    found.removeIf([&](const Mention &one) {
-        const bool goesWithItem = one.from == ref && one.key != "name"_L1;
-        return goesWithItem || kept.contains({one.where.file, one.where.range.begin.offset});
-    });
-    QList<Place> places;
-    for (const Mention &mention : std::as_const(found))
-        places.append(placeOfMention(edit, mention));
-    removeMentions(edit, places);
-    if (const std::optional<QList<FileEdit>> shared = sharedRemoval(edit, text, found)) {
-        edit = ProjectEdit(loaded, text);
-        edit.take(*shared);
-    }
+    ProjectEdit edit = editWithout(loaded, text, mentionsToRemove(loaded, ref, mentions, referrers));
     if (item || requests.isEmpty())
         edit.remove(edit.entry(ref));
     for (const model::RemovalRequest &request : requests)
         addRequest(edit, request);
+    return edit.edits();
+}
+
+Result<QList<FileEdit>> deleteItems(const Loaded &loaded, const QList<model::ItemRef> &refs,
+                                    const TextOf &text)
+{
+    QList<Mention> mentions;
+    for (const model::ItemRef &ref : refs) {
+        if (const Result<void> unused = requireNoHome(*loaded.configuration, ref); !unused)
+            return std::unexpected(unused.error());
+        mentions += mentionsToRemove(loaded, ref, mentionsOf(loaded, ref), Referrers::Remove);
+    }
+    ProjectEdit edit = editWithout(loaded, text, mentions);
+    // An entry with an anchor goes after those that use it, so that nothing is written out for them.
+    for (const model::ItemRef &ref : refs | std::views::reverse)
+        edit.remove(edit.entry(ref));
     return edit.edits();
 }
 

@@ -30,6 +30,10 @@ Result<QList<FileEdit>> deleteItem(const Loaded &loaded, const model::ItemRef &r
                                    const QList<Mention> &mentions, Referrers referrers,
                                    const QList<model::RemovalRequest> &requests);
 
+/// Deletes several entries and the references to them as Referrers::Remove does, in one edit.
+Result<QList<FileEdit>> deleteItems(const Loaded &loaded, const QList<model::ItemRef> &refs,
+                                    const TextOf &text);
+
 /// Adds an entry to `removed`, in place of any earlier one for the same resource.
 void addRequest(ProjectEdit &edit, const model::RemovalRequest &request);
 /// Deletes the entries of `removed` that name a resource.
