@@ -81,6 +81,8 @@ inline constexpr std::array names<PendingItem::Action>{"update", "create", "repl
 template<>
 inline constexpr std::array names<PendingItem::Power>{"unknown", "running", "stopped", "was-stopped"};
 template<>
+inline constexpr std::array names<HomeLocation::Kind>{"storage", "instance-storage", "root-volume"};
+template<>
 inline constexpr std::array names<Consequence>{"in-place",        "waiting",     "access",  "restart",
                                                "lost-protection", "replacement", "deletion"};
 template<>
@@ -192,6 +194,8 @@ CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers
             ifSet("destroys", &T::destroys));
 CSIS_FIELDS(AccessChange, always("user", &T::user), always("kind", &T::kind),
             ifSet("formerName", &T::formerName), ifSet("wasRevoked", &T::wasRevoked));
+CSIS_FIELDS(HomeLocation, always("kind", &T::kind), always("name", &T::name),
+            ifSet("endangered", &T::isEndangered));
 CSIS_FIELDS(SettingChange, always("key", &T::key), ifSet("before", &T::before), always("after", &T::after),
             always("consequence", &T::consequence), ifSet("owner", &T::owner),
             ifSet("obstacle", &T::obstacle), ifSet("inside", &T::isInside), ifSet("advice", &T::advice),
@@ -201,7 +205,7 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
             ifSet("settings", &T::settings), ifSet("attached", &T::attached), ifSet("detached", &T::detached),
             ifSet("updates", &T::updates), ifSet("restated", &T::restated),
             ifSet("changedInAws", &T::changedInAws), ifSet("joinsGroups", &T::joinsGroups),
-            ifSet("changesHostKey", &T::changesHostKey), ifSet("access", &T::access),
+            ifSet("changesHostKey", &T::changesHostKey), ifSet("access", &T::access), ifSet("homes", &T::homes),
             ifSet("keepsSnapshot", &T::keepsSnapshot), ifSet("startsEmpty", &T::startsEmpty),
             ifSet("unfinished", &T::isUnfinished), ifSet("obstacle", &T::obstacle),
             always("power", &T::power), ifSet("updatesAtBoot", &T::updatesAtBoot),

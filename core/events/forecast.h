@@ -10,6 +10,19 @@
 
 namespace csis::events {
 
+/// What holds the home directories of people who lose their accounts.
+struct HomeLocation
+{
+    /// An InstanceStorage is deleted with its instance.
+    enum class Kind { Storage, InstanceStorage, RootVolume };
+
+    Kind kind = Kind::Storage;
+    QString name;              ///< of the storage, or of the instance whose root volume it is
+    bool isEndangered = false; ///< a pending change deletes or replaces it
+
+    bool operator==(const HomeLocation &) const = default;
+};
+
 /// How an instance, a storage, a person or an account differs from the YAML. review::pendingChanges() finds
 /// these.
 struct PendingItem
@@ -44,6 +57,7 @@ struct PendingItem
     QStringList changedInAws = {}; ///< keys; only in Forecast::drift
     bool isUnfinished = false;     ///< an instance whose launch did not finish exists, and is billed
     bool changesHostKey = false;   ///< a replacement answers at the same fixed address
+    QList<HomeLocation> homes = {}; ///< of those who lose their login in `access`
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }

@@ -3,6 +3,7 @@
 #include "core/review/accesstext.h"
 
 #include "core/review/changetext.h"
+#include "core/review/homelocations.h"
 
 #include <algorithm>
 #include <array>
@@ -37,7 +38,9 @@ auto accessOrder(const AccessCause &cause)
 QStringList AccessText::sentences(const QList<events::PendingItem> &items)
 {
     std::map<std::pair<bool, AccessChange>, QStringList> instancesByChange;
+    QList<events::HomeLocation> homes;
     for (const events::PendingItem &item : items) {
+        homes += item.homes;
         for (const AccessChange &change : item.access)
             instancesByChange[{item.waitsForStart(), change}].append(item.name);
     }
@@ -55,13 +58,18 @@ QStringList AccessText::sentences(const QList<events::PendingItem> &items)
     }
     std::ranges::stable_sort(causes, {}, accessOrder);
     QStringList all;
+    qsizetype afterLeavers = 0;
     for (const auto &[waitsForStart, change, instances, people] : std::as_const(causes)) {
         const QString text = sentence(change, people, instances);
         all.append(waitsForStart
                        ? (instances.size() == 1 ? tr("When %1 starts: %2") : tr("When %1 start: %2"))
                              .arg(ChangeText::list(instances), text)
                        : text);
+        if (change.kind == AccessChange::Kind::LosesLogin)
+            afterLeavers = all.size();
     }
+    if (afterLeavers > 0)
+        all.insert(afterLeavers, HomeLocations::sentences(homes).join(u' '));
     return all;
 }
 
@@ -80,8 +88,8 @@ QString AccessText::sentence(const AccessChange &change, const QStringList &peop
     };
     switch (change.kind) {
     case LosesLogin:
-        return say(tr("%1 loses access to %2, and their sessions end. Their files are kept."),
-                   tr("%1 lose access to %2, and their sessions end. Their files are kept."));
+        return say(tr("%1 loses access to %2, and their sessions end."),
+                   tr("%1 lose access to %2, and their sessions end."));
     case LosesSudo:
         return say(tr("%1 loses sudo on %2."), tr("%1 lose sudo on %2."));
     case LosesKey:

@@ -19,6 +19,7 @@
 #include "core/meta/applied.h"
 #include "core/model/singlefile.h"
 #include "core/review/accesskeys.h"
+#include "core/review/homelocations.h"
 #include "core/review/launchcomparison.h"
 #include "core/secrets/opener.h"
 
@@ -61,6 +62,7 @@ public:
             addObstacles(options);
         }
         markRestoredAccess();
+        locateHomes();
         if (m_observed.omitsUnseen)
             omitUnseen();
         if (m_configuration.opened)
@@ -329,6 +331,19 @@ private:
                     change.wasRevoked |= change.user == undone.user && change.kind == gain &&
                                          (undone.instance.isEmpty() || undone.instance == item.name);
             }
+        }
+    }
+
+    void locateHomes()
+    {
+        for (Pending &item : m_changes.items) {
+            QStringList leavers;
+            for (const AccessChange &change : std::as_const(item.access)) {
+                if (change.kind == AccessChange::Kind::LosesLogin)
+                    leavers.append(change.user);
+            }
+            if (!leavers.isEmpty())
+                item.homes = HomeLocations(m_configuration, m_meta, m_changes).find(item.name, leavers);
         }
     }
 

@@ -1283,6 +1283,7 @@ instances:
                    "assistant gains sudo on room1 and room2. 30 people gain access to room1 and room2.");
         VERIFY_HAS(removed, "30 people lose access to room1 and room2");
         VERIFY_HAS(removed, "s29, s30.");
+        VERIFY_HAS(removed, "Their files stay in /home on the storages room1-home and room2-home,");
     }
 
     // Only a project in separate files can use Okta.
