@@ -23,6 +23,7 @@ csis_test(cli_habits PYTHON test_habits.py NEEDS cs-image-system ENVIRONMENT PYT
 csis_test(cli_add_users PYTHON test_add_users.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_first_contact PYTHON test_first_contact.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_ssh_from PYTHON test_ssh_from.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
+csis_test(cli_remove_users PYTHON test_remove_users.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_usage PYTHON test_usage.py NEEDS cs-image-system TIMEOUT 300)
 csis_test(cli_typed_input PYTHON test_typed_input.py NEEDS cs-image-system TIMEOUT 300 LABELS slow
   ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)

@@ -74,7 +74,7 @@ CASES = {
     "reboot": [Case("web --yes", "Would reboot")],
     "reencrypt": [Case("", "3 value(s) in 1 file(s) would be")],
     "release": [rejected("workbench")],
-    "remove": [rejected("results")],
+    "remove": [rejected("results"), Case("user bob", "This would remove")],
     "rename": [rejected("storage results output")],
     "replace": [rejected("web")],
     "move": [rejected("web --zone us-east-2b --yes")],

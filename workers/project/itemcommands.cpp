@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/unfinishedwork.h"
 #include "core/base/remedies.h"
+#include "core/base/suggest.h"
 #include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
 #include "core/config/singlefileloader.h"
@@ -16,6 +17,7 @@
 #include "workers/files/system.h"
 #include "workers/project/projectedits.h"
 #include "workers/project/removedentries.h"
+#include "workers/project/removeusers.h"
 #include "workers/runs/say.h"
 
 #include <ranges>
@@ -84,6 +86,10 @@ Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef
             found.append(tree.configuration->item(item) ? tree.configuration->item(item)->ref() : item);
     }
     const model::User *user = tree.configuration->user(wanted.name);
+    if (const QStringList near = didYouMean(wanted.name, tree.configuration->names(u"users"_s));
+        !user && wanted.kind == "users"_L1 && !near.isEmpty())
+        return failure(u"item.name"_s,
+                       tr("'%1' is neither declared nor deployed").arg(wanted.name) + didYouMeanText(near));
     if (!user || !found.isEmpty() || (!wanted.kind.isEmpty() && wanted.kind != user->kind))
         return onlyItem(found, wanted.name);
     // A command that has removed a resource must not mean a person when it is repeated.
@@ -138,19 +144,17 @@ Result<QStringList> deleteEntry(const LoadedTree &tree, const model::ItemRef &it
         });
 }
 
-CommandAnswer removeUser(const LoadedTree &tree, const model::ItemRef &user, const Removal &removal)
+// Empty if the options suit what is removed.
+QString misusedOption(const Removal &removal, bool hasResources, bool hasUsers)
 {
-    if (removal.keep || !removal.id.isEmpty())
-        return {
-            2, {}, {tr("--keep and --id are for storages and instances. A user's files are always kept.")}};
-    const Result<QStringList> files = deleteEntry(tree, user, {});
-    if (!files)
-        return refusal(files.error());
-    return {0,
-            {tr("Removed user '%1' in %2.").arg(user.name, files->join(u", "_s)),
-             tr("They keep their access until you run `%1`. Their files are kept.")
-                 .arg(mention(Remedies::review()))},
-            {}};
+    if (hasResources && removal.isDryRun)
+        return tr("Error: `remove` does not support --dry-run for a storage or an instance, so nothing was "
+                  "done. Omit it to only edit the YAML, and then run `plan` to see the effect.");
+    if (hasResources && removal.list)
+        return tr("--from is for users. Remove storages and instances with a separate command.");
+    return hasUsers && (removal.keep || !removal.id.isEmpty())
+               ? tr("--keep and --id are for storages and instances. A user's files are always kept.")
+               : QString();
 }
 
 CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item, const Removal &removal)
@@ -158,8 +162,6 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
-    if (item.kind == "users"_L1)
-        return removeUser(*tree, item, removal);
     Result<QList<model::RemovalRequest>> requests = requestsWithHome(*tree, item, removal);
     if (!requests)
         return refusal(requests.error());
@@ -282,13 +284,24 @@ CommandAnswer removeResources(const TreeOptions &options, const Removal &removal
         return *failed;
     // A mistyped name removes nothing.
     QList<model::ItemRef> items;
+    QStringList users;
     for (const auto &[kind, name] : removal.items) {
         const Result<model::ItemRef> item = itemToRemove(*tree, {kind, safeName(name)});
         if (!item)
             return {2, {}, {item.error().message}};
-        if (!items.contains(*item))
+        if (item->kind == "users"_L1)
+            users.append(item->name);
+        else if (!items.contains(*item))
             items.append(*item);
     }
+    users.removeDuplicates();
+    const bool hasUsers = !users.isEmpty() || removal.list;
+    if (const QString misuse = misusedOption(removal, !items.isEmpty(), hasUsers); !misuse.isEmpty())
+        return {2, {}, {misuse}};
+    const std::expected<Leavers, CommandAnswer> leavers =
+        removal.list ? leaversOf(*tree, users, *removal.list) : Leavers{users};
+    if (!leavers)
+        return leavers.error();
     QStringList lines;
     for (const model::ItemRef &item : items) {
         const CommandAnswer answer = removeItem(options, item, removal);
@@ -296,7 +309,14 @@ CommandAnswer removeResources(const TreeOptions &options, const Removal &removal
         if (answer.exit != 0)
             return {answer.exit, lines, answer.err};
     }
-    return {0, lines, {}};
+    if (!hasUsers)
+        return {0, lines, {}};
+    // Where their files stay depends on what has just been removed.
+    const Result<LoadedTree> rest = items.isEmpty() ? tree : loadTree(options, files::SystemClock().now());
+    const std::optional<CommandAnswer> failed = loadFailure(rest);
+    CommandAnswer answer = failed ? *failed : removeUsers(*rest, *leavers, removal.isDryRun);
+    answer.out = lines + answer.out;
+    return answer;
 }
 
 } // namespace csis::runs

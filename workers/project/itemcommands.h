@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/operations/userlist.h"
 #include "workers/runs/machines.h"
 
 namespace csis::runs {
@@ -20,9 +21,12 @@ struct Removal
     QList<model::ItemRef> items = {}; ///< a kind may be empty
     bool keep = false;
     QString id = {}; ///< a resource that has the item's address, although meta-state does not record it
+    std::optional<operations::UserList> list = {}; ///< more users
+    bool isDryRun = false;                         ///< only for users
 };
 
-/// `remove`: deletes entries and their mounts, and records the requests for their resources.
+/// `remove`: deletes entries and their mounts, and records the requests for their resources. All the users go
+/// in one edit.
 CommandAnswer removeResources(const TreeOptions &options, const Removal &removal);
 
 } // namespace csis::runs

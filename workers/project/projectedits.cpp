@@ -69,16 +69,21 @@ Result<QList<Diagnostic>> errorsCausedBy(const LoadedTree &tree, const QMap<QStr
         });
 }
 
-Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
-                         const std::function<Result<void>()> &then)
+Result<void> requireValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited)
 {
     return errorsCausedBy(tree, edited).and_then([&](const QList<Diagnostic> &errors) {
         return errors.isEmpty()
-                   ? saveFiles(tree, edited, then)
+                   ? Result<void>()
                    : failure(errors.first().id,
                              tr("Nothing was changed, because the project would not be valid: %1")
                                  .arg(errors.first().message));
     });
+}
+
+Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                         const std::function<Result<void>()> &then)
+{
+    return requireValid(tree, edited).and_then([&] { return saveFiles(tree, edited, then); });
 }
 
 Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit,

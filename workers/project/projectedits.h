@@ -23,6 +23,8 @@ Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &
 Result<QList<Diagnostic>> errorsCausedBy(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
                                          config::ConfigurationPtr *project = nullptr);
 
+/// Fails if the edit would cause a validation error.
+Result<void> requireValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited);
 /// Writes nothing if the edit would cause a validation error. `then` is as for saveFiles().
 Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
                          const std::function<Result<void>()> &then = {});

@@ -8,6 +8,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/statequery.h"
 #include "workers/project/itemcommands.h"
+#include "workers/project/keysources.h"
 
 using namespace Qt::StringLiterals;
 
@@ -22,9 +23,11 @@ public:
         return {"remove",
                 "Remove storages, instances or users",
                 CommandGroup::Resources,
-                DryRun::rejected(tr("Omit it to only edit the YAML, and then run `plan` to see the effect.")),
+                DryRun::supported(tr("Shows which users would be removed, and edits nothing. It is rejected "
+                                     "for a storage or an instance.")),
                 {Globals::RootDir | Globals::Target | Globals::Json, Globals::Overlay | Globals::Undeclare},
-                "remove results scratch\nremove instance web --keep\nremove user member",
+                "remove results scratch\nremove instance web --keep\nremove user member\nremove user --from "
+                "class.csv",
                 Deployed::Records};
     }
 
@@ -36,11 +39,19 @@ public:
         options.flag("--keep", m_removal.keep, "Leave the resource in AWS, and stop managing it");
         options.text("--id", m_removal.id, "Also delete this resource, if a blocked plan has named it")
             .excludes("--keep");
+        options
+            .text("--from", m_listFile,
+                  "Remove the users in this list, except administrators; - reads standard input")
+            .takesFile()
+            .excludes("--keep")
+            .excludes("--id");
     }
 
     QString validate(const GlobalOptions &) const override
     {
-        if (m_words.isEmpty())
+        if (m_listFile.isEmpty() && !m_listFile.isNull())
+            return tr("--from needs a file.");
+        if (m_words.isEmpty() && m_listFile.isEmpty())
             return tr("remove needs a name: `remove NAME`, `remove storage NAME`, `remove instance NAME` or "
                       "`remove user NAME`.");
         return m_words.size() > 1 && !m_removal.id.isEmpty() ? tr("--id needs exactly one name.") : QString();
@@ -48,6 +59,16 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
+        m_removal.isDryRun = global.dryRun;
+        if (!m_listFile.isEmpty()) {
+            const Result<QString> text = runs::readListFile(m_listFile);
+            if (!text)
+                return tell(global, runs::refusal(text.error()));
+            m_removal.list = operations::readUserList(*text);
+            // The parser takes a kind that no name follows for a name.
+            if (m_words.size() == 1 && model::kindNamed(m_words.first(), m_kinds) == "users"_L1)
+                m_words.clear();
+        }
         for (const QString &word : std::as_const(m_words))
             m_removal.items.append(model::parseItemName(word, m_kinds));
         const runs::DeployedProject &project = deployedWithWarnings(global);
@@ -81,6 +102,7 @@ private:
 
     const QStringList m_kinds{u"storages"_s, u"instances"_s, u"users"_s};
     QStringList m_words;
+    QString m_listFile;
     runs::Removal m_removal;
 };
 
