@@ -106,5 +106,42 @@ class Removal(Class):
         self.cli("validate")
 
 
+class Kits(Class):
+    COMMAND = ("ssh-config", "--all-members", "--export", "kits")
+
+    def test_everyone_gets_the_kit_that_they_would_get_alone(self):
+        self.edit(FILE, "name: stud30\n", "name: stud30\n    is_enabled: false\n")
+        self.assertIn("Would write", self.cli(*self.COMMAND, "--dry-run").stdout)
+        self.assertFalse((self.project / "kits").exists())
+        result = self.cli(*self.COMMAND)
+        self.assertEqual({path.name for path in (self.project / "kits").iterdir()}, {"owner", *STUDENTS[:29]})
+        self.assertRegex(result.stderr, r"no kit.*: stud30\n")
+        self.assertLess(len(result.text.splitlines()), 6, result.text)
+        self.cli("ssh-config", "--member", "stud7", "--export", "alone")
+        self.assertEqual(self.read("kits/stud7/*"), self.read("alone/*"))
+
+    def test_nothing_is_replaced_silently(self):
+        self.write("kits/stud9/README.txt", "Mine\n")
+        self.assertIn("stud9/README.txt was not written by this command", self.cli(*self.COMMAND, code=1).stderr)
+        self.assertEqual(self.read("kits/*/*"), "Mine\n")
+        (self.project / "kits/stud9/README.txt").rename(self.project / "kits/stud8")
+        self.assertIn("stud8 was not written by this command", self.cli(*self.COMMAND, code=1).stderr)
+        self.assertFalse((self.project / "kits/owner").exists())
+        (self.project / "kits/stud8").unlink()
+        self.assertNotIn("earlier", self.cli(*self.COMMAND).stdout)
+        self.edit(FILE, "name: room2", "name: room2\n    users: [" + ", ".join(STUDENTS[1:]) + "]")
+        self.assertIn("These earlier kits were different, and are replaced: stud1\n", self.cli(*self.COMMAND).stdout)
+        self.assertNotIn("room2", self.read("kits/stud1/ssh_config"))
+
+    def test_a_name_cannot_leave_the_directory(self):
+        self.write(FILE, self.empty + "  - {name: '..'}\n")
+        self.cli(*self.COMMAND, code=1)
+        self.assertFalse((self.project / "ssh_config").exists())
+
+    def test_options(self):
+        for words in (["--all-members"], [*self.COMMAND[1:], "--member", "stud1"], [*self.COMMAND[1:], "--user", "stud1"]):
+            self.cli("ssh-config", *words, code=2)
+
+
 if __name__ == "__main__":
     unittest.main()

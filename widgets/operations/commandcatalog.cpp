@@ -182,12 +182,18 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
                   tr("Writes one page that tells all users how to log in to the instances whose SSH "
                      "port is open, and how to copy files. It has no secret and names nobody."),
                   tr("Write the page"), {page})},
+        {u"member-kits"_s,
+         declared(u"ssh-config | --all-members"_s, tr("Export everyone's kits"),
+                  tr("Writes a directory with a kit for each user who has an account on an instance. To use "
+                     "theirs, a user needs an AWS identity with their AWS policy."),
+                  tr("Export"), {requiredField(tr("Directory"), u"--export"_s, Browse::Directory)})},
         {u"member-policy"_s, declared(u"iam-policy"_s, tr("Show a user's AWS policy"),
                                       tr("Attach this policy to their IAM user, role or permission "
                                          "set. Do not attach it to someone who also applies the project."),
                                       tr("Show the policy"), {member})}};
-    all[u"ssh-config"_s].withheld = {u"--member"_s, u"--export"_s};
-    all[u"member-kit"_s].withheld = {u"--user"_s, u"--out"_s, u"--os"_s, u"--portable"_s};
+    all[u"ssh-config"_s].withheld = {u"--member"_s, u"--all-members"_s, u"--export"_s};
+    all[u"member-kit"_s].withheld = {u"--user"_s, u"--out"_s, u"--os"_s, u"--portable"_s, u"--all-members"_s};
+    all[u"member-kits"_s].withheld = all[u"member-kit"_s].withheld + QStringList{u"--member"_s};
     all[u"member-policy"_s].withheld = {u"--bootstrap"_s, u"--metrics"_s, u"--roles"_s};
     all[u"member-policy"_s].outputName = u"member-policy.json"_s;
     return all;

@@ -3,7 +3,6 @@
 #include "workers/instances/sshconfig.h"
 
 #include "core/aws/memberaccess.h"
-#include "core/aws/memberkit.h"
 #include "core/aws/place.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
@@ -13,6 +12,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/connect.h"
 #include "workers/instances/instancefinder.h"
+#include "workers/instances/kitfolder.h"
 #include "workers/runs/say.h"
 
 #include <QDir>
@@ -34,7 +34,9 @@ public:
     CommandAnswer run()
     {
         const Result<QStringList> printed =
-            !m_request.kitFolder.isEmpty()
+            m_request.isForAllMembers
+                ? kitsOfAll().and_then(std::bind_front(&SshConfigWriter::saveKits, this))
+            : !m_request.kitFolder.isEmpty()
                 ? portableHosts()
                       .and_then(aws::memberKit)
                       .and_then(std::bind_front(&SshConfigWriter::saveKit, this))
@@ -49,6 +51,8 @@ public:
     }
 
 private:
+    using Kits = QMap<QString, QList<aws::KitFile>>; ///< by user
+
     static std::unexpected<Error> nothingToWrite()
     {
         return failure(u"ssh-config.empty"_s,
@@ -115,7 +119,12 @@ private:
                 instances.append(&instance);
             return hostsOf(instances, m_request.user);
         }
-        return aws::MemberAccess::of(configuration, m_tree.meta, *m_request.member)
+        return hostsOfMember(*m_request.member);
+    }
+
+    Result<QList<aws::SshHost>> hostsOfMember(const QString &name)
+    {
+        return aws::MemberAccess::of(*m_tree.configuration, m_tree.meta, name)
             .and_then([this](const aws::MemberAccess &access) {
                 m_notes += access.notes();
                 return hostsOf(access.instances, access.user->name);
@@ -177,7 +186,30 @@ private:
         });
     }
 
-    /// These two return what to print.
+    Result<Kits> kitsOfAll()
+    {
+        Kits kits;
+        QStringList without;
+        for (const model::User &user : m_tree.configuration->users) {
+            if (user.name.contains(u'/') || user.name.startsWith(u'.'))
+                return failure(u"ssh-config.name"_s,
+                               tr("'%1' cannot be the name of a directory. Rename the user.").arg(user.name));
+            const Result<QList<aws::KitFile>> kit = hostsOfMember(user.name).and_then(aws::memberKit);
+            if (kit)
+                kits.insert(user.name, *kit);
+            else if (kit.error().id == nothingToWrite().error().id || kit.error().id == "member.no-uid"_L1)
+                without.append(user.name);
+            else
+                return std::unexpected(kit.error());
+        }
+        if (!without.isEmpty())
+            m_notes.append(tr("ssh-config: these users get no kit, because the project gives them no account "
+                              "to log in to: %1")
+                               .arg(without.join(u", "_s)));
+        return kits.isEmpty() ? nothingToWrite() : Result<Kits>(kits);
+    }
+
+    /// These three return what to print.
     Result<QStringList> saveEntries(QStringList entries) const
     {
         entries.prepend(aws::SshHost::heading);
@@ -199,30 +231,54 @@ private:
 
     Result<QStringList> saveKit(const QList<aws::KitFile> &kit) const
     {
-        const QDir folder(m_request.kitFolder);
+        const KitFolder folder{QDir(m_request.kitFolder).path(), kit};
+        if (const Result<bool> differs = folder.hasOtherKit(); !differs)
+            return std::unexpected(differs.error());
         QStringList names;
-        for (const aws::KitFile &file : kit) {
-            const QString path = folder.filePath(file.name);
-            if (QFileInfo::exists(path) &&
-                !files::DiskFiles().read(path).value_or(QByteArray()).contains(aws::SshHost::heading))
-                return failure(u"ssh-config.foreign"_s,
-                               tr("%1 was not written by this command, so it is kept. Choose another "
-                                  "directory with --export.")
-                                   .arg(path));
+        for (const aws::KitFile &file : kit)
             names.append(file.name);
-        }
         if (m_request.isDryRun)
-            return QStringList{tr("Would write to %1: %2").arg(folder.path(), names.join(u", "_s))};
-        for (const aws::KitFile &file : kit) {
-            if (const Result<void> saved = files::replaceFile(folder.filePath(file.name), file.bytes,
-                                                              {.mode = file.isExecutable ? 0755 : 0644});
-                !saved)
+            return QStringList{tr("Would write to %1: %2").arg(folder.path, names.join(u", "_s))};
+        return folder.save().transform([&] {
+            return QStringList{
+                tr("Wrote to %1: %2").arg(folder.path, names.join(u", "_s)),
+                tr("Send the directory to the member, and attach the policy from `%1` to their IAM user or "
+                   "role.")
+                    .arg(mention(Remedies::memberPolicy(m_request.member.value_or(QString()))))};
+        });
+    }
+
+    // Every directory is checked before the first is written.
+    Result<QStringList> saveKits(const Kits &kits) const
+    {
+        const QDir parent(m_request.kitFolder);
+        QList<KitFolder> folders;
+        QStringList replaced;
+        for (const auto &[user, kit] : kits.asKeyValueRange()) {
+            const Result<bool> differs = folders.emplaceBack(parent.filePath(user), kit).hasOtherKit();
+            if (!differs)
+                return std::unexpected(differs.error());
+            if (*differs)
+                replaced.append(user);
+        }
+        QStringList lines{(m_request.isDryRun
+                               ? tr("Would write to %1 a directory for each of these users: %2")
+                               : tr("Wrote to %1 a directory for each of these users: %2"))
+                              .arg(parent.path(), kits.keys().join(u", "_s))};
+        if (!replaced.isEmpty())
+            lines.append((m_request.isDryRun
+                              ? tr("These earlier kits are different, and would be replaced: %1")
+                              : tr("These earlier kits were different, and are replaced: %1"))
+                             .arg(replaced.join(u", "_s)));
+        if (m_request.isDryRun)
+            return lines;
+        for (const KitFolder &folder : std::as_const(folders)) {
+            if (const Result<void> saved = folder.save(); !saved)
                 return std::unexpected(saved.error());
         }
-        return QStringList{
-            tr("Wrote to %1: %2").arg(folder.path(), names.join(u", "_s)),
-            tr("Send the directory to the member, and attach the policy from `%1` to their IAM user or role.")
-                .arg(mention(Remedies::memberPolicy(m_request.member.value_or(QString()))))};
+        return lines << tr("Send each member their directory, and attach their policy from `%1` to their IAM "
+                           "user or role, unless they also apply the project.")
+                            .arg(mention(Remedies::memberPolicy(u"NAME"_s)));
     }
 
     const SshConfigRequest &m_request;

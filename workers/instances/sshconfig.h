@@ -17,11 +17,12 @@ struct SshConfigRequest
     std::optional<aws::ClientSystem> portableTo;
     std::optional<QString> profile; ///< for portable entries, instead of the runtime's
     std::optional<QString> member;  ///< replaces `user`, and selects the instances; needs `portableTo`
-    QString kitFolder;              ///< needs `member`
+    QString kitFolder;              ///< needs `member` or `isForAllMembers`
+    bool isForAllMembers = false;   ///< each gets a directory in `kitFolder`
     bool isDryRun = false;
 };
 
-/// Writes a `Host` entry for each instance, or a member's kit. A file that this command did not write is
+/// Writes a `Host` entry for each instance, or members' kits. A file that this command did not write is
 /// never replaced.
 CommandAnswer writeSshConfig(const DeployedProject &project, const SshConfigRequest &request);
 

@@ -21,7 +21,7 @@ public:
             DryRun::supported(tr("Prints the entries, or the names of the files, instead of writing them.")),
             {Globals::Project | Globals::Json},
             "ssh-config --user NAME --out ~/.ssh/lab.conf\nssh-config --user NAME --portable --os windows\n"
-            "ssh-config --member NAME --export DIR",
+            "ssh-config --member NAME --export DIR\nssh-config --all-members --export DIR",
             Deployed::Records};
     }
 
@@ -44,16 +44,24 @@ public:
             .text("--export", m_request.kitFolder,
                   "Write the member's entries, scripts and instructions to this directory")
             .takesDirectory()
-            .needs("--member")
             .excludes("--out")
             .excludes("--os");
+        options
+            .flag("--all-members", m_request.isForAllMembers,
+                  "Export a kit for every user, each into a subdirectory with their name")
+            .needs("--export")
+            .excludes("--user")
+            .excludes("--member");
     }
 
     QString validate(const GlobalOptions &) const override
     {
-        if (m_request.user.isNull() && m_member.isNull())
+        const bool isForMembers = !m_member.isNull() || m_request.isForAllMembers;
+        if (!m_request.kitFolder.isNull() && !isForMembers)
+            return tr("--export requires --member or --all-members.");
+        if (m_request.user.isNull() && !isForMembers)
             return tr("--user is required, unless you use --member.");
-        if (!m_isPortable && m_member.isNull() && !(m_system.isNull() && m_profile.isNull()))
+        if (!m_isPortable && !isForMembers && !(m_system.isNull() && m_profile.isNull()))
             return tr("--os and --profile require --portable or --member.");
         if (m_request.kitFolder.isEmpty() && !m_request.kitFolder.isNull())
             return tr("--export needs a directory.");
@@ -72,7 +80,7 @@ public:
             m_request.portableTo = isForWindows ? aws::ClientSystem::Windows : aws::ClientSystem::Posix;
         for (QString *path : {&m_request.file, &m_request.kitFolder})
             *path = path->isEmpty() ? QString() : absolutePath(*path);
-        const bool isForThisComputer = !isForWindows && !m_request.member;
+        const bool isForThisComputer = !isForWindows && !m_request.member && !m_request.isForAllMembers;
         if (isForThisComputer && !m_request.identityFile.isEmpty() &&
             !m_request.identityFile.startsWith("~/"_L1))
             m_request.identityFile = absolutePath(m_request.identityFile);
