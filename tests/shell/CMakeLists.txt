@@ -25,6 +25,7 @@ csis_test(shell_single_file WIDGETS SOURCES tst_singlefile.cpp userinput.h sheet
 csis_test(shell_add_users WIDGETS SIMULATED SOURCES tst_addusers.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_shorthands WIDGETS SOURCES tst_shorthands.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_removals WIDGETS SOURCES tst_removals.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system)
+csis_test(shell_remove_users WIDGETS SIMULATED SOURCES tst_removeusers.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_images WIDGETS SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_plan_on_save WIDGETS SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)

@@ -15,6 +15,7 @@
 #include "widgets/editpage/quickfixes.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/look/messagebar.h"
+#include "widgets/operations/userremovalsheet.h"
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/editortabs.h"
 
@@ -303,8 +304,16 @@ void EditPage::connectOutline()
     connect(m_outline, &OutlineView::addAsked, m_items, &ItemOperations::startAdd);
     connect(m_outline, &OutlineView::renameAsked, this,
             [this](const Target &target) { m_items->startRename(target.item); });
-    connect(m_outline, &OutlineView::deleteAsked, this,
-            [this](const Target &target) { m_items->startDelete(target.item); });
+    const auto removalOfSeveral = [this](const Target &target) {
+        const QList<model::ItemRef> selected = m_outline->selectedItems();
+        return selected.size() > 1 && selected.contains(target.item)
+                   ? UserRemovalSheet::entries(m_workspace, selected)
+                   : QList<PaletteEntry>();
+    };
+    connect(m_outline, &OutlineView::deleteAsked, this, [this, removalOfSeveral](const Target &target) {
+        const QList<PaletteEntry> several = removalOfSeveral(target);
+        several.isEmpty() ? m_items->startDelete(target.item) : several.first().run();
+    });
     connect(m_outline, &OutlineView::moveAsked, this,
             [this](const Target &target, const QString &file) { m_items->startMove(target.item, file); });
     connect(m_outline, &OutlineView::referencesAsked, this,
@@ -322,9 +331,11 @@ void EditPage::connectOutline()
     };
     connect(m_outline, &OutlineView::jump, this, [open](const Target &target) { open(target, true); });
     connect(m_outline, &OutlineView::selected, this, [open](const Target &target) { open(target, false); });
-    connect(m_outline, &OutlineView::menuOpening, this, [this](QMenu *menu, const Target &target) {
-        addToMenu(menu, m_workspace->itemActions(target.item));
-    });
+    connect(m_outline, &OutlineView::menuOpening, this,
+            [this, removalOfSeveral](QMenu *menu, const Target &target) {
+                const QList<PaletteEntry> several = removalOfSeveral(target);
+                addToMenu(menu, several.isEmpty() ? m_workspace->itemActions(target.item) : several);
+            });
 }
 
 void EditPage::connectRefresh()

@@ -3,6 +3,7 @@
 #include "widgets/operations/itemoperations.h"
 
 #include "core/base/names.h"
+#include "core/base/placeholders.h"
 #include "core/config/projectedit.h"
 #include "core/config/resourceedits.h"
 #include "core/config/sharededit.h"
@@ -12,6 +13,7 @@
 #include "core/lifecycle/renameedits.h"
 #include "core/meta/resources.h"
 #include "core/model/registry.h"
+#include "core/operations/userremoval.h"
 #include "core/rules/recordnames.h"
 #include "core/rules/trialedit.h"
 #include "core/rules/verdict.h"
@@ -86,20 +88,6 @@ bool isEveryday(const QString &kind)
     return kind == "users"_L1 || kind == "storages"_L1 || kind == "instances"_L1;
 }
 
-QString accessLost(const meta::MetaState &records, const QString &user)
-{
-    const meta::Resources resources(records);
-    QStringList instances;
-    for (const QString &name : records.launchParams.keys()) {
-        if (resources.find(u"instances"_s, name).contents.accounts.contains(user))
-            instances.append(name);
-    }
-    return instances.isEmpty() ? ItemOperations::tr("%1 has no account on a deployed instance.").arg(user)
-                               : ItemOperations::tr("The next apply removes the access of %1 to %2, and ends "
-                                                    "their sessions. Their files are kept.")
-                                     .arg(user, joinedSome(instances));
-}
-
 QString removalNote(const model::RemovalRequest &request, const meta::MetaState &records)
 {
     const QString name = u"%1 (%2)"_s.arg(request.name, request.id);
@@ -156,7 +144,9 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
         made.notes.append(ItemOperations::tr("References to it are kept and become errors."));
     made.notes += fallbackNotes(fallbacks, referrers);
     if (item.kind == "users"_L1) {
-        made.notes.append(accessLost(records, item.name));
+        for (const QString &line :
+             operations::UserRemoval(verdict->loaded, records, {item.name}).consequences())
+            made.notes.append(forStudio(line));
         return made;
     }
     if (requests && !requests->isEmpty()) {

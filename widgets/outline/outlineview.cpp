@@ -135,6 +135,7 @@ OutlineView::OutlineView(QWidget *parent) : QWidget(parent)
     m_tree = new QTreeView(this);
     m_tree->setHeaderHidden(true);
     m_tree->setUniformRowHeights(true);
+    m_tree->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setIndentation(look::space);
     m_tree->setItemDelegate(new OutlineDelegate(m_tree));
@@ -244,11 +245,24 @@ QString OutlineView::currentKind() const
     return m_tree->currentIndex().data(OutlineModel::KindRole).toString();
 }
 
+QList<model::ItemRef> OutlineView::selectedItems() const
+{
+    QList<model::ItemRef> items;
+    for (const QModelIndex &index : m_tree->selectionModel()->selectedRows()) {
+        if (const model::ItemRef item = m_model->target(m_proxy->mapToSource(index)).item; !item.name.isEmpty())
+            items.append(item);
+    }
+    return items;
+}
+
 void OutlineView::follow(const model::ItemRef &item)
 {
+    // The editor lags behind the keys that extend a selection.
+    if (m_tree->hasFocus() && selectedItems().size() > 1)
+        return;
     const QModelIndex index = m_proxy->mapFromSource(m_model->find(item));
     if (index.isValid() && index != m_tree->currentIndex())
-        m_tree->setCurrentIndex(index);
+        m_tree->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 bool OutlineView::eventFilter(QObject *watched, QEvent *event)
@@ -299,10 +313,13 @@ bool OutlineView::eventFilter(QObject *watched, QEvent *event)
         if (item)
             Q_EMIT renameAsked(target);
         return item;
-    case Qt::Key_Delete:
-        if (item)
-            Q_EMIT deleteAsked(target);
-        return item;
+    case Qt::Key_Delete: {
+        // Ctrl+click can leave the current row unselected.
+        const QList<model::ItemRef> chosen = selectedItems();
+        if (!chosen.isEmpty())
+            Q_EMIT deleteAsked(chosen.contains(target.item) ? target : m_model->target(m_model->find(chosen.first())));
+        return !chosen.isEmpty();
+    }
     case Qt::Key_Insert:
         if (mayAdd(currentKind()))
             Q_EMIT addAsked(currentKind());

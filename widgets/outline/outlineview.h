@@ -33,6 +33,7 @@ public:
     /// The item of the chosen row (empty when there is none), and the kind of the group it is in.
     model::ItemRef currentItem() const { return current().item; }
     QString currentKind() const;
+    QList<model::ItemRef> selectedItems() const;
 
 Q_SIGNALS:
     void jump(const csis::outline::Target &target);

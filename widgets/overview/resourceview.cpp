@@ -247,6 +247,14 @@ void ResourceView::contextMenuEvent(QContextMenuEvent *event)
     showMenu(event->globalPos());
 }
 
+void ResourceView::keyPressEvent(QKeyEvent *event)
+{
+    const QList<PaletteEntry> removal = event->key() == Qt::Key_Delete
+                                            ? RowCommands(m_workspace, selectedItems()).userRemoval()
+                                            : QList<PaletteEntry>();
+    removal.isEmpty() ? QTreeView::keyPressEvent(event) : removal.first().run();
+}
+
 // A soft ground keeps the colors of a selected row readable.
 void ResourceView::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
                            const QModelIndex &index) const

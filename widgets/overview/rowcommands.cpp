@@ -8,6 +8,7 @@
 #include "widgets/look/icons.h"
 #include "widgets/operations/commandcatalog.h"
 #include "widgets/operations/guided.h"
+#include "widgets/operations/userremovalsheet.h"
 
 using namespace Qt::StringLiterals;
 
@@ -65,7 +66,15 @@ QList<PaletteEntry> RowCommands::entries() const
         all.append(sshInstructions());
     for (const CommandRequest &request : others())
         add({}, request.title + u'…', request);
-    return all;
+    return m_rows.size() > 1 ? all + userRemoval() : all;
+}
+
+QList<PaletteEntry> RowCommands::userRemoval() const
+{
+    QList<model::ItemRef> items;
+    for (const DeployedRow &row : m_rows)
+        items.append(row.item);
+    return UserRemovalSheet::entries(m_workspace, items);
 }
 
 QList<PaletteEntry> RowCommands::buttons() const
@@ -88,7 +97,7 @@ QList<PaletteEntry> RowCommands::buttons() const
     if (std::ranges::all_of(m_rows, &DeployedRow::isVolume))
         add(tr("Snapshot…"), snapshot(),
             [](const DeployedRow &row) { return row.state == "in-use"_L1 || row.state == "available"_L1; });
-    return all;
+    return m_rows.size() > 1 ? all + userRemoval() : all;
 }
 
 PaletteEntry RowCommands::sshInstructions() const
