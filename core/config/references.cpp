@@ -122,7 +122,12 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
         QString declared = few.join(u", "_s);
         if (names.size() > mostNames)
             declared += u", …"_s;
-        hint = m_hints.insert(kind + u'\n' + value, {declared, didYouMean(safeName(value), names)});
+        QStringList nearest = didYouMean(safeName(value), names);
+        // People name an image without its version.
+        const auto versioned = std::ranges::find_if(names, [&](const QString &one) { return one.startsWith(safeName(value) + u'-'); });
+        if (nearest.isEmpty() && kind == "images"_L1 && versioned != names.end())
+            nearest = {*versioned};
+        hint = m_hints.insert(kind + u'\n' + value, {declared, nearest});
     }
     const auto &[declared, near] = *hint;
     QString message = sentence;
@@ -140,6 +145,8 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
         if (kind == "images"_L1 && value.startsWith("ami-"_L1))
             advice += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
                        + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(mention(Remedies::separateFiles())) : QString());
+        else if (kind == "images"_L1 && m_state.isSingleFile && advice.isEmpty())
+            advice = u". "_s + Say::tr("Other images need separate files, which `%1` creates.").arg(mention(Remedies::separateFiles()));
         message += advice;
         plain = Say::tr("'%1': `%2` names '%3', which is not declared (declared: %4)").arg(item.name, field, value, declared) + advice;
     }

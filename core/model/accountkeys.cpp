@@ -48,6 +48,7 @@ const Kind &accessKind()
                                  .mayBeEncrypted = false,
                                  .doc = Say::tr("Buckets or directories to read, as s3://BUCKET/PREFIX."),
                                  .check = checkS3Url,
+                                 .synonyms = {u"read_only"_s},
                                  .form = {Say::tr("Read from"), Section::General}})
             .add(&Access::write,
                  {.name = u"write"_s,

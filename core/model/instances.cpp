@@ -27,7 +27,7 @@ const Kind &storageMappingKind()
 {
     static const Kind kind =
         Describe<StorageMapping>({.key = u"storages"_s, .singular = Say::tr("attachment"),
-                                  .doc = Say::tr("A storage on an instance, and where it is mounted.")})
+                                  .doc = Say::tr("A storage on an instance, and where it is mounted."), .wishes = attachmentWishes()})
             .add(&StorageMapping::storage, {.name = u"name"_s, .type = FieldType::Reference, .required = true,
                                             .refersTo = u"storages"_s, .doc = Say::tr("The storage."),
                                             .synonyms = {u"storage"_s, u"volume"_s, u"disk"_s},

@@ -232,6 +232,7 @@ const Kind &storageKind()
                     backupKind)
             .add(&Storage::bucketName, {.name = u"bucket_name"_s,
                                         .doc = Say::tr("S3 only. The bucket's name. With separate files, it defaults to the builder's, or else to the storage's name."),
+                                        .synonyms = {u"bucket"_s},
                                         .form = {Say::tr("Bucket name"), Section::General, Traits::S3}})
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,
                                        .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix."),

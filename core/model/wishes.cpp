@@ -14,6 +14,47 @@ schema::Wish wishFor(const QString &keys, const QString &answer)
     return {keys.split(u' '), answer};
 }
 
+schema::Wish quotaWish()
+{
+    return wishFor(u"quota quotas disk_quota"_s,
+                   Say::tr("Disk quotas are not supported. All users of a volume share its `size`."));
+}
+
+QList<schema::Wish> dataWishes()
+{
+    return attachmentWishes()
+           << quotaWish()
+           << wishFor(u"bucket buckets"_s,
+                      Say::tr("To create a bucket, give a storage `type: s3` and a `bucket_name`. To use one "
+                              "that exists, list it under `access.read` or `access.write` instead."))
+           << wishFor(u"kms_key kms_key_id kms_key_arn encryption_key"_s,
+                      Say::tr("Remove it. To use your own KMS key for new encrypted EBS volumes, make it the "
+                              "account's default key for EBS in the region's EC2 settings. File systems and "
+                              "buckets are created with keys that AWS manages."));
+}
+
+QList<schema::Wish> systemWishes()
+{
+    return {
+        wishFor(u"allowed_ips allowed_cidrs"_s,
+                Say::tr("To open SSH to some addresses, list their ranges on an instance, as in `ssh_from: "
+                        "[192.0.2.0/24]`. No other port can be opened to them.")),
+        wishFor(u"swap swap_size swap_gb"_s,
+                Say::tr("Swap is not set up. Choose a `machine_type` with more memory, or create a swap file "
+                        "in an instance's `userdata`.")),
+        wishFor(u"env environment env_vars"_s,
+                Say::tr("Environment variables are not managed. An instance's `userdata` can write them to a "
+                        "file in /etc/profile.d at first boot.")),
+        wishFor(
+            u"cron crontab"_s,
+            Say::tr("Scheduled jobs are not managed. An instance's `userdata` can set up a systemd timer, "
+                    "and its `schedule` starts and stops it.")),
+        wishFor(u"capacity_reservation capacity_reservation_id capacity_block"_s,
+                Say::tr("Targeted reservations and Capacity Blocks are not supported. An instance uses an "
+                        "open reservation for its type and zone without any key.")),
+    };
+}
+
 QList<schema::Wish> sharedWishes()
 {
     return {
@@ -35,7 +76,8 @@ QList<schema::Wish> sharedWishes()
 
 QList<schema::Wish> projectWishes()
 {
-    return sharedWishes() << wishFor(u"database databases rds"_s,
+    return sharedWishes() << systemWishes() << dataWishes()
+                          << wishFor(u"database databases rds"_s,
                                      Say::tr("Managed databases are not supported. Run one on an instance, "
                                              "and list its port under `internal_ports`."))
                           << wishFor(u"budget"_s,
@@ -45,6 +87,7 @@ QList<schema::Wish> projectWishes()
 QList<schema::Wish> instanceWishes()
 {
     return sharedWishes()
+           << systemWishes() << dataWishes()
            << wishFor(u"disk disk_gb home_size storage_size"_s,
                       Say::tr("For larger home directories, give the instance's `home` storage a `size`; in "
                               "csis.yaml, add `{name: %1-home, size: 200GB}` to the project's `storages`. "
@@ -64,14 +107,28 @@ QList<schema::Wish> instanceWishes()
 
 QList<schema::Wish> storageWishes()
 {
-    return {wishFor(
-        u"mount path instance instances attach_to"_s,
-        Say::tr("To mount it, list it under an instance's `storages`, where it can have a `mount_point`."))};
+    return dataWishes()
+           << wishFor(u"mount path instance instances attach_to"_s,
+                      Say::tr("To mount it, list it under an instance's `storages`, where it can have a "
+                              "`mount_point`."))
+           << wishFor(u"users members"_s,
+                      Say::tr("A storage cannot be limited to some users. Attach a volume or a file system "
+                              "only to instances that list those people under `users`."));
+}
+
+QList<schema::Wish> attachmentWishes()
+{
+    return {
+        wishFor(u"read_only readonly"_s,
+                Say::tr("A storage cannot be made read-only for its own users. To only read a bucket that "
+                        "exists, write `access: {read: [s3://BUCKET]}` instead of a storage, at the top "
+                        "level of csis.yaml or on a group."))};
 }
 
 QList<schema::Wish> userWishes()
 {
     return {
+        quotaWish(),
         wishFor(u"github gitlab github_user gitlab_user"_s,
                 Say::tr("A run never fetches keys. Paste them under `public_keys`, or let the dialog or the "
                         "command that adds a user get them.")),

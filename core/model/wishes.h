@@ -11,6 +11,7 @@ namespace csis::model {
 QList<schema::Wish> projectWishes();
 QList<schema::Wish> instanceWishes();
 QList<schema::Wish> storageWishes();
+QList<schema::Wish> attachmentWishes();
 QList<schema::Wish> userWishes();
 
 } // namespace csis::model

@@ -4,6 +4,7 @@
 #include "core/base/names.h"
 #include "core/rules/mending.h"
 #include "core/rules/namehints.h"
+#include "core/rules/wishfixes.h"
 
 #include <QRegularExpression>
 
@@ -41,6 +42,12 @@ void removeHere(Mending &m)
         path.removeLast();
     if (!path.isEmpty())
         m.removeKey(FixWords::tr("Remove `%1`").arg(path.last().key), path.first(path.size() - 1), path.last().key);
+}
+
+void mendUnknownKey(Mending &m)
+{
+    offerReadAccess(m);
+    removeHere(m);
 }
 
 void removeSnapshot(Mending &m)
@@ -432,7 +439,7 @@ const QHash<QString, Mend> &itemMends()
         {u"placement.zones"_s, mendZone},
         {u"schema.no-effect"_s, removeHere},
         {u"schema.retired"_s, removeHere},
-        {u"schema.unknown-key"_s, removeHere},
+        {u"schema.unknown-key"_s, mendUnknownKey},
     };
     return mends;
 }

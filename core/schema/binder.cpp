@@ -156,13 +156,20 @@ QString Binder::unknownKey(const Kind &kind, const yaml::Node &mapping, const ya
         return {};
     QString message = Say::tr("%1: unknown key '%2'").arg(subject(), key.text());
     QList<Fix> fixes;
+    const auto offerRename = [&](const QString &name) {
+        // A rename to a key that this file has already would make it stand twice.
+        if (const yaml::Entry *there = mapping.entry(name); !there || fileOf(there->value) != fileOf(key))
+            fixes.append(replaceFix(Say::tr("Rename to '%1'").arg(name), fileOf(key), key.range(), name));
+    };
     if (!near.isEmpty()) {
         message += didYouMeanText(near);
-        // A rename to a key that this file has already would make it stand twice.
-        if (const yaml::Entry *there = mapping.entry(near.first()); !there || fileOf(there->value) != fileOf(key))
-            fixes.append(replaceFix(Say::tr("Rename to '%1'").arg(near.first()), fileOf(key), key.range(), near.first()));
+        offerRename(near.first());
     } else if (!answer.isEmpty()) {
         message += u". "_s + answer;
+        for (const Field &field : kind.fields) {
+            if (field.synonyms.contains(key.text()))
+                offerRename(field.name);
+        }
     } else if (kind.fieldNames().size() > longestList) {
         message += u". "_s + Say::tr("Remove it, or look up the key in the manual's reference.");
     } else {

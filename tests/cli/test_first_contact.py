@@ -147,6 +147,40 @@ class Wishes(Newcomer):
         self.write(FILE, original.replace("public_keys: []", "public_keys: [https://example.org/someone.keys]"))
         self.assertIn("a run never fetches keys", self.problems()[0]["message"])
 
+    def test_a_wish_is_answered_wherever_it_is_written(self):
+        self.start()
+        original = self.read(FILE)
+        project, instance, storage = ("id: minimal\n", "{}\n"), ("  - name: web\n", "    {}\n"), ("  - name: data\n", "    {}\n")
+        user, mount = ("  - name: owner\n", "    {}\n"), ("mount_point: /data", ", {}")
+        for key, places, answer in (
+            ("bucket", (project, instance, storage), "`bucket_name`"),
+            ("read_only", (storage, mount), "`access: {read: [s3://BUCKET]}`"),
+            ("kms_key", (project, instance, storage), "default key for EBS"),
+            ("allowed_ips", (project, instance), "`ssh_from: [192.0.2.0/24]`"),
+            ("swap", (project, instance), "Swap is not set up"),
+            ("quota", (project, instance, storage, user), "quotas are not supported"),
+            ("env", (project, instance), "Environment variables are not managed"),
+            ("cron", (project, instance), "Scheduled jobs are not managed"),
+            ("capacity_reservation", (project, instance), "Capacity Blocks are not supported"),
+            ("users", (storage,), "cannot be limited to some users"),
+        ):
+            for line, form in places:
+                with self.subTest(key=key, line=line):
+                    self.write(FILE, original.replace(line, line + form.format(f"{key}: x")))
+                    (problem,) = self.problems()
+                    self.assertIn(answer, problem["message"])
+
+    def test_an_unknown_image_leads_to_the_nearest_and_to_the_others(self):
+        self.start()
+        original = self.read(FILE)
+        for image, answer in (
+            ("ubuntu", "did you mean 'ubuntu-24.04'"),
+            ("debian", "did you mean 'debian-13'"),
+            ("rocky-9", "write-defaults"),
+        ):
+            self.write(FILE, original.replace("  - name: web\n", f"  - name: web\n    image: {image}\n"))
+            self.assertIn(answer.lower(), self.cli("validate", code=1).text.lower())
+
     def test_the_advice_works(self):
         self.start()
         self.edit(
