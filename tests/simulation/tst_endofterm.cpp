@@ -83,6 +83,9 @@ private Q_SLOTS:
         project.edit(", home: none", "");
         CSIS_ENDS_WITH(project.apply(), 0);
         VERIFY_HAS(removeListed(project).out, "on the storage web-home,");
+        const Printed applied = project.command("apply --yes --no-readiness-check");
+        CSIS_ENDS_WITH(applied, 0);
+        VERIFY_HAS(applied.all(), "Their files stay in /home on the storage web-home,");
     }
 
     void aReplacementDoesNotKeepTheRootVolume()
