@@ -4,10 +4,14 @@
 
 #include "app/cli/console.h"
 #include "app/cli/streams.h"
+#include "core/config/projectedit.h"
 #include "core/model/singlefile.h"
 #include "core/operations/userlist.h"
-#include "core/rules/publickeys.h"
+#include "core/rules/trialedit.h"
+#include "workers/cloud/discovery.h"
 #include "workers/desk/proposals.h"
+#include "workers/files/diskfiles.h"
+#include "workers/files/treetemplate.h"
 #include "workers/project/keysources.h"
 
 #include <QDir>
@@ -58,27 +62,35 @@ struct Interview
 QString directoryFault(const QString &directory)
 {
     const QDir there(directory);
-    return there.exists(model::singleFile) || there.exists(u"cfg"_s)
-               ? tr("%1 has a project already. Choose another directory.").arg(directory)
-               : QString();
-}
-
-QString regionFault(const QString &region)
-{
-    return model::singleFileKeysKind().field(u"region")->check({}, region).isEmpty()
+    if (there.exists(model::singleFile) || there.exists(u"cfg"_s))
+        return tr("%1 has a project already. Choose another directory.").arg(directory);
+    if (there.exists(u"tfmodules"_s))
+        return tr("%1 has a folder named tfmodules already. Choose another directory.").arg(directory);
+    QFileInfo nearest(QDir::cleanPath(there.absolutePath()));
+    while (!nearest.exists())
+        nearest = QFileInfo(nearest.path());
+    return nearest.isDir() && nearest.isWritable()
                ? QString()
-               : tr("Enter a region such as us-east-1 or eu-central-1.");
+               : tr("%1 is not a directory that you can write to. Choose another.").arg(nearest.filePath());
 }
 
-QString keyFileFault(const QString &file)
+QString loginFault(const QString &user)
 {
-    if (file == declined)
-        return {};
-    const Result<QString> key = runs::readListFile(file).and_then(rules::cleanPublicKey);
-    return key ? QString() : key.error().message;
+    const QString fault = operations::loginNameFault(user);
+    return fault.isEmpty() ? firstUserFault(u"minimal"_s, user) : fault;
 }
 
-bool askForAccount(Interview &interview, InitAnswers &answers)
+bool askForKeys(Interview &interview, InitAnswers &answers, const QString &proposal)
+{
+    QString file;
+    return interview.ask(file, tr("Your SSH public key file, or none"), proposal, [&](const QString &path) {
+        const Result<QStringList> keys = path == declined ? QStringList() : runs::readKeyFile(path);
+        answers.keys = keys.value_or(QStringList());
+        return keys ? QString() : keys.error().message;
+    });
+}
+
+bool askForProfileAndRegion(Interview &interview, InitAnswers &answers)
 {
     const QStringList profiles = desk::awsProfileNames().value_or(QStringList());
     const auto profileFault = [&](const QString &name) {
@@ -103,6 +115,23 @@ bool askForAccount(Interview &interview, InitAnswers &answers)
     return true;
 }
 
+// Only AWS can tell whether a profile works in a region.
+bool askForAccount(Interview &interview, InitAnswers &answers)
+{
+    while (askForProfileAndRegion(interview, answers)) {
+        if (answers.profile.isEmpty())
+            return true;
+        const Result<live::StarterValues> found = cloud::discoverAccount(
+            answers.profile, answers.region.toLower(), {}, QProcessEnvironment::systemEnvironment());
+        if (found) {
+            answers.account = *found;
+            return true;
+        }
+        complain(found.error().message);
+    }
+    return false;
+}
+
 } // namespace
 
 std::expected<InitAnswers, InputEnded> askForProject(const QString &directory)
@@ -121,14 +150,38 @@ std::expected<InitAnswers, InputEnded> askForProject(const QString &directory)
          interview.ask(answers.directory, tr("Directory"), found.directory, directoryFault)) &&
         askForAccount(interview, answers) &&
         interview.ask(answers.user, tr("Your login name on the instances"),
-                      found.user.isEmpty() ? u"owner"_s : found.user, operations::loginNameFault) &&
-        interview.ask(answers.keyFile, tr("Your SSH public key file, or none"),
-                      found.keyFile.isEmpty() ? declined : found.keyFile, keyFileFault);
-    if (answers.keyFile == declined)
-        answers.keyFile.clear();
+                      found.user.isEmpty() ? u"owner"_s : found.user, loginFault) &&
+        askForKeys(interview, answers, found.keyFile.isEmpty() ? declined : found.keyFile);
     if (isAnswered)
         return answers;
     return std::unexpected(interview.hasAnswer ? InputEnded::Later : InputEnded::BeforeFirstAnswer);
+}
+
+QString regionFault(const QString &region)
+{
+    return model::singleFileKeysKind().field(u"region")->check({}, region.toLower()).isEmpty()
+               ? QString()
+               : tr("Enter a region such as us-east-1 or eu-central-1.");
+}
+
+QString firstUserFault(const QString &templateName, const QString &user)
+{
+    const Result<config::SourceTree> original = files::dataFolder().and_then([&](const QString &data) {
+        return config::readTree(files::DiskFiles(), data + u"/examples/"_s + templateName);
+    });
+    if (!original) // copying the template reports this
+        return {};
+    config::SourceTree filled = *original;
+    live::StarterValues values;
+    values.user = user;
+    for (auto [path, bytes] : filled.files.asKeyValueRange())
+        bytes = live::fillStarter(values, path, bytes).value_or(bytes);
+    const QList<Diagnostic> errors = config::newErrors(rules::validateEdited(*original).diagnostics,
+                                                       rules::validateEdited(filled).diagnostics);
+    if (errors.isEmpty())
+        return {};
+    const QString fault = operations::loginNameFault(user);
+    return fault.isEmpty() ? errors.first().forPeople() : fault;
 }
 
 } // namespace csis::cli

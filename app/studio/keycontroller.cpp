@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/keycontroller.h"
 
-#include "core/rules/publickeys.h"
 #include "widgets/workspace/elsewhere.h"
 #include "workers/desk/proposals.h"
 #include "workers/project/keysources.h"
@@ -30,16 +29,16 @@ void KeyController::chooseKeyFile(shell::Workspace *workspace, QObject *owner,
     const QPointer<QObject> asker(owner);
     const QString path =
         QFileDialog::getOpenFileName(workspace->window(), tr("SSH public key"),
-                                     QDir::home().filePath(u".ssh"_s), tr("Public keys (*.pub)"));
+                                     QDir::home().filePath(u".ssh"_s), tr("Public keys (*.pub);;All files (*)"));
     if (path.isEmpty() || !asker)
         return;
     shell::workElsewhere(
-        owner, [path] { return runs::readListFile(path).and_then(rules::cleanPublicKey); },
-        [workspace, then](const std::shared_ptr<const Result<QString>> &key) {
-            if (*key)
-                then(**key);
+        owner, [path] { return runs::readKeyFile(path); },
+        [workspace, then](const std::shared_ptr<const Result<QStringList>> &keys) {
+            if (*keys)
+                then((*keys)->join(u' '));
             else
-                workspace->showMessage(look::MessageBar::Kind::Error, key->error().message);
+                workspace->showMessage(look::MessageBar::Kind::Error, keys->error().message);
         });
 }
 

@@ -108,8 +108,11 @@ Result<QByteArray> fillStarter(const StarterValues &values, const QString &path,
         if (!values.user.isEmpty() && file.at(key).isScalar())
             file.set(key, values.user, asText);
     }
-    if (!values.publicKey.isEmpty() && file.at(top / u"users" / firstEntry).isMapping())
-        file.setList(top / u"users" / firstEntry / u"public_keys", {yaml::writeScalar(values.publicKey)});
+    QStringList keys;
+    for (const QString &key : values.publicKeys)
+        keys.append(yaml::writeScalar(key));
+    if (!keys.isEmpty() && file.at(top / u"users" / firstEntry).isMapping())
+        file.setList(top / u"users" / firstEntry / u"public_keys", keys);
     return file.contents(path);
 }
 

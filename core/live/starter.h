@@ -17,7 +17,7 @@ struct StarterValues
     QString region;
     QList<Subnet> subnets; ///< one per zone, all in one VPC; the first is the default
     QString user;
-    QString publicKey;
+    QStringList publicKeys;
     bool isDefaultVpc = true;        ///< false if the user chose the VPC
     bool hasInternetGateway = false; ///< of the first subnet
     bool hasNatGateway = false;

@@ -3,7 +3,7 @@
 #include "core/operations/userlist.h"
 
 #include "core/base/csv.h"
-#include "core/rules/publickeys.h"
+#include "core/rules/keyreader.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -151,17 +151,7 @@ Result<void> readUntitledRow(NewUser &user, const QStringList &cells)
 
 Result<void> NewUser::addKeys(const QString &text)
 {
-    // An editor may have wrapped a single key.
-    const QStringList lines = text.count(" AAAA"_L1) > 1 ? text.split(u'\n') : QStringList{text};
-    for (const QString &line : lines) {
-        if (lines.size() > 1 && line.trimmed().isEmpty())
-            continue;
-        const Result<QString> key = rules::cleanPublicKey(line);
-        if (!key)
-            return std::unexpected(key.error());
-        keys.append(*key);
-    }
-    return {};
+    return rules::readPublicKeys(text).transform([this](const QStringList &read) { keys += read; });
 }
 
 Result<void> NewUser::addAccount(KeyAccount::Site site, const QString &text)

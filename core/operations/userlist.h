@@ -14,13 +14,13 @@ struct NewUser
 {
     int row = 0; ///< 0 unless it comes from a list
     QString name = {};
-    QStringList keys = {}; ///< as rules::cleanPublicKey() returns them
+    QStringList keys = {}; ///< as rules::readPublicKeys() returns them
     QList<rules::KeyAccount> accounts = {};
     bool isAdmin = false;
     QString firstName = {};
     QString lastName = {};
 
-    /// Adds each key of a text that has one on each line.
+    /// Adds the keys that rules::readPublicKeys() finds.
     Result<void> addKeys(const QString &text);
     Result<void> addAccount(rules::KeyAccount::Site site, const QString &text);
     /// A sentence about this person, after their row and name.

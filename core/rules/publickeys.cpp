@@ -2,15 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/publickeys.h"
 
+#include "core/base/csv.h"
 #include "core/meta/resources.h"
 #include "core/rules/findings.h"
+#include "core/rules/keyreader.h"
 #include "core/rules/mending.h"
 #include "core/terraform/sources.h"
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QRegularExpression>
-#include <QtEndian>
 
 using namespace Qt::StringLiterals;
 
@@ -27,27 +28,6 @@ bool isKeyPath(const QString &text)
 QString publicFileOf(const QString &path)
 {
     return path.endsWith(".pub"_L1) ? path : QString(path + u".pub"_s);
-}
-
-// The encoded part of a key is a series of fields, each after its length, and the first repeats the type.
-bool isCompleteKey(const QString &key)
-{
-    const QString type = key.simplified().section(u' ', 0, 0);
-    if (type.contains("-cert-"_L1))
-        return true; // a certificate has fields of other kinds
-    const auto decoded = QByteArray::fromBase64Encoding(key.simplified().section(u' ', 1, 1).toLatin1(),
-                                                        QByteArray::AbortOnBase64DecodingErrors);
-    QByteArrayView rest = decoded.decoded;
-    QList<QByteArrayView> fields;
-    while (rest.size() >= 4) {
-        const qsizetype length = qFromBigEndian<quint32>(rest.data());
-        if (length > rest.size() - 4)
-            return false;
-        fields.append(rest.sliced(4, length));
-        rest = rest.sliced(4 + length);
-    }
-    const qsizetype count = (type.contains("ed25519"_L1) ? 2 : 3) + (type.startsWith("sk-"_L1) ? 1 : 0);
-    return rest.isEmpty() && fields.size() == count && fields.first() == type.toLatin1();
 }
 
 void checkKeysAreComplete(const Subject &subject, Findings &findings)
@@ -116,16 +96,29 @@ void checkMisspelledKeys(const Subject &subject, Findings &findings)
     }
 }
 
-// Empty unless the file is one public key.
-QString readPublicKey(QString path, const QString &project, const Files &files,
+// Empty unless the file has public keys.
+QStringList keysInFile(QString path, const QString &project, const Files &files,
                       const Environment &environment)
 {
     static const QRegularExpression home(uR"(\A(?:~|\$HOME|\$\{HOME\})/)"_s);
     if (const QRegularExpressionMatch match = home.match(path); match.hasMatch())
         path = environment.value(u"HOME"_s).value_or(QString()) + u'/' + path.sliced(match.capturedLength());
-    const Result<QByteArray> bytes =
-        files.read(QDir::cleanPath(path.startsWith(u'/') ? path : project + u'/' + path));
-    return cleanPublicKey(QString::fromUtf8(bytes.value_or(QByteArray()))).value_or(QString());
+    return files.read(QDir::cleanPath(path.startsWith(u'/') ? path : project + u'/' + path))
+        .and_then([](const QByteArray &bytes) { return csv::decode(bytes); })
+        .and_then(readPublicKeys)
+        .value_or(QStringList());
+}
+
+// What takes the place of one entry of `holder`, or of a value that is written instead of a list.
+QString keysAsYaml(QStringList keys, const yaml::Node &holder)
+{
+    for (QString &key : keys)
+        key = yaml::writeScalar(key, yaml::Style::Flow);
+    if (keys.size() > 1 && holder.isMapping())
+        return u'[' + keys.join(u", "_s) + u']';
+    if (holder.style() == yaml::Style::Flow)
+        return keys.join(u", "_s);
+    return keys.join(u'\n' + QString(holder.range().begin.column, u' ') + u"- "_s);
 }
 
 } // namespace
@@ -155,21 +148,11 @@ QString publicKeyFault(const QString &key)
 
 Result<QString> cleanPublicKey(const QString &text)
 {
-    const auto rejected = [](const QString &message) { return failure(u"key.invalid"_s, message); };
-    if (text.contains("PRIVATE KEY"_L1))
-        return rejected(
-            FixWords::tr("This is a private key, which must stay secret. Use the file that ends in .pub."));
-    if (text.count(" AAAA"_L1) > 1)
-        return rejected(FixWords::tr("These are several keys. Add one at a time."));
-    const QString key = text.simplified().section(u' ', 0, 1);
-    if (!publicKeyFault(key).isEmpty())
-        return rejected(
-            FixWords::tr("This is not an SSH public key. Paste the contents of the file that ends "
-                         "in .pub, such as “ssh-ed25519 AAAA…”."));
-    if (!isCompleteKey(key))
-        return rejected(
-            FixWords::tr("This key is cut off or damaged. Paste the whole line of the .pub file."));
-    return key;
+    return readPublicKeys(text).and_then([](const QStringList &keys) -> Result<QString> {
+        if (keys.size() > 1)
+            return failure(u"key.invalid"_s, FixWords::tr("These are several keys. Add one at a time."));
+        return keys.first();
+    });
 }
 
 QString describePublicKey(const QString &key)
@@ -195,10 +178,11 @@ void addKeyFileFixes(QList<Diagnostic> &problems, const Ground &ground, const Fi
         const QString path = written.text().trimmed();
         if (written.range() != problem.where.range || !isKeyPath(path))
             continue;
-        const QString key = readPublicKey(publicFileOf(path), mending.configuration.root, files, environment);
-        if (!key.isEmpty())
+        const QStringList keys = keysInFile(publicFileOf(path), mending.configuration.root, files, environment);
+        const yaml::Node holder = yaml::at(mending.root(), mending.path().mid(0, mending.path().size() - 1));
+        if (!keys.isEmpty())
             mending.replace(FixWords::tr("Insert the key from %1").arg(publicFileOf(path)), written,
-                            yaml::writeScalar(key, yaml::Style::Flow));
+                            keysAsYaml(keys, holder));
         problem.fixes += mending.fixes;
     }
 }

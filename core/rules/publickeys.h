@@ -11,8 +11,7 @@ namespace csis::rules {
 /// Why a string is not one OpenSSH public key; empty if it is.
 QString publicKeyFault(const QString &key);
 
-/// A key as a form stores it: on one line, and without its comment, which is usually an email address. The
-/// error never quotes the text, which could be a private key.
+/// readPublicKeys() for a text that must have exactly one key.
 Result<QString> cleanPublicKey(const QString &text);
 
 /// The type and the SHA-256 fingerprint, as `ssh-keygen -l` prints it. Empty unless the key is complete.

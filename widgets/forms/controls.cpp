@@ -3,6 +3,7 @@
 #include "widgets/forms/controls.h"
 
 #include "core/live/awstables.h"
+#include "core/rules/keyreader.h"
 #include "core/rules/publickeys.h"
 #include "core/schema/scalars.h"
 #include "core/schema/shorthand.h"
@@ -173,8 +174,9 @@ PublicKeysEditor::PublicKeysEditor(const schema::Field &field, QWidget *parent)
     column->addWidget(m_fromFile, 0, Qt::AlignLeft);
     column->addWidget(m_note);
     connect(m_fromFile, &QToolButton::clicked, this, [this] {
-        m_context.chooseKey(this, [this](const QString &key) {
-            Q_EMIT intent(make(Intent::Action::Append, key, addText()));
+        m_context.chooseKey(this, [this](const QString &text) {
+            for (const QString &key : rules::readPublicKeys(text).value_or(QStringList()))
+                Q_EMIT intent(make(Intent::Action::Append, key, addText()));
         });
     });
 }

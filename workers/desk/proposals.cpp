@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/proposals.h"
 
-#include "core/rules/publickeys.h"
+#include "core/base/csv.h"
+#include "core/rules/keyreader.h"
 #include "workers/cloud/credentials.h"
 #include "workers/files/diskfiles.h"
 
@@ -35,8 +36,7 @@ QStringList ownPublicKeys()
         const QByteArray text = file.size() <= largestKeyFile
                                     ? files::DiskFiles().read(file.filePath()).value_or(QByteArray())
                                     : QByteArray();
-        if (const Result<QString> key = rules::cleanPublicKey(QString::fromUtf8(text)))
-            keys.append(*key);
+        keys += csv::decode(text).and_then(rules::readPublicKeys).value_or(QStringList());
     }
     return keys;
 }

@@ -4,6 +4,7 @@
 
 #include "core/base/csv.h"
 #include "core/operations/userlist.h"
+#include "core/rules/keyreader.h"
 #include "core/rules/publickeys.h"
 #include "workers/net/transfer.h"
 
@@ -149,6 +150,16 @@ Result<QString> readListFile(const QString &path)
         return rejected(KeySite::tr("It is larger than 1 MiB. Split the list."));
     const Result<QString> text = csv::decode(bytes);
     return text ? text : rejected(text.error().message);
+}
+
+Result<QStringList> readKeyFile(const QString &path)
+{
+    return readListFile(path).and_then([&path](const QString &text) {
+        return rules::readPublicKeys(text).transform_error([&path](Error error) {
+            error.message.prepend(path + u": "_s);
+            return error;
+        });
+    });
 }
 
 } // namespace csis::runs

@@ -19,5 +19,7 @@ void fetchPublishedKeys(const QList<rules::KeyAccount> &accounts, const QProcess
 
 /// The text of a list of people or of a file of keys. "-" is standard input. Errors name the file.
 Result<QString> readListFile(const QString &path);
+/// The public keys in such a file.
+Result<QStringList> readKeyFile(const QString &path);
 
 } // namespace csis::runs

@@ -83,12 +83,7 @@ private:
 
     Result<void> addKeyFile(const QString &file)
     {
-        return runs::readListFile(file).and_then([&](const QString &text) {
-            return m_user.addKeys(text).transform_error([&](Error error) {
-                error.message.prepend(file + u": "_s);
-                return error;
-            });
-        });
+        return runs::readKeyFile(file).transform([this](const QStringList &keys) { m_user.keys += keys; });
     }
 
     operations::NewUser m_user;

@@ -5,11 +5,10 @@
 #include "app/cli/initquestions.h"
 #include "app/cli/streams.h"
 #include "core/base/text.h"
-#include "core/rules/publickeys.h"
 #include "workers/cloud/discovery.h"
-#include "workers/files/diskfiles.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/hints.h"
+#include "workers/project/keysources.h"
 
 #include <unistd.h>
 
@@ -115,7 +114,7 @@ private:
         m_profile = answers->profile;
         m_region = answers->region;
         m_user = answers->user;
-        m_keyFile = answers->keyFile;
+        m_answers = *answers;
         return true;
     }
 
@@ -131,27 +130,23 @@ private:
 
     Result<live::StarterValues> readValues(const QString &destination) const
     {
-        QString key;
-        if (!m_keyFile.isEmpty()) {
-            const Result<QByteArray> bytes = files::DiskFiles().read(absolutePath(m_keyFile));
-            if (!bytes)
-                return std::unexpected(bytes.error());
-            key = QString::fromUtf8(*bytes).trimmed();
-            if (!rules::publicKeyFault(key).isEmpty())
-                return failure(u"setup.key"_s,
-                               tr("%1 is not an OpenSSH public key. Specify the file that ends in .pub.")
-                                   .arg(m_keyFile));
-        }
-        Result<live::StarterValues> values;
-        if (!m_profile.isEmpty())
-            values =
-                cloud::discoverAccount(m_profile, m_region, m_vpc, QProcessEnvironment::systemEnvironment());
+        const Result<QStringList> keys = m_keyFile.isEmpty() ? m_answers.keys : runs::readKeyFile(m_keyFile);
+        if (!keys)
+            return std::unexpected(keys.error());
+        const QString region = m_region.toLower();
+        if (const QString fault = region.isEmpty() ? QString() : regionFault(region); !fault.isEmpty())
+            return failure(u"setup.region"_s, u"--region: "_s + fault);
+        if (const QString fault = m_user.isEmpty() ? QString() : firstUserFault(m_template, m_user); !fault.isEmpty())
+            return failure(u"setup.user"_s, u"--user: "_s + fault);
+        Result<live::StarterValues> values = m_answers.account.value_or(live::StarterValues());
+        if (!m_profile.isEmpty() && !m_answers.account)
+            values = cloud::discoverAccount(m_profile, region, m_vpc, QProcessEnvironment::systemEnvironment());
         if (values) {
             values->project = destination.section(u'/', -1);
             if (m_profile.isEmpty())
-                values->region = m_region;
+                values->region = region;
             values->user = m_user;
-            values->publicKey = key.section(u' ', 0, 1); // the comment is usually an email address
+            values->publicKeys = *keys;
         }
         return values;
     }
@@ -163,6 +158,7 @@ private:
     QString m_vpc;
     QString m_user;
     QString m_keyFile;
+    InitAnswers m_answers;
     bool m_force = false;
 };
 
