@@ -27,9 +27,9 @@ void KeyController::chooseKeyFile(shell::Workspace *workspace, QObject *owner,
                                   const std::function<void(const QString &)> &then)
 {
     const QPointer<QObject> asker(owner);
-    const QString path =
-        QFileDialog::getOpenFileName(workspace->window(), tr("SSH public key"),
-                                     QDir::home().filePath(u".ssh"_s), tr("Public keys (*.pub);;All files (*)"));
+    const QString path = QFileDialog::getOpenFileName(workspace->window(), tr("SSH public key"),
+                                                      QDir::home().filePath(u".ssh"_s),
+                                                      tr("Public keys (*.pub);;All files (*)"));
     if (path.isEmpty() || !asker)
         return;
     shell::workElsewhere(
@@ -46,8 +46,9 @@ void KeyController::chooseUserList(QWidget *window, QObject *owner,
                                    const std::function<void(const Result<QString> &)> &then)
 {
     const QPointer<QObject> asker(owner);
-    const QString path = QFileDialog::getOpenFileName(window, tr("List of people"), QDir::homePath(),
-                                                      tr("Lists (*.csv *.tsv *.txt);;All files (*)"));
+    const QString path =
+        QFileDialog::getOpenFileName(window, tr("List of people"), QDir::homePath(),
+                                     tr("Lists (*.csv *.tsv *.txt *.xlsx *.xls *.ods);;All files (*)"));
     if (!path.isEmpty() && asker)
         shell::workElsewhere(
             owner, [path] { return runs::readListFile(path); },

@@ -21,11 +21,14 @@ struct CsvText
 QChar separatorOf(const QString &text)
 {
     static const QRegularExpression skipped(uR"("[^"]*"|^# .*)"_s, QRegularExpression::MultilineOption);
-    static const QRegularExpression first(uR"(^.*[\t;,].*)"_s, QRegularExpression::MultilineOption);
-    const QString row = first.match(QString(text).remove(skipped)).captured();
-    if (row.contains(u'\t'))
-        return u'\t';
-    return row.count(u';') > row.count(u',') ? u';' : u',';
+    const QString bare = QString(text).remove(skipped);
+    const QList<QStringView> lines = QStringView(bare).split(u'\n');
+    const auto use = [&](QChar separator) {
+        const auto rows =
+            std::ranges::count_if(lines, [&](QStringView line) { return line.contains(separator); });
+        return std::tuple(rows, rows > 0 && separator == u'\t', bare.count(separator));
+    };
+    return std::ranges::max({QChar(u','), QChar(u';'), QChar(u'\t')}, {}, use);
 }
 
 /// Takes a text apart from its start.
@@ -94,15 +97,21 @@ private:
 
 } // namespace
 
-Result<QString> decode(const QByteArray &bytes)
+Result<QString> decode(const QByteArray &bytes, bool *isWindows1252)
 {
+    if (bytes.startsWith("PK\x03\x04") || bytes.startsWith("\xD0\xCF\x11\xE0"))
+        return failure(u"csv.binary"_s,
+                       CsvText::tr("This is a workbook, such as an .xlsx file, and not text. Open it in the "
+                                   "spreadsheet, choose File > Save As, and save it as CSV."));
     QStringDecoder decoder(QStringDecoder::encodingForData(bytes).value_or(QStringDecoder::Utf8),
                            QStringDecoder::Flag::Stateless);
     const QString text = decoder(bytes);
     if (text.contains(QChar(0)))
         return failure(u"csv.binary"_s,
                        CsvText::tr("This is not a text file. In the spreadsheet, save it as CSV."));
-    return decoder.hasError() ? QString::fromLatin1(bytes) : text;
+    if (isWindows1252)
+        *isWindows1252 = decoder.hasError();
+    return decoder.hasError() ? QString(QStringDecoder("windows-1252")(bytes)) : text;
 }
 
 Result<QList<Row>> read(const QString &text)

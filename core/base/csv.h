@@ -14,11 +14,11 @@ struct Row
     QStringList cells;
 };
 
-/// Decodes UTF-8, UTF-16 with a byte order mark, or else Latin-1, which is close to what Excel saves in
-/// Western Europe. Error: "csv.binary".
-Result<QString> decode(const QByteArray &bytes);
+/// Decodes UTF-8, UTF-16 with a byte order mark, or else Windows-1252, which Excel saves in Western Europe
+/// and America. Error: "csv.binary".
+Result<QString> decode(const QByteArray &bytes, bool *isWindows1252 = nullptr);
 
-/// Splits at the tab, semicolon or comma that the first row uses, and trims the cells. Empty rows and
+/// Splits at the tab, semicolon or comma that most rows use, and trims the cells. Empty rows and
 /// comments, which begin with # and a space, are left out. Error: "csv.quote".
 Result<QList<Row>> read(const QString &text);
 

@@ -7,6 +7,7 @@
 #include "core/aws/stockimage.h"
 #include "core/aws/usagehistory.h"
 #include "core/base/text.h"
+#include "core/lifecycle/accounthistory.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 
@@ -22,6 +23,23 @@ struct RevocationText
 {
     Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::RevocationText)
 };
+
+bool mayGoToNewcomer(const meta::Revocation &revocation, const config::Configuration &configuration,
+                     const AccountHistory &history)
+{
+    const model::User *user = configuration.user(revocation.user);
+    return user && revocation.what == aws::loginGrant && revocation.instance.isEmpty() &&
+           history.mayBeSomeoneElse(user->name, user->publicKeys);
+}
+
+bool mayGoToNewcomer(const QList<meta::Revocation> &revocations, const config::Configuration &configuration,
+                     const meta::MetaState &meta)
+{
+    const AccountHistory history(meta);
+    return std::ranges::any_of(revocations, [&](const meta::Revocation &one) {
+        return mayGoToNewcomer(one, configuration, history);
+    });
+}
 
 } // namespace
 
@@ -137,8 +155,12 @@ QMap<QString, QList<meta::Revocation>> unconfirmedRestorations(const config::Con
     QMap<QString, QList<meta::Revocation>> byUser;
     if (!options.proofs)
         return byUser;
+    const AccountHistory history(meta);
     for (const meta::Revocation &one : undoneRevocations(configuration, meta)) {
-        if (!mayRestore(one, options) && (aws::isRoleGrant(one) || !configuration.instances.isEmpty()))
+        const bool isConfirmed = mayGoToNewcomer(one, configuration, history)
+                                     ? options.restoredUsers.contains(one.user)
+                                     : mayRestore(one, options);
+        if (!isConfirmed && (aws::isRoleGrant(one) || !configuration.instances.isEmpty()))
             byUser[one.user].append(one);
     }
     return byUser;
@@ -152,8 +174,10 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
         const QString &user = revoked.first().user;
         Block block = gate::advisedBlock(
             u"revoked"_s,
-            {describeRevocations(revoked) + u' ' +
-                 RevocationText::tr("Get your colleagues' changes, or remove that access here too."),
+            {describeRevocations(revoked, configuration, meta) + u' ' +
+                 (mayGoToNewcomer(revoked, configuration, meta)
+                      ? RevocationText::tr("For a new person, choose another login name.")
+                      : RevocationText::tr("Get your colleagues' changes, or remove that access here too.")),
              {restorationRemedy(user)}});
         if (aws::isRoleGrant(revoked.first())) {
             for (const model::AwsRuntime *runtime : aws::accountRuntimes(configuration))
@@ -202,12 +226,20 @@ QString describeGrants(const aws::Grants &grants)
     return phrases.join(u"; "_s);
 }
 
-QString describeRevocations(const QList<meta::Revocation> &revocations)
+QString describeRevocations(const QList<meta::Revocation> &revocations,
+                            const config::Configuration &configuration, const meta::MetaState &meta)
 {
     const meta::Revocation last = std::ranges::max(revocations, {}, &meta::Revocation::at);
-    return RevocationText::tr("This configuration gives back %1, which %2 revoked on %3.")
-        .arg(describeGrants(aws::Grants(revocations.begin(), revocations.end())),
-             last.who.isEmpty() ? RevocationText::tr("somebody") : last.who, last.at.section(u'T', 0, 0));
+    const QString text =
+        RevocationText::tr("This configuration gives back %1, which %2 revoked on %3.")
+            .arg(describeGrants(aws::Grants(revocations.begin(), revocations.end())),
+                 last.who.isEmpty() ? RevocationText::tr("somebody") : last.who, last.at.section(u'T', 0, 0));
+    if (!mayGoToNewcomer(revocations, configuration, meta))
+        return text;
+    return text + u' ' +
+           RevocationText::tr("It has none of the former keys, so it may be for another person, who would "
+                              "get the files of the former %1.")
+               .arg(last.user);
 }
 
 gate::Remedy restorationRemedy(const QString &user)

@@ -45,7 +45,8 @@ model::ItemRef itemOfRevocation(const meta::Revocation &revocation);
 
 /// Like a deletion, giving access back takes the user's name or one of `options.proofs`.
 bool mayRestore(const meta::Revocation &revocation, const RunOptions &options);
-/// The undone revocations that have neither, by user.
+/// The undone revocations that have neither, by user. A proof does not suffice for a login that comes back
+/// without any of its keys, because another person could then own the files.
 QMap<QString, QList<meta::Revocation>> unconfirmedRestorations(const config::Configuration &configuration,
                                                                const meta::MetaState &meta,
                                                                const RunOptions &options);
@@ -54,8 +55,9 @@ QList<Block> restorationBlocks(const config::Configuration &configuration, const
 
 /// As in "the login of member, a key of owner".
 QString describeGrants(const aws::Grants &grants);
-/// What was revoked from one user, when and by whom.
-QString describeRevocations(const QList<meta::Revocation> &revocations);
+/// What was revoked from one user, when and by whom, and whether someone else could get it.
+QString describeRevocations(const QList<meta::Revocation> &revocations,
+                            const config::Configuration &configuration, const meta::MetaState &meta);
 gate::Remedy restorationRemedy(const QString &user);
 
 } // namespace csis::lifecycle

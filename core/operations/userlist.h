@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/operations/listcolumns.h"
 #include "core/rules/keyaccounts.h"
 
 namespace csis::operations {
@@ -19,6 +20,7 @@ struct NewUser
     bool isAdmin = false;
     QString firstName = {};
     QString lastName = {};
+    QString uid = {}; ///< empty unless the user has chosen it
 
     /// Adds the keys that rules::readPublicKeys() finds.
     Result<void> addKeys(const QString &text);
@@ -31,15 +33,18 @@ struct UserList
 {
     QList<NewUser> users = {};
     QStringList problems = {}; ///< each names its row, which is not among `users`
-    QStringList ignoredColumns = {};
-
-    QList<rules::KeyAccount> accounts() const;
+    QStringList notes = {};    ///< how the list was read, beginning with the choice of columns
+    ListColumns columns = {};  ///< empty unless it is a table
+    /// The former logins that the user has asked for, whoever has them now.
+    QStringList restored = {};
 };
 
-/// Reads a CSV file or a pasted list. With a header, the columns are found by their titles. Without one, a
-/// row has a login name, and then keys, accounts such as github:NAME, or the word admin.
+/// Reads a table or a pasted list. In the latter, a line has a login name, and then keys, accounts such as
+/// github:NAME, or the word admin.
 UserList readUserList(const QString &text);
+UserList readUserListAs(const QString &text, const ColumnChoices &choices);
 
+bool isLoginName(const QString &name);
 /// Why a text cannot be a login name; empty if it can.
 QString loginNameFault(const QString &name);
 

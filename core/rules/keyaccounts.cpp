@@ -29,6 +29,12 @@ Result<KeyAccount> KeyAccount::on(Site site, const QString &text)
     // The name becomes part of a URL, so it has no slash and does not begin with a dot.
     static const QRegularExpression name(uR"(\A@?(\w[\w.-]{0,254}?)(?:\.keys|/)?\z)"_s);
     const QString whole = text.trimmed();
+    if (isPlaceholder(whole))
+        return failure(
+            u"key.account"_s,
+            KeyAccountText::tr("This is a placeholder, and not a user name on %1. If an account does "
+                               "have this name, enter the address of its profile.")
+                .arg(siteName(site)));
     const QRegularExpressionMatch match =
         name.match(siteOf(whole) == site ? whole.sliced(sitePrefixOf(whole).capturedLength()) : whole);
     if (!match.hasMatch())
@@ -45,6 +51,16 @@ std::optional<KeyAccount::Site> KeyAccount::siteOf(const QString &text)
     if (!match.hasMatch())
         return std::nullopt;
     return match.captured(1).toLower() == "hub"_L1 ? Site::GitHub : Site::GitLab;
+}
+
+bool KeyAccount::isPlaceholder(const QString &text)
+{
+    static const QRegularExpression placeholder(
+        uR"(\A(?:git(?:hub|lab):\s*)?@?[(<\[]?(?:[-–—?./_]+|0|none|no|nope|yes|na|n[/.-]a|#n/a|nan|nil|null|true|false)"
+        uR"(|tb[ad]|todo|pending|later|missing|empty|blank|nothing|idk|not yet|none yet|not applicable|no account|no key)"
+        uR"(|ja|nein|keine?[nrs]?|k\.a|oui|non|aucune?|ningun[oa]|nessuno|nenhum|geen)[.!)>\]]?\z)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return placeholder.match(text).hasMatch();
 }
 
 QString KeyAccount::siteName(Site site)

@@ -25,6 +25,9 @@ struct KeyAccount
     static std::optional<Site> siteOf(const QString &text);
     static QString siteName(Site site);
 
+    /// Whether a text is what people write for "I have none". Strangers have accounts of such names.
+    static bool isPlaceholder(const QString &text);
+
     friend auto operator<=>(const KeyAccount &, const KeyAccount &) = default;
 };
 

@@ -134,7 +134,8 @@ private:
             return rejected(tr("This is a DSA key, which sshd no longer accepts. Create another with "
                                "“ssh-keygen -t ed25519”."));
         for (qsizetype pieces = 1; pieces < mostPieces; ++pieces) {
-            if (const QString key = type + u' ' + encoded; publicKeyFault(key).isEmpty() && isCompleteKey(key))
+            if (const QString key = type + u' ' + encoded;
+                publicKeyFault(key).isEmpty() && isCompleteKey(key))
                 return key;
             // A short comment could have just the length that a cut-off key lacks.
             const Word piece = m_words.value(m_next++);

@@ -9,8 +9,9 @@
 namespace csis::rules {
 
 /// Reads one or more SSH public keys as people paste or save them: in the format of OpenSSH or of PuTTY
-/// (RFC 4716), with wrapped lines and with comments. Each comes back as its type and its encoded part, because
-/// the comment is usually an email address. The error never quotes the text, which could be a private key.
+/// (RFC 4716), with wrapped lines and with comments. Each comes back as its type and its encoded part,
+/// because the comment is usually an email address. The error never quotes the text, which could be a private
+/// key.
 Result<QStringList> readPublicKeys(const QString &text);
 
 /// Whether a text has a key or a part of one, be it public or private.

@@ -98,7 +98,7 @@ void checkMisspelledKeys(const Subject &subject, Findings &findings)
 
 // Empty unless the file has public keys.
 QStringList keysInFile(QString path, const QString &project, const Files &files,
-                      const Environment &environment)
+                       const Environment &environment)
 {
     static const QRegularExpression home(uR"(\A(?:~|\$HOME|\$\{HOME\})/)"_s);
     if (const QRegularExpressionMatch match = home.match(path); match.hasMatch())
@@ -109,16 +109,16 @@ QStringList keysInFile(QString path, const QString &project, const Files &files,
         .value_or(QStringList());
 }
 
-// What takes the place of one entry of `holder`, or of a value that is written instead of a list.
-QString keysAsYaml(QStringList keys, const yaml::Node &holder)
+// What takes the place of one entry of a list. The entry may be written alone, as a shorthand.
+QString keysAsYaml(QStringList keys, const yaml::Node &list, const yaml::Node &entry)
 {
     for (QString &key : keys)
         key = yaml::writeScalar(key, yaml::Style::Flow);
-    if (keys.size() > 1 && holder.isMapping())
+    if (keys.size() > 1 && (!list.isSequence() || list.range() == entry.range()))
         return u'[' + keys.join(u", "_s) + u']';
-    if (holder.style() == yaml::Style::Flow)
+    if (list.style() == yaml::Style::Flow)
         return keys.join(u", "_s);
-    return keys.join(u'\n' + QString(holder.range().begin.column, u' ') + u"- "_s);
+    return keys.join(u'\n' + QString(list.range().begin.column, u' ') + u"- "_s);
 }
 
 } // namespace
@@ -178,11 +178,12 @@ void addKeyFileFixes(QList<Diagnostic> &problems, const Ground &ground, const Fi
         const QString path = written.text().trimmed();
         if (written.range() != problem.where.range || !isKeyPath(path))
             continue;
-        const QStringList keys = keysInFile(publicFileOf(path), mending.configuration.root, files, environment);
-        const yaml::Node holder = yaml::at(mending.root(), mending.path().mid(0, mending.path().size() - 1));
+        const QStringList keys =
+            keysInFile(publicFileOf(path), mending.configuration.root, files, environment);
+        const yaml::Node list = yaml::at(mending.root(), mending.path().mid(0, mending.path().size() - 1));
         if (!keys.isEmpty())
             mending.replace(FixWords::tr("Insert the key from %1").arg(publicFileOf(path)), written,
-                            keysAsYaml(keys, holder));
+                            keysAsYaml(keys, list, written));
         problem.fixes += mending.fixes;
     }
 }

@@ -56,7 +56,7 @@ class Site(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class AddUsers(ProjectTest):
+class ClassProject(ProjectTest):
     def setUp(self):
         super().setUp()
         self.site = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Site))
@@ -75,6 +75,8 @@ class AddUsers(ProjectTest):
         (self.home / "list.csv").write_bytes(text if isinstance(text, bytes) else text.encode())
         return self.cli("add", "user", "--from", str(self.home / "list.csv"), *options, code=code).text
 
+
+class AddUsers(ClassProject):
     def test_one_user_from_every_source(self):
         (self.home / "id.pub").write_text(f"{key_of('file')} someone@example.org\n")
         sources = ["--key", key_of("pasted"), "--ssh-key", str(self.home / "id.pub"), "--github", "two", "--gitlab", "Capital"]
@@ -190,7 +192,7 @@ class AddUsers(ProjectTest):
             ("x" * 1100000, "larger than 1 MiB"),
             ("".join(f"s{number}\n" for number in range(501)), "500 people"),
             ("login,key\n", "no people"),
-            ("Given Family,given@example.org\n", "Other columns need a header row"),
+            ("stud1 hub-one\n", "Other columns need a header row"),
         ):
             self.assertIn(message, self.add_list(text, code=1))
         self.assertIn("missing.csv", self.cli("add", "user", "--from", "missing.csv", code=1).text)

@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`init`, `add user` and the quick fix read the same key files in the same way."""
+"""`init` and `add user` read the same key files in the same way."""
 
 import base64
 import hashlib
-import json
 import struct
 import textwrap
 import unittest
@@ -70,20 +69,6 @@ class KeyFiles(ProjectTest):
                 self.assertIn(cause, self.init("other", "--ssh-key", "id.pub", code=1))
                 self.assertFalse((self.home / "other").exists())
                 self.assertIn(cause, self.cli("--root-dir", "lab", "add", "user", "stud1", "--ssh-key", "id.pub", code=1).text)
-
-    def test_the_quick_fix(self):
-        self.init("lab")
-        self.project = self.home / "lab"
-        original = self.read(FILE)
-        for name, (contents, keys) in READABLE.items():
-            for written in (" [~/id.pub]", " ~/id.pub", "\n      - ~/id.pub"):
-                with self.subTest(name, written=written):
-                    self.key.write_bytes(contents)
-                    text = original.replace("public_keys: []", f"public_keys:{written}")
-                    self.write(FILE, text)
-                    (fix,) = [fix for one in json.loads(self.cli("validate", "--json", code=1).stdout) for fix in one.get("fixes", [])]
-                    self.write(FILE, text.replace("~/id.pub", fix["edits"][0]["edits"][0]["text"]))
-                    self.assertIn(self.users()["owner"], [keys, *keys[: 2 - len(keys)]])
 
     def test_init_rejects_what_would_not_validate(self):
         for options, cause in (

@@ -19,6 +19,7 @@ namespace {
 const QString typedFile = u"csis.yaml"_s;
 const QByteArray typedKey =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEB";
+const QByteArray secondTypedKey = typedKey.chopped(1) + "C";
 const QByteArray typedProject = "defaults: 1\nid: demo\nregion: us-east-1\n"
                                 "users:\n  - name: alice\n    public_keys: [" +
                                 typedKey +
@@ -36,11 +37,18 @@ QByteArray typedWith(const QByteArray &old, const QByteArray &text)
 QList<Diagnostic> typedProblems(const QByteArray &text)
 {
     const QByteArray privateKey = "-----BEGIN OPENSSH PRIVATE KEY-----\nc2VjcmV0\n";
-    const MemoryFiles files({{u"/home/.ssh/id_ed25519.pub"_s, typedKey + " alice@example.org\n"},
-                             {u"/home/.ssh/id_ed25519"_s, privateKey},
-                             {u"/home/.ssh/id_rsa"_s, typedKey}, // not a .pub file, so it is never read
-                             {u"/home/.ssh/private.pub"_s, privateKey},
-                             {u"/home/.ssh/cut.pub"_s, typedKey.chopped(8)}});
+    const MemoryFiles files(
+        {{u"/home/.ssh/id_ed25519.pub"_s, typedKey + " alice@example.org\n"},
+         {u"/home/.ssh/id_ed25519"_s, privateKey},
+         {u"/home/.ssh/id_rsa"_s, typedKey}, // not a .pub file, so it is never read
+         {u"/home/.ssh/private.pub"_s, privateKey},
+         {u"/home/.ssh/putty.pub"_s, "---- BEGIN SSH2 PUBLIC KEY ----\r\nComment: \"a\"\r\n" +
+                                         typedKey.sliced(12).insert(64, "\r\n") +
+                                         "\r\n---- END SSH2 PUBLIC KEY ----\r\n"},
+         {u"/home/.ssh/wide.pub"_s, QStringEncoder(QStringEncoder::Utf16, QStringEncoder::Flag::WriteBom)(
+                                        QString::fromLatin1(typedKey))},
+         {u"/home/.ssh/two.pub"_s, "# laptop\n" + typedKey + "\n# desk\n" + secondTypedKey},
+         {u"/home/.ssh/cut.pub"_s, typedKey.chopped(8)}});
     const rules::Verdict verdict = rules::Judge().judge({u"/home/demo"_s, {{typedFile, text}}, {}}, {}, {});
     QList<Diagnostic> problems = verdict.diagnostics;
     problems.removeIf([](const Diagnostic &one) { return one.severity == Severity::Info; });
@@ -100,8 +108,14 @@ private Q_SLOTS:
         row(typedProject, "```yaml\n" + typedProject + "```\n", "Markdown code fence", typedProject);
         row(typedProject, typedProject + "```", "Markdown code fence", typedProject);
         for (const char *path : {"~/.ssh/id_ed25519.pub", "~/.ssh/id_ed25519", "../.ssh/id_ed25519.pub",
-                                 "/home/.ssh/id_ed25519.pub"})
+                                 "/home/.ssh/id_ed25519.pub", "~/.ssh/putty.pub", "~/.ssh/wide.pub"})
             row(typedKey, path, "is a file path", typedKey);
+        const QByteArray keyList = " [" + typedKey + ']';
+        const QByteArray bothKeys = " [" + typedKey + ", " + secondTypedKey + ']';
+        row(keyList, " [~/.ssh/two.pub]", "is a file path", bothKeys);
+        row(keyList, " ~/.ssh/two.pub", "is a file path", bothKeys);
+        row(keyList, "\n      - ~/.ssh/two.pub", "is a file path",
+            "\n      - " + typedKey + "\n      - " + secondTypedKey);
         row("users:", "config: {admin_public_keys: $HOME/.ssh/id_ed25519.pub}\nusers:", "is a file path",
             "config: {admin_public_keys: " + typedKey + "}\nusers:");
     }

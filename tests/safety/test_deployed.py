@@ -141,6 +141,11 @@ class AfterCi(Deployed):
         self.git("checkout -q csis.yaml")
         self.cli("snapshot", "delete", snapshot, "--yes")
 
+    @case("add user")
+    def adding_a_user(self):
+        self.assertIn("Added stud1", self.cli("add", "user", "stud1").text)
+        self.assertEqual([line for line in self.changed_files() if "meta-state" in line], [])
+
     @case("forget")
     def forgetting(self):
         self.assertIn("still declared", self.cli("forget", "calc", code=2).text)

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Adding people in Studio, with a simulated GitHub on a loopback port.
+#include "core/aws/grants.h"
 #include "core/config/impliedentries.h"
+#include "core/meta/applied.h"
 #include "core/rules/publickeys.h"
 #include "tests/cloud/standin.h"
 #include "tests/shell/sheets.h"
@@ -51,7 +53,7 @@ QPlainTextEdit *listOf(const shell::EditSheet *sheet)
     return *std::ranges::find(all, u"People"_s, &QWidget::accessibleName);
 }
 
-void openFile(shell::EditSheet *sheet, const QString &path)
+void openFile(QWidget *window, const QString &path, const QString &button = u"Open a CSV file…"_s)
 {
     QTimer chooser;
     QObject::connect(&chooser, &QTimer::timeout, &chooser, [&] {
@@ -62,7 +64,24 @@ void openFile(shell::EditSheet *sheet, const QString &path)
         }
     });
     chooser.start(10);
-    click(*sheet, u"Open a CSV file…"_s);
+    click(*window, button);
+}
+
+QStringList keysOf(Studio &studio, const QString &user)
+{
+    const model::User *found = studio.window().workspace()->configuration()->user(user);
+    return found ? found->publicKeys : QStringList();
+}
+
+// Writes what the apply of a removal leaves in the meta-state of the sandbox.
+void recordRemovalOf(const Studio &studio, const QString &user, const QString &key)
+{
+    meta::AppliedRoot root;
+    root.uids.insert(QString::number(config::impliedUid(user)), {user});
+    root.revoked = {{{user, aws::loginGrant}, u"run"_s}, {{user, aws::keyDigest(key)}, u"run"_s}};
+    QVERIFY(QDir(studio.tree()).mkpath(u".csis/sandbox/meta-state"_s));
+    QVERIFY(writeBytes(studio.tree() + u"/.csis/sandbox/meta-state/applied.yaml"_s,
+                       meta::encodeApplied({{u"machines"_s, root}})));
 }
 
 } // namespace
@@ -177,6 +196,97 @@ private Q_SLOTS:
         QVERIFY(studio.settle());
         QVERIFY(
             studio.window().workspace()->configuration()->group(u"research"_s)->members.contains("s1"_L1));
+    }
+
+    void aSelectorSettlesAnAmbiguousList()
+    {
+        Studio studio(u"class"_s);
+        openActive(studio);
+        shell::EditSheet *sheet = openListSheet(studio);
+        listOf(sheet)->setPlainText(
+            u"BIO 101\nTeam\tTunnus\tAvain\nred\tstud1\t%1\nblue\tstud2\t%2\n"_s.arg(keyOf("1"), keyOf("2")));
+        QTRY_VERIFY2(sheet->notesText().contains(u"Choose the column for “Login name”"_s),
+                     qPrintable(sheet->notesText()));
+        QVERIFY(!sheet->applyButton()->isEnabled());
+        auto *login = qobject_cast<QComboBox *>(inputOf(sheet, u"Column for “Login name”"_s));
+        QTRY_VERIFY(login->isEnabled());
+        keepPictures(sheet, u"add-users-ambiguous"_s);
+        QTest::keyClicks(login, u"Tu"_s);
+        QTRY_VERIFY(sheet->isSettled() &&
+                    sheet->notesText().contains(u"Login name from “Tunnus”; SSH key from “Avain”"_s));
+        test::apply(sheet);
+        QVERIFY(studio.settle());
+        QCOMPARE(keysOf(studio, u"stud2"_s), QStringList{keyOf("2")});
+    }
+
+    void aRemovedPersonComesBackOnlyByName()
+    {
+        Studio studio(u"class"_s);
+        recordRemovalOf(studio, u"stud2"_s, keyOf("2"));
+        openActive(studio);
+        shell::EditSheet *sheet = openListSheet(studio);
+        listOf(sheet)->setPlainText(
+            u"login,key,remark\nstud1,%1\nstud2,%2\n\nTotal,2"_s.arg(keyOf("1"), keyOf("2")));
+        QTRY_VERIFY2(sheet->notesText().contains("are skipped: stud2. To bring one back, enter"_L1),
+                     qPrintable(sheet->notesText()));
+        QVERIFY(sheet->applyButton()->text().startsWith("Add 1 user"_L1));
+        keepPictures(sheet, u"add-users-removed"_s);
+        retype(qobject_cast<QLineEdit *>(inputOf(sheet, u"Bring back"_s)), u"stud2"_s);
+        test::apply(sheet);
+        QVERIFY(studio.settle());
+        QCOMPARE(keysOf(studio, u"stud2"_s), QStringList{keyOf("2")});
+    }
+
+    void aFormerLoginWithAnotherKeyNeedsATick()
+    {
+        Studio studio(u"class"_s);
+        recordRemovalOf(studio, u"stud2"_s, keyOf("2"));
+        openActive(studio);
+        shell::EditSheet *sheet =
+            startAdding(studio, u"user"_s, {{u"name"_s, u"stud2"_s}, {u"public_keys"_s, keyOf("2")}});
+        QVERIFY(sheet->applyButton()->isEnabled() && sheet->notesText().contains("comes back"_L1));
+        retype(control<QLineEdit>(*sheet, u"public_keys"_s), keyOf("other"));
+        QVERIFY(!sheet->applyButton()->isEnabled() &&
+                sheet->notesText().contains("would get that user's files"_L1));
+        keepPictures(sheet, u"add-user-former"_s);
+        const QList<QCheckBox *> ticks = sheet->findChildren<QCheckBox *>();
+        press(*std::ranges::find_if(
+            ticks, [](const QCheckBox *one) { return one->text().contains("same person"_L1); }));
+        test::apply(sheet);
+        QVERIFY(studio.settle());
+        QCOMPARE(keysOf(studio, u"stud2"_s), QStringList{keyOf("other")});
+    }
+
+    void aFileGivesItsKeysToAUserWhoExists()
+    {
+        const QTemporaryDir folder;
+        const auto write = [&](const QByteArray &one, const QByteArray &other) {
+            return writeBytes(
+                folder.filePath(u"id.pub"_s),
+                u"# laptop\n%1\n---- BEGIN SSH2 PUBLIC KEY ----\n%2\n---- END SSH2 PUBLIC KEY ----\n"_s
+                    .arg(keyOf(one), keyOf(other).sliced(12))
+                    .toUtf8());
+        };
+        Studio studio(u"class"_s);
+        openActive(studio);
+        shell::EditSheet *sheet = startAdding(studio, u"user"_s, {{u"name"_s, u"owner"_s}});
+        QVERIFY(!sheet->applyButton()->isEnabled());
+        QVERIFY(write("1", "2"));
+        openFile(sheet, folder.filePath(u"id.pub"_s), u"From a file…"_s);
+        QTRY_VERIFY(sheet->applyButton()->isEnabled());
+        QCOMPARE(sheet->applyButton()->text(), u"Give the keys to owner"_s);
+        keepPictures(sheet, u"add-user-key"_s);
+        test::apply(sheet);
+        QVERIFY(studio.settle());
+        QCOMPARE(keysOf(studio, u"owner"_s), (QStringList{keyOf("1"), keyOf("2")}));
+
+        activate(studio.window());
+        choose(studio, {u"users"_s, u"owner"_s});
+        QVERIFY(studio.settle());
+        QVERIFY(write("3", "4"));
+        openFile(&studio.window(), folder.filePath(u"id.pub"_s), u"Add from a file…"_s);
+        QTRY_COMPARE(keysOf(studio, u"owner"_s),
+                     (QStringList{keyOf("1"), keyOf("2"), keyOf("3"), keyOf("4")}));
     }
 
     void cancellingEndsARequestThatHangs()

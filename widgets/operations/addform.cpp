@@ -15,7 +15,6 @@
 #include "core/model/instancekeys.h"
 #include "core/model/registry.h"
 #include "core/operations/useraddition.h"
-#include "core/rules/publickeys.h"
 #include "core/rules/trialedit.h"
 #include "widgets/effect/itemprice.h"
 #include "widgets/operations/guided.h"
@@ -95,12 +94,44 @@ QList<rules::KeyAccount> AddForm::accounts() const
     return all;
 }
 
-QStringList AddForm::publishedKeys() const
+Result<operations::UserAddition> AddForm::userAddition() const
 {
-    QStringList keys;
-    for (const rules::KeyAccount &account : accounts())
-        keys += m_published.value(account).value_or(QStringList());
-    return keys;
+    operations::NewUser user{.name = m_values.value(u"name"_s),
+                             .accounts = accounts(),
+                             .isAdmin =
+                                 !(m_values.value(u"admin"_s) + m_values.value(groupAdminRow)).isEmpty(),
+                             .firstName = m_values.value(u"first_name"_s),
+                             .lastName = m_values.value(u"last_name"_s),
+                             .uid = m_values.value(u"uid"_s)};
+    const QString keys = m_values.value(u"public_keys"_s);
+    return (keys.isEmpty() ? Result<void>() : user.addKeys(keys)).transform([&] {
+        return operations::UserAddition(
+            m_project, m_verdict->meta,
+            {.users = {user}, .restored = m_allowsFormerLogin ? QStringList{user.name} : QStringList()},
+            m_published);
+    });
+}
+
+Result<QList<FileEdit>> AddForm::userEdits(const QString &file) const
+{
+    return userAddition().and_then([&](const operations::UserAddition &addition) -> Result<QList<FileEdit>> {
+        if (!addition.problems().isEmpty())
+            return failure(u"users.row"_s, addition.problems().first());
+        config::ProjectEdit edit(m_verdict->loaded, m_verdict->tree.files);
+        addition.addTo(edit, file, m_values.value(groupRow));
+        return edit.edits();
+    });
+}
+
+bool AddForm::reusesLogin() const
+{
+    return m_kind == "users"_L1 &&
+           userAddition().transform(&operations::UserAddition::reusesLogin).value_or(false);
+}
+
+bool AddForm::givesKeys() const
+{
+    return m_kind == "users"_L1 && m_project.user(safeName(m_values.value(u"name"_s)));
 }
 
 QMultiMap<QString, Diagnostic> AddForm::accountProblems() const
@@ -144,8 +175,11 @@ QList<FormField> AddForm::userRows() const
     admin.path = groupAdminRow;
     admin.field.name = u"admins"_s;
     admin.field.doc = tr("Lists the user as an administrator of the group.");
-    return rows << group << admin << row(u"first_name"_s) << row(u"last_name"_s)
-                << row(u"uid"_s, operations::UidChooser(m_project, m_verdict->meta).take({}));
+    rows << group << admin << row(u"first_name"_s) << row(u"last_name"_s) << row(u"uid"_s);
+    rows.last().fallback = operations::UidChooser(m_project, m_verdict->meta).take({});
+    for (FormField &one : rows) // the addition fills in the names that are left empty
+        one.field.required = false;
+    return rows;
 }
 
 QList<FormField> AddForm::storageRows() const
@@ -283,6 +317,8 @@ QString AddForm::groupOfImage(const QString &image) const
 
 Result<QList<FileEdit>> AddForm::edits(const QString &file) const
 {
+    if (m_kind == "users"_L1)
+        return userEdits(file);
     const model::ItemRef added{m_kind, safeName(m_values.value(u"name"_s))};
     const QStringList instances = namesIn(m_values.value(instancesRow));
     config::NewItem item{
@@ -290,13 +326,7 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
     QString group;
     for (const FormField &one : rows()) {
         QString value = valueOf(one);
-        if (one.field.form.control == schema::Control::PublicKeys) {
-            operations::NewUser user{.keys = publishedKeys()};
-            if (const Result<void> read = value.isEmpty() ? Result<void>() : user.addKeys(value); !read)
-                return std::unexpected(read.error());
-            user.keys.removeDuplicates();
-            value = user.keys.join(u',');
-        } else if (one.path == "groups"_L1) { // an instance can mount only what its group may use
+        if (one.path == "groups"_L1) { // an instance can mount only what its group may use
             for (const QString &name : instances)
                 value += u',' + (m_project.instance(name) ? groupOfImage(m_project.instance(name)->image)
                                                           : QString());
@@ -307,9 +337,6 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
         if (!one.path.startsWith(u'+'))
             item.values.append({one.path, value});
     }
-
-    if (m_kind == "users"_L1 && m_project.defaultsVersion > 0 && !m_project.item(added))
-        item.values.append({u"uid"_s, operations::UidChooser(m_project, m_verdict->meta).take(added.name)});
 
     config::ProjectEdit edit(m_verdict->loaded, m_verdict->tree.files);
     config::addItem(edit, item);
@@ -325,9 +352,6 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
                    ? name
                    : u"name: %1\nmount_point: %2"_s.arg(name, yaml::writeScalar(u"/mnt/"_s + storage));
     };
-    if (const QString chosen = m_values.value(groupRow); !chosen.isEmpty())
-        append({u"groups"_s, chosen}, m_values.value(groupAdminRow).isEmpty() ? u"members"_s : u"admins"_s,
-               yaml::writeScalar(added.name));
     for (const QString &instance : instances)
         append({u"instances"_s, instance}, u"storages"_s, mount(added.name));
     for (const QString &name : namesIn(m_values.value(storagesRow))) {
@@ -388,16 +412,8 @@ QStringList AddForm::notes() const
 {
     if (m_kind != "users"_L1)
         return {};
-    const QString key = m_values.value(u"public_keys"_s);
-    QStringList notes;
-    for (const QString &one : QStringList{key} + publishedKeys())
-        notes.append(rules::describePublicKey(one));
-    if (key.isEmpty() && accounts().isEmpty())
-        notes.append(tr("Without an SSH key, this user cannot log in. You can add one later."));
-    if (m_project.defaultsVersion == 1)
-        notes.append(tr("In this project, every user has sudo."));
-    notes.removeAll(QString());
-    return notes;
+    const Result<operations::UserAddition> addition = userAddition();
+    return addition ? addition->fingerprints() + addition->warnings() + addition->notes() : QStringList();
 }
 
 } // namespace csis::shell

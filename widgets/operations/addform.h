@@ -10,6 +10,10 @@
 
 #include <QCoreApplication>
 
+namespace csis::operations {
+class UserAddition;
+}
+
 namespace csis::shell {
 
 /// A row of a form: a field at a path of keys, such as "runtimes.name" for the first mapping of a list.
@@ -33,6 +37,13 @@ public:
 
     AddForm(rules::VerdictPtr verdict, QString kind, Values values = {}, rules::PublishedKeys published = {});
 
+    /// The user agrees that a new user gets the files of a removed one with the same login name.
+    void allowFormerLogin(bool isAllowed) { m_allowsFormerLogin = isAllowed; }
+    /// Whether that agreement is needed.
+    bool reusesLogin() const;
+    /// Whether the edits give keys to a user who exists.
+    bool givesKeys() const;
+
     /// The rows can depend on the values of `type` and `machine_type`.
     QList<FormField> rows() const;
     Result<QList<FileEdit>> edits(const QString &file) const;
@@ -53,7 +64,8 @@ private:
     QList<FormField> instanceRows() const;
     QList<FormField> requiredRows() const;
     QString fittingImage() const;
-    QStringList publishedKeys() const;
+    Result<operations::UserAddition> userAddition() const;
+    Result<QList<FileEdit>> userEdits(const QString &file) const;
     QMultiMap<QString, Diagnostic> accountProblems() const;
     QString valueOf(const FormField &row) const;
     QString groupOfImage(const QString &image) const;
@@ -63,6 +75,7 @@ private:
     QString m_kind;
     Values m_values;
     rules::PublishedKeys m_published;
+    bool m_allowsFormerLogin = false;
 };
 
 } // namespace csis::shell

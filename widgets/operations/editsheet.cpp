@@ -243,6 +243,12 @@ QPlainTextEdit *EditSheet::addText(const QString &label, const QString &placehol
     return text;
 }
 
+void EditSheet::addRow(const QString &label, QWidget *editor)
+{
+    m_rows.append(makeRow(label, editor, {}));
+    layOut();
+}
+
 QCheckBox *EditSheet::addTick(const QString &text, bool on)
 {
     auto *box = new QCheckBox(text);
@@ -461,7 +467,7 @@ void EditSheet::showNotes()
         if (m_made->outcome.problems.contains(QString()))
             notes.append(problemsHtml(m_made->outcome.problems.values(QString())));
         for (const QString &note : m_made->outcome.notes)
-            notes.append(note.toHtmlEscaped());
+            notes.append(forStudio(note).toHtmlEscaped());
     }
     m_notes->setText(notes.join(u"<br/>"_s));
     m_notes->setVisible(!notes.isEmpty());

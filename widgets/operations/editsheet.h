@@ -71,6 +71,8 @@ public:
     QLineEdit *addLine(const QString &label, const QString &value, const QString &doc = {});
     QComboBox *addChoice(const QString &label, const QStringList &choices, const QString &current, const QString &doc = {});
     QPlainTextEdit *addText(const QString &label, const QString &placeholder);
+    /// Adds an editor of the caller's own, which calls refresh() when it changes.
+    void addRow(const QString &label, QWidget *editor);
     /// Shown when an outcome says that it means something.
     QCheckBox *addTick(const QString &text, bool on);
     /// The rows above all others; those that are there already keep what was entered.

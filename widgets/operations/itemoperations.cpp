@@ -355,19 +355,29 @@ void ItemOperations::startAdd(const QString &kind)
                               m_workspace->action(u"command.upgrade-defaults"_s));
     if (kind == "users"_L1)
         sheet->addAlternative(tr("Add several from a list…"), m_addUserList);
+    QCheckBox *former =
+        sheet->addTick(tr("This is the same person, who may have the removed user's files"), false);
+    connect(sheet, &EditSheet::fieldChanged, former, [former](const QString &path) {
+        if (path == "name"_L1)
+            former->setChecked(false);
+    });
     const auto *lookup = new KeyLookup(sheet, m_workspace, [sheet, kind, verdict = m_workspace->verdict()] {
         return AddForm(verdict, kind, sheet->values()).accounts();
     });
-    sheet->setMake([this, kind, sheet, file, lookup, only = files.first()]() -> EditSheet::Job {
+    sheet->setMake([this, kind, sheet, file, lookup, former, only = files.first()]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, kind, published = lookup->published(), prices = m_workspace->views()->prices,
-                form = AddForm(verdict, kind, sheet->values(), lookup->published()),
+        AddForm form(verdict, kind, sheet->values(), lookup->published());
+        form.allowFormerLogin(former->isChecked());
+        return [verdict, kind, published = lookup->published(), prices = m_workspace->views()->prices, form,
                 path = file ? file->currentText() : only, name = sheet->value(u"name"_s)] {
             const Result<QList<FileEdit>> edits = form.edits(path);
             EditSheet::Outcome made{edits, tr("add %1").arg(name), tr("Add %1").arg(name), form.notes(),
                                     textOf(verdict)};
+            made.ticks = form.reusesLogin() ? 1 : 0;
+            if (form.givesKeys())
+                made.apply = tr("Give the keys to %1").arg(name);
             if (edits && isEveryday(kind)) {
                 const rules::Verdict after = rules::validateEdited(verdict->tree, *edits);
                 made.problems = form.problems(after);

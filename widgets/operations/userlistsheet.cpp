@@ -4,10 +4,13 @@
 
 #include "core/operations/useraddition.h"
 #include "core/rules/trialedit.h"
+#include "widgets/operations/columnselector.h"
 #include "widgets/operations/itemoperations.h"
 #include "widgets/operations/keylookup.h"
+#include "widgets/workspace/elsewhere.h"
 
 #include <QComboBox>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 
@@ -22,13 +25,28 @@ void UserListSheet::open(Workspace *workspace)
     if (!workspace->requireValidated([workspace] { open(workspace); }))
         return;
     const config::Configuration &project = *workspace->verdict()->loaded.configuration;
-    EditSheet *sheet = makeEditSheet(
-        workspace, tr("Add several users"),
-        tr("Paste one person on each line: a login name, and then an SSH public key, github:NAME or "
-           "gitlab:NAME. "
-           "A spreadsheet needs a header row, with the columns login, key, github, gitlab or admin."));
-    sheet->resize(760, 640);
+    EditSheet *sheet = makeEditSheet(workspace, tr("Add several users"),
+                                     tr("Paste the cells of a spreadsheet, or one person on each line: a "
+                                        "login name, and then an SSH public "
+                                        "key, github:NAME or gitlab:NAME."));
+    sheet->resize(760, 680);
     QPlainTextEdit *list = sheet->addText(tr("People"), tr("Paste the list, or open a file"));
+    auto *columns = new ColumnSelector;
+    sheet->addRow(tr("Columns"), columns);
+    QObject::connect(columns, &ColumnSelector::changed, sheet, &EditSheet::refresh);
+    QObject::connect(list, &QPlainTextEdit::textChanged, columns, [list, columns] {
+        const QString text = list->toPlainText();
+        workElsewhere(
+            columns, [text] { return operations::readUserList(text).columns; },
+            [list, columns, text](const auto &found) {
+                if (list->toPlainText() == text)
+                    columns->setColumns(*found);
+            });
+    });
+    QLineEdit *restored = sheet->addLine(
+        tr("Bring back"), {},
+        tr("A list skips the people who were removed, unless you enter their login names here."));
+    restored->setPlaceholderText(tr("Login names of removed people, who get their files back"));
     const QComboBox *group =
         project.defaultsVersion > 0
             ? nullptr
@@ -42,40 +60,59 @@ void UserListSheet::open(Workspace *workspace)
                                  sheet->showRefusal(text.error().message);
                          });
                      });
-    const auto *lookup = new KeyLookup(
-        sheet, workspace, [list] { return operations::readUserList(list->toPlainText()).accounts(); });
+    const auto inputWith = [=](const rules::VerdictPtr &verdict, const rules::PublishedKeys &published) {
+        return Input{verdict,
+                     list->toPlainText(),
+                     columns->choices(),
+                     restored->text(),
+                     filesFor(verdict->loaded, workspace->files(), u"users"_s).value(0),
+                     group ? group->currentText() : QString(),
+                     published};
+    };
+    const auto *lookup = new KeyLookup(sheet, workspace, [workspace, inputWith] {
+        const rules::VerdictPtr verdict = workspace->validated();
+        return verdict ? operations::UserAddition(*verdict->loaded.configuration, verdict->meta,
+                                                  inputWith(verdict, {}).list(), {})
+                             .accounts()
+                       : QList<rules::KeyAccount>();
+    });
     sheet->setMake([=]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = workspace->validated();
         if (!verdict)
             return {};
-        return std::bind_front(outcomeOf,
-                               Input{verdict, list->toPlainText(),
-                                     filesFor(verdict->loaded, workspace->files(), u"users"_s).value(0),
-                                     group ? group->currentText() : QString(), lookup->published()});
+        return std::bind_front(outcomeOf, inputWith(verdict, lookup->published()));
     });
     sheet->open();
+}
+
+operations::UserList UserListSheet::Input::list() const
+{
+    operations::UserList read = operations::readUserListAs(text, columns);
+    read.restored = QString(restored).replace(u',', u' ').split(u' ', Qt::SkipEmptyParts);
+    return read;
 }
 
 EditSheet::Outcome UserListSheet::outcomeOf(const Input &input)
 {
     const rules::Verdict &verdict = *input.verdict;
-    const operations::UserList list = operations::readUserList(input.text);
+    const operations::UserList list = input.list();
     const operations::UserAddition addition(*verdict.loaded.configuration, verdict.meta, list,
                                             input.published);
-    const int count = int(addition.users().size());
-    constexpr qsizetype mostNotes = 4;
+    const int count = int(addition.users().size() + addition.gainers().size());
+    const QStringList notes = list.notes + addition.warnings() + addition.notes();
+    constexpr qsizetype mostNotes = 6;
     EditSheet::Outcome made{
         .edits = QList<FileEdit>(),
         .undoText = tr("add %n user(s)", nullptr, count),
         .apply = count == 0 ? tr("Add") : tr("Add %n user(s)", nullptr, count),
-        .notes = addition.notes().mid(0, mostNotes),
+        .notes = notes.mid(0, mostNotes),
         .text = [kept = input.verdict](const QString &file) { return kept->tree.files.value(file); },
         .fingerprints = addition.fingerprints()};
-    if (const qsizetype more = addition.notes().size() - mostNotes; more > 0)
+    if (const qsizetype more = notes.size() - mostNotes; more > 0)
         made.notes.append(tr("There are %n more note(s) like these.", nullptr, int(more)));
     addProblems(made, addition.problems() + addition.fetchProblems());
     if (addition.problems().isEmpty())
-        KeyLookup::offer(made, list.accounts(), input.published);
+        KeyLookup::offer(made, addition.accounts(), input.published);
     if (!made.problems.isEmpty() || made.needsPreparation)
         return made;
 
@@ -85,13 +122,9 @@ EditSheet::Outcome UserListSheet::outcomeOf(const Input &input)
     if (!made.edits || count == 0)
         return made;
     const rules::Verdict after = rules::validateEdited(verdict.tree, *made.edits);
-    QStringList problems;
-    for (const Diagnostic &error :
-         config::newErrors(rules::validateEdited(verdict.tree).diagnostics, after.diagnostics)) {
-        problems.append(
-            addition.explain(error, *(after.loaded.configuration ? after : verdict).loaded.configuration));
-    }
-    addProblems(made, problems);
+    addProblems(made, addition.explain(config::newErrors(rules::validateEdited(verdict.tree).diagnostics,
+                                                         after.diagnostics),
+                                       *(after.loaded.configuration ? after : verdict).loaded.configuration));
     return made;
 }
 

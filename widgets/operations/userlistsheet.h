@@ -25,9 +25,13 @@ private:
     {
         rules::VerdictPtr verdict;
         QString text;
+        operations::ColumnChoices columns;
+        QString restored; ///< names, as they were typed
         QString file;
         QString group;
         rules::PublishedKeys published;
+
+        operations::UserList list() const;
     };
 
     static EditSheet::Outcome outcomeOf(const Input &input);

@@ -73,7 +73,7 @@ void RemovalReview::askForNames()
          lifecycle::unconfirmedRestorations(*m_run.emitted, m_run.tree.meta, m_run.options())) {
         const QString &user = revoked.first().user;
         const QString prompt =
-            lifecycle::describeRevocations(revoked) + u'\n' +
+            lifecycle::describeRevocations(revoked, *m_run.emitted, m_run.tree.meta) + u'\n' +
             (aws::isRoleGrant(revoked.first())
                  ? tr("Type %1 to grant it again, or press Enter for other choices:").arg(user)
                  : tr("Type the user's name to grant it again, or press Enter for other choices:"));

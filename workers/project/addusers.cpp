@@ -27,6 +27,11 @@ CommandAnswer nobodyAdded(const QStringList &problems)
     return {1, {}, problems + QStringList{AddText::tr("Nobody was added.")}};
 }
 
+QString nameOrCount(const QList<operations::NewUser> &users)
+{
+    return users.size() == 1 ? users.first().name : AddText::tr("%1 users").arg(users.size());
+}
+
 CommandAnswer saveAddition(const LoadedTree &tree, const UserAddition &addition, const UsersToAdd &request)
 {
     const config::Configuration &project = *tree.configuration;
@@ -41,31 +46,37 @@ CommandAnswer saveAddition(const LoadedTree &tree, const UserAddition &addition,
         files.and_then([&](const auto &all) { return errorsCausedBy(tree, all, &edited); });
     if (!errors)
         return nobodyAdded({errors.error().message});
-    QStringList problems;
-    for (const Diagnostic &error : *errors)
-        problems.append(addition.explain(error, edited ? *edited : project));
-    if (!problems.isEmpty())
-        return nobodyAdded(problems);
+    if (!errors->isEmpty())
+        return nobodyAdded(addition.explain(*errors, edited ? *edited : project));
 
-    QStringList lines = addition.fingerprints() + addition.notes();
-    const qsizetype count = addition.users().size();
-    const QString who = count == 1 ? addition.users().first().name : AddText::tr("%1 users").arg(count);
+    QStringList lines = addition.fingerprints() + addition.notes() + addition.warnings();
+    const QString who = nameOrCount(addition.users());
+    const QString gainers = nameOrCount(addition.gainers());
     const QString where = files->keys().join(u", "_s);
-    if (request.isDryRun)
-        return {0, lines << AddText::tr("This would add %1 in %2. Nothing was changed.").arg(who, where), {}};
+    if (request.isDryRun) {
+        if (!addition.gainers().isEmpty())
+            lines.append(AddText::tr("This would give keys to %1 in %2.").arg(gainers, where));
+        return {0,
+                lines << (addition.users().isEmpty()
+                              ? AddText::tr("Nothing was changed.")
+                              : AddText::tr("This would add %1 in %2. Nothing was changed.").arg(who, where)),
+                {}};
+    }
     if (const Result<void> saved = saveFiles(tree, *files, {}); !saved)
         return nobodyAdded({saved.error().message});
-    lines.append(group.isEmpty() ? AddText::tr("Added %1 in %2.").arg(who, where)
-                                 : AddText::tr("Added %1 to the group %3, in %2.").arg(who, where, group));
+    if (!addition.gainers().isEmpty())
+        lines.append(AddText::tr("Gave keys to %1 in %2.").arg(gainers, where));
+    if (!addition.users().isEmpty())
+        lines.append(group.isEmpty()
+                         ? AddText::tr("Added %1 in %2.").arg(who, where)
+                         : AddText::tr("Added %1 to the group %3, in %2.").arg(who, where, group));
     return {0,
             lines << AddText::tr("Nothing changes on the instances until you run `%1`.")
                          .arg(mention(Remedies::review())),
             {}};
 }
 
-} // namespace
-
-CommandAnswer addUsers(const TreeOptions &options, const UsersToAdd &request)
+CommandAnswer checkAndAdd(const TreeOptions &options, const UsersToAdd &request)
 {
     const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
@@ -75,23 +86,38 @@ CommandAnswer addUsers(const TreeOptions &options, const UsersToAdd &request)
         return {2, {}, {AddText::tr("A project in one file has only one group. Remove --group.")}};
     if (request.list.users.isEmpty() && request.list.problems.isEmpty())
         return nobodyAdded({AddText::tr("The list has no people.")});
+    // Both targets share the YAML, so whoever was removed from one is gone from the other too.
+    const meta::Read other = readRecords(project.root, tree->configuration,
+                                         tree->target == Target::Cloud ? Target::Sandbox : Target::Cloud);
+    if (const auto error = std::ranges::find(other.diagnostics, Severity::Error, &Diagnostic::severity);
+        tree->target == Target::Sandbox && error != other.diagnostics.end())
+        return nobodyAdded({formatDiagnostic(*error)});
     // A bad row costs no requests.
-    if (const QStringList problems = UserAddition(project, tree->meta, request.list, {}).problems();
-        !problems.isEmpty())
-        return nobodyAdded(problems);
+    const UserAddition unfetched(project, tree->meta, request.list, {}, other.state);
+    if (!unfetched.problems().isEmpty())
+        return nobodyAdded(unfetched.problems());
 
     rules::PublishedKeys published;
-    fetchPublishedKeys(rules::accountsWithoutKeys(request.list.accounts(), {}),
+    fetchPublishedKeys(rules::accountsWithoutKeys(unfetched.accounts(), {}),
                        QProcessEnvironment::systemEnvironment(),
                        [&](const rules::KeyAccount &account, const Result<QStringList> &keys) {
                            published.insert(account, keys);
                        });
-    const UserAddition addition(project, tree->meta, request.list, published);
+    const UserAddition addition(project, tree->meta, request.list, published, other.state);
     if (const QStringList problems = addition.problems() + addition.fetchProblems(); !problems.isEmpty())
         return nobodyAdded(problems);
-    if (addition.users().isEmpty())
-        return {0, addition.notes() + QStringList{AddText::tr("There is nobody to add.")}, {}};
+    if (addition.isEmpty())
+        return {0, addition.notes() + addition.warnings() << AddText::tr("There is nobody to add."), {}};
     return saveAddition(*tree, addition, request);
+}
+
+} // namespace
+
+CommandAnswer addUsers(const TreeOptions &options, const UsersToAdd &request)
+{
+    CommandAnswer answer = checkAndAdd(options, request);
+    answer.out = request.list.notes + answer.out;
+    return answer;
 }
 
 } // namespace csis::runs

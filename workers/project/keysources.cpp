@@ -135,7 +135,7 @@ void fetchPublishedKeys(const QList<KeyAccount> &accounts, const QProcessEnviron
     }
 }
 
-Result<QString> readListFile(const QString &path)
+Result<QString> readListFile(const QString &path, bool *isWindows1252)
 {
     const auto rejected = [&path](const QString &cause) {
         return failure(u"file.unreadable"_s, u"%1: %2"_s.arg(path, cause));
@@ -146,9 +146,9 @@ Result<QString> readListFile(const QString &path)
     const QByteArray bytes = file.read(operations::largestUserList + 1);
     if (file.error() != QFile::NoError)
         return rejected(file.errorString());
-    if (bytes.size() > operations::largestUserList)
+    const Result<QString> text = csv::decode(bytes, isWindows1252);
+    if (text && bytes.size() > operations::largestUserList)
         return rejected(KeySite::tr("It is larger than 1 MiB. Split the list."));
-    const Result<QString> text = csv::decode(bytes);
     return text ? text : rejected(text.error().message);
 }
 

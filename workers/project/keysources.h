@@ -18,7 +18,7 @@ void fetchPublishedKeys(const QList<rules::KeyAccount> &accounts, const QProcess
                         const rules::KeysFetched &report, const std::stop_token &stop = {});
 
 /// The text of a list of people or of a file of keys. "-" is standard input. Errors name the file.
-Result<QString> readListFile(const QString &path);
+Result<QString> readListFile(const QString &path, bool *isWindows1252 = nullptr);
 /// The public keys in such a file.
 Result<QStringList> readKeyFile(const QString &path);
 

@@ -140,7 +140,7 @@ Result<void> SelfTest::createProject()
         })
         .and_then([this](const QStringList &) {
             QDir(m_options.folder).mkpath(u".csis"_s);
-            m_project.values.publicKey = createTestKey(m_options.folder + selfTestKeyFile);
+            m_project.values.publicKeys = {createTestKey(m_options.folder + selfTestKeyFile)};
             return writeProject();
         });
 }

@@ -20,9 +20,10 @@ public:
                 "Add users with their SSH keys",
                 CommandGroup::Resources,
                 {{"user",
-                  "Add one user, or everyone in a list",
+                  "Add one user or everyone in a list, or give a key to a user",
                   DryRun::supported(tr("Shows the fingerprints, and edits nothing.")),
-                  {Globals::Project | Globals::Json}}},
+                  {Globals::Project | Globals::Json},
+                  Deployed::Records}},
                 "add user NAME --github ACCOUNT\nadd user NAME --ssh-key id_ed25519.pub --admin\nadd user "
                 "--from class.csv"};
     }
@@ -42,6 +43,13 @@ public:
         for (const char *single : {"name", "--key", "--ssh-key", "--github", "--gitlab", "--admin"})
             list.excludes(single);
         options
+            .list("--column", m_columns,
+                  "ROLE=COLUMN takes the login, key, github, gitlab, admin, first-name or last-name from the "
+                  "column with this title or number, or from none")
+            .needs("--from");
+        options.list("--restore-access", m_restored,
+                     "Add this person although a user of that name was removed; they get that user's files");
+        options
             .text("--group", m_group,
                   "The group, in a project in separate files (default: the first that has an image)")
             .takesName({u"groups"_s});
@@ -49,6 +57,8 @@ public:
 
     QString validate(const GlobalOptions &) const override
     {
+        if (const auto choices = operations::ListColumns::parseChoices(m_columns); !choices)
+            return u"--column: "_s + choices.error().message;
         return (m_user.name + m_github + m_gitlab + m_listFile).isEmpty()
                    ? tr("add user: Give a login name, or a list with --from FILE.")
                    : QString();
@@ -56,14 +66,29 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        const Result<operations::UserList> list =
-            m_listFile.isEmpty() ? readUser()
-                                 : runs::readListFile(m_listFile).transform(operations::readUserList);
-        return tell(global, list ? runs::addUsers(treeOptions(global), {*list, m_group, global.dryRun})
-                                 : runs::refusal(list.error()));
+        Result<operations::UserList> list = m_listFile.isEmpty() ? readUser() : readList();
+        if (!list)
+            return tell(global, runs::refusal(list.error()));
+        list->restored = m_restored;
+        return tell(global,
+                    runs::addUsers(deployedWithWarnings(global).options, {*list, m_group, global.dryRun}));
     }
 
 private:
+    Result<operations::UserList> readList() const
+    {
+        bool isWindows1252 = false;
+        return runs::readListFile(m_listFile, &isWindows1252).transform([&](const QString &text) {
+            operations::UserList list =
+                operations::readUserListAs(text, *operations::ListColumns::parseChoices(m_columns));
+            if (isWindows1252)
+                list.notes.append(
+                    tr("The list is not UTF-8, and was read as Windows-1252. If a name looks wrong, "
+                       "save it as CSV UTF-8."));
+            return list;
+        });
+    }
+
     Result<operations::UserList> readUser()
     {
         using enum rules::KeyAccount::Site;
@@ -92,6 +117,8 @@ private:
     QString m_github;
     QString m_gitlab;
     QString m_listFile;
+    QStringList m_columns;
+    QStringList m_restored;
     QString m_group;
 };
 

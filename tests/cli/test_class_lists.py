@@ -1,0 +1,156 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`add user --from` with lists as forms, course systems and spreadsheets save them."""
+
+import json
+import unittest
+
+from support import PEOPLE
+from test_add_users import FILE, ClassProject, key_of
+
+K1, K2 = key_of("hub-one"), key_of("hub-two")
+BOTH = {"stud1": {"public_keys": [K1]}, "stud2": {"public_keys": [K2]}}
+CLASSROOM = '"identifier","github_username","github_id","name"\n"stud1","hub-one","4000001",""\n"stud2","hub-two","4000002",'
+EXPORTS = {
+    "GitHub Classroom": f'{CLASSROOM}"Student Two"\n',
+    "GitHub Classroom with a nickname": f'{CLASSROOM}"nickname"\n',
+    "Microsoft Forms": "\ufeffID,Start time,Email,Name,SSH public key\r\n"
+    f"1,1/4/27 9:15:02,stud1@example.edu,Student One,{K1}\r\n2,1/4/27 9:16:02,stud2@example.edu,Student Two,{K2}\r\n",
+    "Google Forms": "Timestamp,Email Address,Preferred login name,Paste your SSH public key\n"
+    f"2027/01/04 9:15,first@example.edu,stud1,{K1}\n2027/01/04 9:16,second@example.edu,stud2,{K2}\n",
+    "title rows": f"BIO 101 Spring 2027,\n,\nlogin,key\nstud1,{K1}\nstud2,{K2}\n",
+    "a title with a comma": f"BIO 101, Spring\nTeacher;owner@example.edu\nlogin;key\nstud1;{K1}\nstud2;{K2}\n",
+    "another title for the key": f"login,Your SSH key\nstud1,{K1}\nstud2,{K2}\n",
+    "GitHub ID": "login,Do you have a GitHub account?,GitHub ID\nstud1,yes,hub-one\nstud2,Yes,@hub-two\n",
+    "Moodle": f"Email address,State,Grade/10.00,Response 1\nstud1@example.edu,Finished,-,{K1}\nstud2@example.edu,Finished,-,{K2}\n"
+    "Overall average,,-,\n",
+    "Canvas": "Student,ID,SIS User ID,SIS Login ID,Section,Key (17)\n    Points Possible,,,,,\n"
+    f'"One, Student",11,u901,stud1,bio101,{K1}\n"Two, Student",12,u902,stud2,bio101,{K2}\n',
+    "addresses as logins": f"login,key\nstud1@example.edu,{K1}\nStud2@example.edu,{K2}\n",
+    "a total": f"login,key\nstud1,{K1}\nstud2,{K2}\n,\nTotal,2\n",
+    "a heading": f"Students\nstud1 {K1}\nstud2@example.edu {K2}\nTotal: 2\n",
+    "a heading in another language": f"Opiskelijat\nstud1 {K1}\nstud2 {K2}\n",
+    "German": f"Vorname;Name;E-Mail;Öffentlicher Schlüssel\nErste;Eins;stud1@example.edu;{K1}\nZweite;Zwei;stud2@example.edu;{K2}\n",
+    "Japanese": f"生物学,,\n公開鍵,氏名,利用者\n{K1},学生一,stud1\n{K2},学生二,stud2\n",
+    "profiles": "Tunnus,Profiili\nstud1,https://github.com/hub-one\nstud2,github.com/hub-two\n",
+    "a teacher above unknown titles": f"Opettaja,owner@example.edu\n\nTunnus,Avain\nstud1,{K1}\nstud2,{K2}\n",
+    "no header": f"Student One,{K1},stud1@example.edu\nStudent Two,{K2},stud2@example.edu\n",
+    "wrapped keys": f'login,key\nstud1,"{K1[:50]}\n{K1[50:]} me@pc"\nstud2,"# laptop\n{K2}"\n',
+}
+
+
+class ClassLists(ClassProject):
+    def assert_rejected(self, text, cause, *options):
+        self.assertIn(cause, self.add_list(text, *options, code=1))
+        self.assertEqual(self.read(FILE), self.original)
+
+    def test_exports(self):
+        for name, text in EXPORTS.items():
+            with self.subTest(name):
+                self.write(FILE, self.original)
+                self.add_list(text)
+                self.assertEqual(self.added(), BOTH)
+
+    def test_lists_that_keep_their_logins(self):
+        for text, logins in {
+            f"name,email,account,key\nFirst,stud1@example.edu,a123,{K1}\n": ["first"],
+            "email,team,github\nstud1@example.edu,red,hub-one\nstud2@example.edu,blue,hub-two\n": ["hub-one", "hub-two"],
+            "First\nsecond\nuser-3 admin\nkey\nsum\n": ["first", "second", "user-3", "key", "sum"],
+            "first\n\nsecond\n\nThird\n": ["first", "second", "third"],
+            "login,remark\nfirst,\nkey,my ssh key follows\nthird,\n": ["first", "key", "third"],
+            f"login,key\nFirst,\nsecond,{K2}\nThird,\n": ["first", "second", "third"],
+        }.items():
+            with self.subTest(text):
+                self.write(FILE, self.original)
+                self.add_list(text)
+                self.assertEqual(list(self.added()), logins)
+
+    def test_the_choice_and_the_skipped_rows_are_shown(self):
+        lines = self.add_list(EXPORTS["Canvas"]).splitlines()
+        self.assertEqual(lines[0], "Columns: Login name from “SIS Login ID”; SSH key from “Key (17)”.")
+        self.assertIn("These rows are not read as people: 2 (Points Possible).", lines)
+
+    def test_an_option_overrides_the_choice(self):
+        self.add_list(EXPORTS["Google Forms"], "--column", "login=email address", "--column", "key=none")
+        self.assertEqual(self.added(), {"first": {}, "second": {}})
+        self.add_list("Tunnus,Vastaus\nstud1,hub-one\n", "--column", "login=1", "--column", "github=Vastaus")
+        self.assertEqual(self.added()["stud1"], BOTH["stud1"])
+        self.assertIn("Its columns are “login”, “key”", self.add_list(EXPORTS["a total"], "--column", "key=3", code=1))
+        self.assertIn("ROLE=COLUMN", self.add_list("stud1", "--column", "uid=1", code=2))
+
+    def test_an_ambiguous_list_adds_nobody(self):
+        self.assert_rejected(f"A,B,C\nstud1,red,{K1}\nstud2,blue,{K2}\n", "login names: “A”, “B”. Choose with --column login=")
+        self.assert_rejected(f"Who,What\nStudent One,{K1}\n", "No column has login names")
+        self.assert_rejected(f"login,key\nstud1,{K1}\nStudent Two,{K2}\n", "The cell in “login” is “Student Two”")
+        two = f"login,key,old\nstud1,{K1},{K2}\n"
+        self.assert_rejected(two, "Several columns have SSH keys: “key”, “old”")
+        self.add_list(two, "--column", "key=2", "--column", "key=3")
+        self.assertEqual(self.added(), {"stud1": {"public_keys": [K1, K2]}})
+
+    def test_keys_reach_the_users_who_have_none(self):
+        self.add_list("Email\nstud1@example.edu\nstud2@example.edu\n")
+        self.assertEqual(self.added(), {"stud1": {}, "stud2": {}})
+        self.assertIn("Gave keys to 2 users", self.add_list(EXPORTS["Microsoft Forms"]))
+        self.assertEqual(self.added(), BOTH)
+        self.assertIn("with other keys or rights", self.add_list(f"stud1 {K2}\n", code=1))
+        self.assertIn("with other keys or rights", self.add_list(f"owner {K2}\n", code=1))
+
+    def test_a_user_who_exists_gets_a_key(self):
+        self.cli("add", "user", "owner", "--key", K1, "--dry-run")
+        self.assertEqual(self.read(FILE), self.original)
+        self.assertIn("owner (administrator): ", self.cli("add", "user", "owner", "--key", K1).text)
+        self.assertIn("has other keys, which keep working", self.cli("add", "user", "owner", "--key", K2).text)
+        self.assertEqual(self.read(FILE), self.original.replace("[]", f"[{K1}, {K2}]"))
+
+    def test_a_placeholder_is_never_fetched(self):
+        words = ["none", "NA", "no", "N/A", "-", "TBD", "github:none", "keine"]
+        self.add_list("login,github,key\n" + "".join(f"stud{number},{word},{word}\n" for number, word in enumerate(words)))
+        self.assertEqual(list(self.added().values()), [{}] * len(words))
+        self.assertIn("placeholder", self.cli("add", "user", "other", "--github", "none", code=1).text)
+        self.assertEqual(self.site.requests, [])
+        self.add_list("login,github\nother,https://github.com/na\n")
+        self.assertEqual(self.site.requests, ["/github/na.keys"])
+
+    def test_a_name_is_never_a_template(self):
+        self.env["LAB_NOTE"] = "secret"
+        name = "{{ ENV.LAB_NOTE }} {% if %} {# x #}"
+        self.add_list(f"login,first name,key\nstud1,{name},{K1}\n")
+        explained = self.cli("explain", "user:stud1").text
+        self.assertIn(name, explained)
+        self.assertNotIn("secret", explained)
+        self.assertEqual([one for one in json.loads(self.cli("validate", "--json").stdout) if "template" in one["id"]], [])
+
+    def test_a_name_is_not_a_template_where_it_is_used_again(self):
+        self.project = self.separate
+        self.env["LAB_NOTE"] = "secret"
+        self.add_list(f"login,first name,key\nstud1,{{{{ ENV.LAB_NOTE }}}},{K1}\n")
+        self.edit(PEOPLE, "name: stud1\n", "name: stud1\n    email: '{{ this.first_name }}'\n")
+        explained = self.cli("explain", "user:stud1").text
+        self.assertRegex(explained, r"email.*\{\{ ENV.LAB_NOTE \}\}")
+        self.assertNotIn("secret", explained)
+
+    def test_a_stray_quote_gives_nobody_another_key(self):
+        for title in ("last name", "remark"):
+            self.assert_rejected(f'login,{title},key\nstud1,"One,{K1}\nstud2,Two",{K2}\n', "stray quotation mark")
+        self.assert_rejected('login,last name,github\nstud1,"One,hub-one\nstud2,Two",hub-two\n', "stray quotation mark")
+
+    def test_windows_1252(self):
+        self.assertIn("Windows-1252", self.add_list("login,last name\r\nstud1,D’Šample\r\n".encode("cp1252")))
+        self.assertEqual(self.added(), {"stud1": {"last_name": "D’Šample"}})
+
+    def test_admin_after_a_key(self):
+        self.assertIn("write it before the key", self.add_list(f"stud1 {K1} admin\nstud2 admin {K2}\n"))
+        self.assertEqual([user.get("admin") for user in self.added().values()], [None, True])
+
+    def test_a_workbook_of_any_size(self):
+        for size in (100, 2_000_000):
+            self.assert_rejected(b"PK\x03\x04" + b"x" * size, ".xlsx file, and not text. Open it in the spreadsheet")
+
+    def test_more_people_than_an_instance_takes(self):
+        text = self.add_list("".join(f"stud{number}\n" for number in range(500)), code=1)
+        self.assertIn("would have 501 users", text)
+        self.assertEqual(len(text.splitlines()), 2)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/operations/listcolumns.h"
+
+#include <QWidget>
+
+class QComboBox;
+
+namespace csis::shell {
+
+/// Lets the user override which column of a list of people is used for what.
+class ColumnSelector : public QWidget
+{
+    Q_OBJECT
+
+public:
+    ColumnSelector();
+
+    /// Offers the columns of a list. The choices stay as long as its titles do.
+    void setColumns(const operations::ListColumns &columns);
+    operations::ColumnChoices choices() const;
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    QMap<operations::ColumnRole, QComboBox *> m_boxes;
+    QStringList m_titles;
+    QList<qsizetype> m_withKeys;
+};
+
+} // namespace csis::shell
