@@ -205,12 +205,13 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
             ifSet("settings", &T::settings), ifSet("attached", &T::attached), ifSet("detached", &T::detached),
             ifSet("updates", &T::updates), ifSet("restated", &T::restated),
             ifSet("changedInAws", &T::changedInAws), ifSet("joinsGroups", &T::joinsGroups),
-            ifSet("changesHostKey", &T::changesHostKey), ifSet("access", &T::access), ifSet("homes", &T::homes),
-            ifSet("keepsSnapshot", &T::keepsSnapshot), ifSet("startsEmpty", &T::startsEmpty),
-            ifSet("unfinished", &T::isUnfinished), ifSet("obstacle", &T::obstacle),
-            always("power", &T::power), ifSet("updatesAtBoot", &T::updatesAtBoot),
-            always("monthly", &T::monthly), ifSet("addsUsage", &T::addsUsage),
-            ifSet("unknownPrice", &T::hasUnknownPrice), ifSet("advice", &T::advice));
+            ifSet("changesHostKey", &T::changesHostKey), ifSet("access", &T::access),
+            ifSet("homes", &T::homes), ifSet("keepsSnapshot", &T::keepsSnapshot),
+            ifSet("startsEmpty", &T::startsEmpty), ifSet("unfinished", &T::isUnfinished),
+            ifSet("obstacle", &T::obstacle), always("power", &T::power),
+            ifSet("updatesAtBoot", &T::updatesAtBoot), always("monthly", &T::monthly),
+            ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice),
+            ifSet("advice", &T::advice));
 CSIS_FIELDS(Forecast, always("items", &T::items), ifSet("drift", &T::drift));
 CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),

@@ -54,9 +54,9 @@ struct PendingItem
     Advice advice = {};        ///< for `obstacle`
     QStringList restated = {}; ///< those of `updates` that only repeat one of `settings`
     bool joinsGroups = false;  ///< those of `ssh_from` and of the file systems in `attached`, and no other
-    QStringList changedInAws = {}; ///< keys; only in Forecast::drift
-    bool isUnfinished = false;     ///< an instance whose launch did not finish exists, and is billed
-    bool changesHostKey = false;   ///< a replacement answers at the same fixed address
+    QStringList changedInAws = {};  ///< keys; only in Forecast::drift
+    bool isUnfinished = false;      ///< an instance whose launch did not finish exists, and is billed
+    bool changesHostKey = false;    ///< a replacement answers at the same fixed address
     QList<HomeLocation> homes = {}; ///< of those who lose their login in `access`
 
     bool operator==(const PendingItem &) const = default;

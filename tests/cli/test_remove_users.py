@@ -43,6 +43,12 @@ class Removal(Class):
         self.cli("remove", "user", "stud3", "--from", "-", answers="stud3\nstud4\n")
         self.assertEqual(self.names(), ["owner", *STUDENTS[4:]])
 
+    def test_an_option_chooses_the_column(self):
+        table = f"A,B,C\nstud1,stud3,{KEY}\nstud2,stud4,{KEY}\n"
+        self.assertIn("Choose with --column login=", self.cli("remove", "user", "--from", "-", answers=table, code=1).text)
+        self.cli("remove", "user", "--from", "-", "--column", "login=A", answers=table)
+        self.assertEqual(self.names(), ["owner", *STUDENTS[2:]])
+
     def test_a_dry_run_edits_nothing(self):
         text = self.cli("remove", "user", "--from", self.list_of(STUDENTS), "--dry-run").stdout
         self.assertIn("This would remove 30 users", text)

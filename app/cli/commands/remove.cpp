@@ -45,12 +45,16 @@ public:
             .takesFile()
             .excludes("--keep")
             .excludes("--id");
+        options.list("--column", m_columns, "ROLE=COLUMN chooses a column of the list, as in `add user`")
+            .needs("--from");
     }
 
     QString validate(const GlobalOptions &) const override
     {
         if (m_listFile.isEmpty() && !m_listFile.isNull())
             return tr("--from needs a file.");
+        if (const auto choices = operations::ListColumns::parseChoices(m_columns); !choices)
+            return u"--column: "_s + choices.error().message;
         if (m_words.isEmpty() && m_listFile.isEmpty())
             return tr("remove needs a name: `remove NAME`, `remove storage NAME`, `remove instance NAME` or "
                       "`remove user NAME`.");
@@ -64,7 +68,8 @@ public:
             const Result<QString> text = runs::readListFile(m_listFile);
             if (!text)
                 return tell(global, runs::refusal(text.error()));
-            m_removal.list = operations::readUserList(*text);
+            m_removal.list =
+                operations::readUserListAs(*text, *operations::ListColumns::parseChoices(m_columns));
             // The parser takes a kind that no name follows for a name.
             if (m_words.size() == 1 && model::kindNamed(m_words.first(), m_kinds) == "users"_L1)
                 m_words.clear();
@@ -103,6 +108,7 @@ private:
     const QStringList m_kinds{u"storages"_s, u"instances"_s, u"users"_s};
     QStringList m_words;
     QString m_listFile;
+    QStringList m_columns;
     runs::Removal m_removal;
 };
 
