@@ -10,6 +10,7 @@ instances:
     machine_type: t3.xlarge
     packages: [git, build-essential]
     home: homes
+    # ssh_from: [192.0.2.0/24] # with your campus network here, students need no AWS identity
     schedule: {start: "08:00", stop: "18:00", days: mon-fri, time_zone: America/New_York}
   - <<: *room # the same settings, under another name
     name: room2

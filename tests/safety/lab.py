@@ -127,7 +127,8 @@ class Lab(StrictAccount):
         reservations = self.ec2.describe_instances(Filters=[{"Name": "instance-state-name", "Values": ["running", "stopped"]}])
         ids = [one["Instances"][0]["InstanceId"] for one in reservations["Reservations"]]
         parameters = self.ssm.get_paginator("get_parameters_by_path").paginate(Path="/csis", Recursive=True).search("Parameters")
-        return "\n".join(base64.b64decode(one["Value"].split()[2]).decode() for one in parameters if one["Name"].split("/")[-2] in ids)
+        parts = sorted((one["Name"], one["Value"].split()[2]) for one in parameters if one["Name"].split("/")[-2] in ids)
+        return "".join("\n" * name.endswith("/0") + base64.b64decode(part).decode() for name, part in parts)
 
     def kill_apply_after(self, action):
         """Kills an apply and its OpenTofu once AWS has carried out that action. Returns whether it got that far."""

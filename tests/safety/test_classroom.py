@@ -2,8 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """A class in a simulated AWS. The emulator has addresses and rules, but carries no traffic."""
 
+import base64
+import hashlib
 import json
 import re
+import struct
 
 from lab import KEY, Lab
 from policies import denied_by
@@ -145,3 +148,68 @@ class Exposure(Classroom):
         self.assertEqual((self.addresses(), list(self.open_to())), ({self.address: self.ids()["hall"]}, ["hall"]))
         self.assertEqual(self.changes(roots=1), [])
         self.commit()
+
+
+def key_of(name):
+    fields = (b"ssh-ed25519", hashlib.sha256(name.encode()).digest())
+    return base64.b64encode(b"".join(struct.pack(">I", len(one)) + one for one in fields)).decode()
+
+
+class Term(Classroom):
+    """Follows docs/guides/classes.md."""
+
+    def export_form(self, count):
+        rows = [f'2027/01/04 9:{n:02},stud{n}@example.edu,"Student, No. {n}",ssh-ed25519 {key_of(f"stud{n}")} me@pc' for n in range(count)]
+        (self.home / "form.csv").write_text("\r\n".join(["Timestamp,Email Address,Your name,Paste your SSH public key", *rows, ""]))
+        return str(self.home / "form.csv")
+
+    def settle(self, students):
+        """Applies, and checks who can log in, that no instance was replaced, and that nothing is left to do."""
+        text = self.cli("apply", "--yes").text
+        published = self.published()
+        self.assertEqual(
+            {n: published.count(key_of(f"stud{n}")) for n in range(40) if key_of(f"stud{n}") in published}, dict.fromkeys(students, 2)
+        )
+        self.first_ids = self.first_ids or self.ids()
+        self.assertEqual((self.ids(), self.changes()), (self.first_ids, []))
+        self.commit()
+        return text
+
+    def test_from_the_form_to_the_end_of_the_term(self):
+        self.first_ids = None
+        self.cli("init", ".", "--from", "class", "--region", "us-east-2", "--user", "teacher", "--ssh-key", self.key_file())
+        hint = f"    # ssh_from: [{CAMPUS}]"
+        self.assertIn(hint, self.read("csis.yaml"))
+        self.assertIn("Login name from “Email Address”", self.cli("add", "user", "--from", self.export_form(30)).text)
+        self.settle(range(30))
+
+        self.write("csis.yaml", self.read("csis.yaml").replace(hint, hint.replace("# ", "")))
+        self.settle(range(30))
+        self.assertEqual(self.open_to(), dict.fromkeys(["room1", "room2"], [f"{CAMPUS}:22-22"]))
+        self.assertCountEqual(self.addresses().values(), self.ids().values())
+        self.assertCountEqual(re.findall(r"has the address (\S+)\.\n", self.cli("ssh-instructions").stdout), self.addresses())
+
+        self.cli("remove", "user", "stud3", "stud4")
+        self.settle(set(range(30)) - {3, 4})
+        self.assertIn("are skipped: stud3, stud4.", self.cli("add", "user", "--from", self.export_form(33)).text)
+        self.settle(set(range(33)) - {3, 4})
+
+        self.assertIn("Removed 31 users", self.cli("remove", "user", "--from", self.export_form(33)).text)
+        self.write("csis.yaml", self.read("csis.yaml").replace(hint.replace("# ", ""), hint))
+        policies, since = json.loads(self.cli("iam-policy").stdout), len(self.requests)
+        self.assertIn("on the storage homes", self.settle([]))
+        self.assertEqual((self.open_to(), self.addresses()), ({}, {}))
+        self.assertEqual(denied_by(policies, self.requests[since:], self.instance_tags()), [])
+        # AWS refuses to delete a group that an instance is in.
+        actions = [
+            one
+            for one in self.actions_since(since)
+            if re.match("ec2:(Modify(Instance|NetworkInterface)Attribute|DeleteSecurityGroup)", one)
+        ]
+        self.assertRegex(actions[0], "Modify")
+        self.assertEqual(actions.count("ec2:DeleteSecurityGroup"), 2)
+        self.assertEqual(len(self.aws("efs").describe_file_systems()["FileSystems"]), 1)
+
+    def key_file(self):
+        (self.home / "teacher.pub").write_text(KEY)
+        return str(self.home / "teacher.pub")
