@@ -74,6 +74,8 @@ class Init(Newcomer):
         self.write("id.pub", KEY)
         schema = jsonschema.Draft202012Validator(json.loads(self.cli("schema", FILE).stdout))
         page = (SOURCE / "docs/guides/examples.md").read_text()
+        # The class has a page of its own, which shows it with `ssh_from` turned on.
+        page = re.sub(r"\[`class`\].*", "", page) + re.sub(r" +ssh_from: .*\n", "", (SOURCE / "docs/guides/classes.md").read_text())
         for name in (*EXAMPLES, "lab"):
             with self.subTest(name):
                 self.start(name, "--user", "me", "--ssh-key", "id.pub", "--region", "eu-west-1")
@@ -83,7 +85,7 @@ class Init(Newcomer):
         excerpts = re.findall(r"(?s)\(\.\./\.\./examples/(\w+)/csis\.yaml\).*?```yaml\n(.*?)```", page)
         self.assertEqual(sorted(name for name, _ in excerpts), list(EXAMPLES))
         for name, excerpt in excerpts:
-            self.assertIn(excerpt, (SOURCE / "examples" / name / FILE).read_text())
+            self.assertIn(excerpt, re.sub(r" +# ssh_from: .*\n", "", (SOURCE / "examples" / name / FILE).read_text()))
 
 
 class Completion(Newcomer):
@@ -137,7 +139,7 @@ class Wishes(Newcomer):
             ("  - name: web\n", "    colour: red", "look up the key"),
             ("  - name: data\n", "    attach_to: web", "under an instance's `storages`"),
             ("  - name: owner\n", "    github: someone", "A run never fetches keys"),
-            ("id: minimal\n", "ports: [80]", "No port is opened to the internet"),
+            ("id: minimal\n", "ports: [80]", "Only SSH can be opened to the internet"),
         ):
             with self.subTest(key):
                 self.write(FILE, original.replace(line, f"{line}{key}\n"))
