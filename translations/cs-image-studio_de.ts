@@ -851,10 +851,6 @@
         <translation>Für Alpine gibt es kein Vorbereitungsskript.</translation>
     </message>
     <message>
-        <source>%1 is not an OpenSSH public key. Specify the file that ends in .pub.</source>
-        <translation>%1 ist kein öffentlicher OpenSSH-Schlüssel. Geben Sie die Datei mit der Endung .pub an.</translation>
-    </message>
-    <message>
         <source>--staged needs a git repository, and %1 is not in one; use --tree to scan a directory</source>
         <translation>--staged braucht ein Git-Repository, und %1 liegt in keinem; --tree durchsucht ein Verzeichnis</translation>
     </message>
@@ -2118,6 +2114,30 @@
         <source>Prints the instructions instead of writing them.</source>
         <translation>Gibt die Anleitung aus, statt sie zu schreiben.</translation>
     </message>
+    <message>
+        <source>The list is not UTF-8, and was read as Windows-1252. If a name looks wrong, save it as CSV UTF-8.</source>
+        <translation>Die Liste ist nicht in UTF-8 und wurde als Windows-1252 gelesen. Wenn ein Name falsch aussieht, speichern Sie sie als CSV UTF-8.</translation>
+    </message>
+    <message>
+        <source>Shows which users would be removed, and edits nothing. It is rejected for a storage or an instance.</source>
+        <translation>Zeigt, welche Benutzer entfernt würden, und ändert nichts. Für einen Speicher oder eine Instanz wird es abgelehnt.</translation>
+    </message>
+    <message>
+        <source>--from needs a file.</source>
+        <translation>--from braucht eine Datei.</translation>
+    </message>
+    <message>
+        <source>--export requires --member or --all-members.</source>
+        <translation>--export erfordert --member oder --all-members.</translation>
+    </message>
+    <message>
+        <source>%1 has a folder named tfmodules already. Choose another directory.</source>
+        <translation>%1 hat bereits einen Ordner namens tfmodules. Wählen Sie ein anderes Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>%1 is not a directory that you can write to. Choose another.</source>
+        <translation>%1 ist kein Verzeichnis, in das Sie schreiben können. Wählen Sie ein anderes.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -3196,6 +3216,10 @@
         <source>This cannot be changed for all entries that share it.</source>
         <translation>Dies lässt sich nicht für alle Einträge ändern, die es gemeinsam nutzen.</translation>
     </message>
+    <message>
+        <source>Other images need separate files, which `%1` creates.</source>
+        <translation>Andere Images brauchen getrennte Dateien, die `%1` anlegt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>
@@ -3404,6 +3428,10 @@
     <message>
         <source>Row %1: A quotation mark is not closed. Close it, or remove it.</source>
         <translation>Zeile %1: Ein Anführungszeichen ist nicht geschlossen. Schließen oder entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>This is a workbook, such as an .xlsx file, and not text. Open it in the spreadsheet, choose File &gt; Save As, and save it as CSV.</source>
+        <translation>Das ist eine Arbeitsmappe, etwa eine .xlsx-Datei, und kein Text. Öffnen Sie sie in der Tabellenkalkulation, wählen Sie Datei &gt; Speichern unter und speichern Sie sie als CSV.</translation>
     </message>
 </context>
 <context>
@@ -5228,6 +5256,14 @@
     <message>
         <source>keys of %1</source>
         <translation>Schlüssel von %1</translation>
+    </message>
+    <message>
+        <source>For a new person, choose another login name.</source>
+        <translation>Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>It has none of the former keys, so it may be for another person, who would get the files of the former %1.</source>
+        <translation>Keiner der früheren Schlüssel ist dabei. Es kann also eine andere Person sein, die die Dateien des früheren Benutzers %1 bekäme.</translation>
     </message>
 </context>
 <context>
@@ -8372,6 +8408,46 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Domain names and load balancers are not supported. An instance gets a fixed public address only together with `ssh_from`.</source>
         <translation>Domainnamen und Load Balancer werden nicht unterstützt. Eine feste öffentliche Adresse erhält eine Instanz nur zusammen mit `ssh_from`.</translation>
     </message>
+    <message>
+        <source>Disk quotas are not supported. All users of a volume share its `size`.</source>
+        <translation>Kontingente werden nicht unterstützt. Alle Benutzer eines Volumes teilen sich dessen `size`.</translation>
+    </message>
+    <message>
+        <source>To create a bucket, give a storage `type: s3` and a `bucket_name`. To use one that exists, list it under `access.read` or `access.write` instead.</source>
+        <translation>Um einen Bucket anzulegen, geben Sie einem Speicher `type: s3` und einen `bucket_name`. Einen vorhandenen tragen Sie stattdessen unter `access.read` oder `access.write` ein.</translation>
+    </message>
+    <message>
+        <source>Remove it. To use your own KMS key for new encrypted EBS volumes, make it the account&apos;s default key for EBS in the region&apos;s EC2 settings. File systems and buckets are created with keys that AWS manages.</source>
+        <translation>Entfernen Sie ihn. Um für neue verschlüsselte EBS-Volumes einen eigenen KMS-Schlüssel zu verwenden, machen Sie ihn in den EC2-Einstellungen der Region zum Standardschlüssel des Kontos für EBS. Dateisysteme und Buckets werden mit Schlüsseln angelegt, die AWS verwaltet.</translation>
+    </message>
+    <message>
+        <source>To open SSH to some addresses, list their ranges on an instance, as in `ssh_from: [192.0.2.0/24]`. No other port can be opened to them.</source>
+        <translation>Um SSH für bestimmte Adressen zu öffnen, tragen Sie deren Bereiche bei einer Instanz ein, etwa `ssh_from: [192.0.2.0/24]`. Andere Ports lassen sich für sie nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Swap is not set up. Choose a `machine_type` with more memory, or create a swap file in an instance&apos;s `userdata`.</source>
+        <translation>Swap wird nicht eingerichtet. Wählen Sie einen `machine_type` mit mehr Arbeitsspeicher, oder legen Sie in `userdata` der Instanz eine Swap-Datei an.</translation>
+    </message>
+    <message>
+        <source>Environment variables are not managed. An instance&apos;s `userdata` can write them to a file in /etc/profile.d at first boot.</source>
+        <translation>Umgebungsvariablen werden nicht verwaltet. `userdata` einer Instanz kann sie beim ersten Start in eine Datei in /etc/profile.d schreiben.</translation>
+    </message>
+    <message>
+        <source>Scheduled jobs are not managed. An instance&apos;s `userdata` can set up a systemd timer, and its `schedule` starts and stops it.</source>
+        <translation>Zeitgesteuerte Aufträge werden nicht verwaltet. `userdata` einer Instanz kann einen systemd-Timer einrichten, und `schedule` startet und stoppt die Instanz.</translation>
+    </message>
+    <message>
+        <source>Targeted reservations and Capacity Blocks are not supported. An instance uses an open reservation for its type and zone without any key.</source>
+        <translation>Gezielte Reservierungen und Capacity Blocks werden nicht unterstützt. Eine offene Reservierung für ihren Typ und ihre Zone nutzt eine Instanz ohne weitere Angabe.</translation>
+    </message>
+    <message>
+        <source>A storage cannot be limited to some users. Attach a volume or a file system only to instances that list those people under `users`.</source>
+        <translation>Ein Speicher lässt sich nicht auf bestimmte Benutzer beschränken. Hängen Sie ein Volume oder Dateisystem nur an Instanzen an, die diese Personen unter `users` nennen.</translation>
+    </message>
+    <message>
+        <source>A storage cannot be made read-only for its own users. To only read a bucket that exists, write `access: {read: [s3://BUCKET]}` instead of a storage, at the top level of csis.yaml or on a group.</source>
+        <translation>Ein Speicher lässt sich für seine eigenen Benutzer nicht schreibschützen. Um einen vorhandenen Bucket nur zu lesen, schreiben Sie statt eines Speichers `access: {read: [s3://BUCKET]}`, auf der obersten Ebene von csis.yaml oder bei einer Gruppe.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -8782,6 +8858,97 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::operations::ListColumns</name>
+    <message>
+        <source>Choose with --column %1=COLUMN, where COLUMN is a title or a number.</source>
+        <translation>Wählen Sie mit --column %1=COLUMN, wobei COLUMN ein Titel oder eine Nummer ist.</translation>
+    </message>
+    <message>
+        <source>Choose the column for “%1”.</source>
+        <translation>Wählen Sie die Spalte für „%1“.</translation>
+    </message>
+    <message>
+        <source>The list has no column “%1”. Its columns are %2.</source>
+        <translation>Die Liste hat keine Spalte „%1“. Ihre Spalten sind %2.</translation>
+    </message>
+    <message>
+        <source>Several columns have the title “%1”. Give the number of one.</source>
+        <translation>Mehrere Spalten haben den Titel „%1“. Geben Sie die Nummer einer Spalte an.</translation>
+    </message>
+    <message>
+        <source>Several columns have SSH keys: %1.</source>
+        <translation>Mehrere Spalten enthalten SSH-Schlüssel: %1.</translation>
+    </message>
+    <message>
+        <source>Several columns could have the accounts on %1: %2.</source>
+        <translation>Mehrere Spalten könnten die Konten bei %1 enthalten: %2.</translation>
+    </message>
+    <message>
+        <source>Several columns could have the login names: %1.</source>
+        <translation>Mehrere Spalten könnten die Anmeldenamen enthalten: %1.</translation>
+    </message>
+    <message>
+        <source>No column has login names, email addresses or accounts.</source>
+        <translation>Keine Spalte enthält Anmeldenamen, E-Mail-Adressen oder Konten.</translation>
+    </message>
+    <message>
+        <source>Write ROLE=COLUMN, as in login=2. The roles are %1.</source>
+        <translation>Schreiben Sie ROLE=COLUMN, etwa login=2. Die Rollen sind %1.</translation>
+    </message>
+    <message>
+        <source>Only the keys can come from several columns.</source>
+        <translation>Nur die Schlüssel können aus mehreren Spalten kommen.</translation>
+    </message>
+    <message>
+        <source>Login name</source>
+        <translation>Anmeldename</translation>
+    </message>
+    <message>
+        <source>SSH key</source>
+        <translation>SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>Administrator</translation>
+    </message>
+    <message>
+        <source>First name</source>
+        <translation>Vorname</translation>
+    </message>
+    <message>
+        <source>Last name</source>
+        <translation>Nachname</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>Spalte %1</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>%1 from the account</source>
+        <translation>%1 aus dem Konto</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1 aus %2</translation>
+    </message>
+    <message>
+        <source>no keys or accounts</source>
+        <translation>keine Schlüssel oder Konten</translation>
+    </message>
+    <message>
+        <source>Columns: %1.</source>
+        <translation>Spalten: %1.</translation>
+    </message>
+    <message>
+        <source>These columns are not used: %1.</source>
+        <translation>Diese Spalten werden nicht verwendet: %1.</translation>
+    </message>
+</context>
+<context>
     <name>csis::operations::LiveUpdate</name>
     <message>
         <source>its launch script has not started</source>
@@ -8960,10 +9127,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
 <context>
     <name>csis::operations::UserAddition</name>
     <message>
-        <source>These columns are not used: %1.</source>
-        <translation>Diese Spalten werden nicht verwendet: %1.</translation>
-    </message>
-    <message>
         <source>In this project, every user has sudo.</source>
         <translation>In diesem Projekt haben alle Benutzer sudo.</translation>
     </message>
@@ -8990,6 +9153,70 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>There is no group named %1.</source>
         <translation>Es gibt keine Gruppe namens %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be brought back, because it is not among the people to add.</source>
+        <translation>%1 kann nicht zurückgeholt werden, weil der Name nicht unter den hinzuzufügenden Personen ist.</translation>
+    </message>
+    <message>
+        <source>This row is skipped. A removed user had this login name with other keys, and this person would get their files. For a new person, choose another login name.</source>
+        <translation>Diese Zeile wird übersprungen. Ein entfernter Benutzer hatte diesen Anmeldenamen mit anderen Schlüsseln, und diese Person bekäme seine Dateien. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>For the same person, add --restore-access %1.</source>
+        <translation>Für dieselbe Person ergänzen Sie --restore-access %1.</translation>
+    </message>
+    <message>
+        <source>For the same person, enter the name under “Bring back”.</source>
+        <translation>Für dieselbe Person tragen Sie den Namen unter „Zurückholen“ ein.</translation>
+    </message>
+    <message>
+        <source>This row has a key that was removed from the project. It stays removed.</source>
+        <translation>Diese Zeile enthält einen Schlüssel, der aus dem Projekt entfernt wurde. Er bleibt entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 exists and has other keys, which keep working. For a new person, choose another login name.</source>
+        <translation>%1 ist vorhanden und hat andere Schlüssel, die weiter gelten. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>%1 is in the project already, as %2.</source>
+        <translation>%1 ist bereits im Projekt, als %2.</translation>
+    </message>
+    <message>
+        <source>%1 (with a key of %2)</source>
+        <translation>%1 (mit einem Schlüssel von %2)</translation>
+    </message>
+    <message>
+        <source>%1 was removed, and comes back with the same files.</source>
+        <translation>%1 wurde entfernt und kommt mit denselben Dateien zurück.</translation>
+    </message>
+    <message>
+        <source>A removed user had the login name %1, and no key shows that this is the same person. They would get that user&apos;s files. For a new person, choose another login name.</source>
+        <translation>Ein entfernter Benutzer hatte den Anmeldenamen %1, und kein Schlüssel zeigt, dass dies dieselbe Person ist. Sie bekäme die Dateien dieses Benutzers. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>%1 gets the files of the removed user of that name.</source>
+        <translation>%1 bekommt die Dateien des entfernten Benutzers mit diesem Namen.</translation>
+    </message>
+    <message>
+        <source>The next apply asks you to confirm this.</source>
+        <translation>Beim nächsten Anwenden müssen Sie das bestätigen.</translation>
+    </message>
+    <message>
+        <source>These people were removed from the project, and are skipped: %1.</source>
+        <translation>Diese Personen wurden aus dem Projekt entfernt und werden übersprungen: %1.</translation>
+    </message>
+    <message>
+        <source>To bring one back, add --restore-access NAME.</source>
+        <translation>Um jemanden zurückzuholen, ergänzen Sie --restore-access NAME.</translation>
+    </message>
+    <message>
+        <source>To bring one back, enter the name under “Bring back”.</source>
+        <translation>Um jemanden zurückzuholen, tragen Sie den Namen unter „Zurückholen“ ein.</translation>
+    </message>
+    <message>
+        <source>The project would have %1 users, which is more than the tags of an instance can list. They hold about 260. Give each instance its own `users`, or add fewer people.</source>
+        <translation>Das Projekt hätte %1 Benutzer, mehr als die Tags einer Instanz aufzählen können. Sie fassen etwa 260. Geben Sie jeder Instanz eigene `users`, oder fügen Sie weniger Personen hinzu.</translation>
     </message>
 </context>
 <context>
@@ -9029,6 +9256,57 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>A login name begins with a letter, and has up to 32 letters, digits, dots, hyphens and underscores, without accents.</source>
         <translation>Ein Anmeldename beginnt mit einem Buchstaben und hat bis zu 32 Buchstaben, Ziffern, Punkte, Bindestriche und Unterstriche, ohne Umlaute und Akzente.</translation>
+    </message>
+    <message>
+        <source>The cell in %1 holds a key or a part of another row. Look for a stray quotation mark or a missing cell.</source>
+        <translation>Die Zelle in %1 enthält einen Schlüssel oder einen Teil einer anderen Zeile. Suchen Sie nach einem überzähligen Anführungszeichen oder einer fehlenden Zelle.</translation>
+    </message>
+    <message>
+        <source>The cell in %1 is “%2”.</source>
+        <translation>Die Zelle in %1 lautet „%2“.</translation>
+    </message>
+    <message>
+        <source>After a key, “admin” is only the key&apos;s comment. For an administrator, write it before the key.</source>
+        <translation>Nach einem Schlüssel ist „admin“ nur dessen Kommentar. Für einen Administrator schreiben Sie es vor den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>These rows are not read as people: %1.</source>
+        <translation>Diese Zeilen werden nicht als Personen gelesen: %1.</translation>
+    </message>
+    <message>
+        <source>A list can have %1 columns at most. Delete those that are not needed.</source>
+        <translation>Eine Liste kann höchstens %1 Spalten haben. Löschen Sie die nicht benötigten.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::operations::UserRemoval</name>
+    <message>
+        <source>They keep their access until you run `%1`.</source>
+        <translation>Sie behalten ihren Zugang, bis Sie `%1` ausführen.</translation>
+    </message>
+    <message>
+        <source>The next apply removes their access to %1, and ends their sessions.</source>
+        <translation>Das nächste Anwenden entzieht ihnen den Zugang zu %1 und beendet ihre Sitzungen.</translation>
+    </message>
+    <message>
+        <source>An apply does not end their access to %1, because live updates are off there. Turn them on, or replace each of these instances.</source>
+        <translation>Das Anwenden beendet ihren Zugang zu %1 nicht, weil Live-Aktualisierungen dort ausgeschaltet sind. Schalten Sie sie ein, oder ersetzen Sie jede dieser Instanzen.</translation>
+    </message>
+    <message>
+        <source>According to meta-state, they have no account on a deployed instance.</source>
+        <translation>Laut Meta-State haben sie auf keiner bereitgestellten Instanz ein Konto.</translation>
+    </message>
+    <message>
+        <source>These groups have no members left: %1.</source>
+        <translation>Diese Gruppen haben keine Mitglieder mehr: %1.</translation>
+    </message>
+    <message>
+        <source>No administrator is left, so no user will have sudo.</source>
+        <translation>Es bleibt kein Administrator, daher hat kein Benutzer mehr sudo.</translation>
+    </message>
+    <message>
+        <source>Only administrators keep an account on %1.</source>
+        <translation>Auf %1 behalten nur Administratoren ein Konto.</translation>
     </message>
 </context>
 <context>
@@ -10393,14 +10671,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 Personen</translation>
     </message>
     <message>
-        <source>%1 loses access to %2, and their sessions end. Their files are kept.</source>
-        <translation>%1 verliert den Zugang zu %2, und die Sitzungen enden. Die Dateien bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 lose access to %2, and their sessions end. Their files are kept.</source>
-        <translation>%1 verlieren den Zugang zu %2, und die Sitzungen enden. Die Dateien bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>%1 loses sudo on %2.</source>
         <translation>%1 verliert sudo auf %2.</translation>
     </message>
@@ -10491,6 +10761,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>%1 gain a key on %2.</source>
         <translation>%1 erhalten einen Schlüssel auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 loses access to %2, and their sessions end.</source>
+        <translation>%1 verliert den Zugang zu %2, und die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>%1 lose access to %2, and their sessions end.</source>
+        <translation>%1 verlieren den Zugang zu %2, und ihre Sitzungen enden.</translation>
     </message>
 </context>
 <context>
@@ -10800,6 +11078,57 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>access</source>
         <translation>Zugriff</translation>
+    </message>
+</context>
+<context>
+    <name>csis::review::HomeLocations</name>
+    <message>
+        <source>Their files are kept.</source>
+        <translation>Ihre Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>the root volume of %1</source>
+        <translation>dem Root-Volume von %1</translation>
+    </message>
+    <message>
+        <source>the root volumes of %1</source>
+        <translation>den Root-Volumes von %1</translation>
+    </message>
+    <message>
+        <source>the storage %1</source>
+        <translation>dem Speicher %1</translation>
+    </message>
+    <message>
+        <source>the storages %1</source>
+        <translation>den Speichern %1</translation>
+    </message>
+    <message>
+        <source>They have home directories on %1, which a pending change deletes or replaces. First copy what they need.</source>
+        <translation>Sie haben Home-Verzeichnisse auf %1, und eine ausstehende Änderung löscht oder ersetzt diese. Kopieren Sie zuerst, was sie brauchen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the root volume of %1, until you replace or delete that instance.</source>
+        <translation>Ihre Dateien bleiben in /home auf dem Root-Volume von %1, bis Sie diese Instanz ersetzen oder löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the root volumes of %1, until you replace or delete those instances.</source>
+        <translation>Ihre Dateien bleiben in /home auf den Root-Volumes von %1, bis Sie diese Instanzen ersetzen oder löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storage %1, until you delete it or its instance.</source>
+        <translation>Ihre Dateien bleiben in /home auf dem Speicher %1, bis Sie ihn oder seine Instanz löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storages %1, until you delete those storages or their instances.</source>
+        <translation>Ihre Dateien bleiben in /home auf den Speichern %1, bis Sie diese Speicher oder ihre Instanzen löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storage %1, until you delete that storage.</source>
+        <translation>Ihre Dateien bleiben in /home auf dem Speicher %1, bis Sie diesen Speicher löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storages %1, until you delete those storages.</source>
+        <translation>Ihre Dateien bleiben in /home auf den Speichern %1, bis Sie diese Speicher löschen.</translation>
     </message>
 </context>
 <context>
@@ -11253,20 +11582,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Schlüssel aus %1 einfügen</translation>
     </message>
     <message>
-        <source>This is a private key, which must stay secret. Use the file that ends in .pub.</source>
-        <translation>Das ist ein privater Schlüssel, der geheim bleiben muss. Verwenden Sie die Datei mit der Endung .pub.</translation>
-    </message>
-    <message>
         <source>These are several keys. Add one at a time.</source>
         <translation>Das sind mehrere Schlüssel. Fügen Sie sie einzeln hinzu.</translation>
-    </message>
-    <message>
-        <source>This is not an SSH public key. Paste the contents of the file that ends in .pub, such as “ssh-ed25519 AAAA…”.</source>
-        <translation>Das ist kein öffentlicher SSH-Schlüssel. Fügen Sie den Inhalt der Datei mit der Endung .pub ein, etwa „ssh-ed25519 AAAA…“.</translation>
-    </message>
-    <message>
-        <source>This key is cut off or damaged. Paste the whole line of the .pub file.</source>
-        <translation>Dieser Schlüssel ist abgeschnitten oder beschädigt. Fügen Sie die ganze Zeile der .pub-Datei ein.</translation>
     </message>
     <message>
         <source>Treat as a rename to &apos;%1&apos;</source>
@@ -12706,7 +13023,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
     <message>
         <source>Instance &apos;%1&apos; cannot have `ssh_from`, because nothing on it would turn off passwords and revoke keys. That needs live updates, and accounts that this project manages.</source>
-        <translation>Instanz „%1“ kann `ssh_from` nicht haben, weil dort nichts Passwörter abschalten und Schlüssel widerrufen würde. Dafür sind Live-Updates nötig und Konten, die dieses Projekt verwaltet.</translation>
+        <translation>Instanz „%1“ kann `ssh_from` nicht haben, weil dort nichts Passwörter abschalten und Schlüssel widerrufen würde. Dafür sind Live-Aktualisierungen nötig und Konten, die dieses Projekt verwaltet.</translation>
     </message>
     <message>
         <source>Instance &apos;%1&apos; cannot have `ssh_from` while its runtime has no `networking`.</source>
@@ -12731,6 +13048,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Once instance &apos;%1&apos; has stopped for being idle, users without an AWS identity must wait for its next scheduled start. Remove `idle_stop`, and let the `schedule` stop it.</source>
         <translation>Hat Instanz „%1“ wegen Leerlaufs gestoppt, müssen Benutzer ohne AWS-Identität auf den nächsten geplanten Start warten. Entfernen Sie `idle_stop` und lassen Sie den `schedule` sie stoppen.</translation>
+    </message>
+    <message>
+        <source>Read %1 through `access` instead</source>
+        <translation>%1 stattdessen über `access` lesen</translation>
     </message>
 </context>
 <context>
@@ -12816,6 +13137,37 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>This is not a user name on %1. Enter the name from the address of the profile.</source>
         <translation>Dies ist kein Benutzername bei %1. Geben Sie den Namen aus der Adresse des Profils ein.</translation>
+    </message>
+    <message>
+        <source>This is a placeholder, and not a user name on %1. If an account does have this name, enter the address of its profile.</source>
+        <translation>Das ist ein Platzhalter und kein Benutzername bei %1. Falls ein Konto doch so heißt, geben Sie die Adresse seines Profils ein.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::KeyReader</name>
+    <message>
+        <source>This key has options before its type, such as “from=”, which a project cannot store. Remove them.</source>
+        <translation>Dieser Schlüssel hat Optionen vor seinem Typ, etwa „from=“, die ein Projekt nicht speichern kann. Entfernen Sie sie.</translation>
+    </message>
+    <message>
+        <source>There is other text before this key. Remove it.</source>
+        <translation>Vor diesem Schlüssel steht anderer Text. Entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>This is not an SSH public key. Paste the contents of the file that ends in .pub, such as “ssh-ed25519 AAAA…”.</source>
+        <translation>Das ist kein öffentlicher SSH-Schlüssel. Fügen Sie den Inhalt der Datei mit der Endung .pub ein, etwa „ssh-ed25519 AAAA…“.</translation>
+    </message>
+    <message>
+        <source>This is a DSA key, which sshd no longer accepts. Create another with “ssh-keygen -t ed25519”.</source>
+        <translation>Das ist ein DSA-Schlüssel, den sshd nicht mehr annimmt. Erzeugen Sie mit „ssh-keygen -t ed25519“ einen neuen.</translation>
+    </message>
+    <message>
+        <source>This key is cut off or damaged. Paste the whole line of the .pub file.</source>
+        <translation>Dieser Schlüssel ist abgeschnitten oder beschädigt. Fügen Sie die ganze Zeile der .pub-Datei ein.</translation>
+    </message>
+    <message>
+        <source>This is a private key, which must stay secret. Use the file that ends in .pub.</source>
+        <translation>Das ist ein privater Schlüssel, der geheim bleiben muss. Verwenden Sie die Datei mit der Endung .pub.</translation>
     </message>
 </context>
 <context>
@@ -16373,14 +16725,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>--keep und --id gelten für Speicher und Instanzen. Die Dateien eines Benutzers bleiben immer erhalten.</translation>
     </message>
     <message>
-        <source>Removed user &apos;%1&apos; in %2.</source>
-        <translation>Der Benutzer „%1“ wurde in %2 entfernt.</translation>
-    </message>
-    <message>
-        <source>They keep their access until you run `%1`. Their files are kept.</source>
-        <translation>Der Zugang bleibt bestehen, bis Sie `%1` ausführen. Die Dateien bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>The instance &apos;%1&apos; (%2) is already terminated, so no snapshot is taken.</source>
         <translation>Die Instanz „%1“ (%2) ist bereits beendet, daher wird kein Snapshot erstellt.</translation>
     </message>
@@ -17142,6 +17486,46 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>Wrote %1. Send it to everyone; it has no secret and names nobody.</source>
         <translation>%1 wurde geschrieben. Senden Sie die Datei an alle; sie enthält kein Geheimnis und nennt niemanden.</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; cannot be the name of a directory. Rename the user.</source>
+        <translation>„%1“ kann nicht der Name eines Verzeichnisses sein. Benennen Sie den Benutzer um.</translation>
+    </message>
+    <message>
+        <source>ssh-config: these users get no kit, because the project gives them no account to log in to: %1</source>
+        <translation>ssh-config: Diese Benutzer bekommen kein Kit, weil das Projekt ihnen kein Konto zum Anmelden gibt: %1</translation>
+    </message>
+    <message>
+        <source>Would write to %1 a directory for each of these users: %2</source>
+        <translation>In %1 würde für jeden dieser Benutzer ein Verzeichnis geschrieben: %2</translation>
+    </message>
+    <message>
+        <source>Wrote to %1 a directory for each of these users: %2</source>
+        <translation>In %1 wurde für jeden dieser Benutzer ein Verzeichnis geschrieben: %2</translation>
+    </message>
+    <message>
+        <source>These earlier kits are different, and would be replaced: %1</source>
+        <translation>Diese früheren Kits weichen ab und würden ersetzt: %1</translation>
+    </message>
+    <message>
+        <source>These earlier kits were different, and are replaced: %1</source>
+        <translation>Diese früheren Kits wichen ab und wurden ersetzt: %1</translation>
+    </message>
+    <message>
+        <source>Send each member their directory, and attach their policy from `%1` to their IAM user or role, unless they also apply the project.</source>
+        <translation>Schicken Sie jedem Mitglied sein Verzeichnis, und hängen Sie seine Richtlinie aus `%1` an seinen IAM-Benutzer oder seine Rolle an, sofern es das Projekt nicht auch anwendet.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is neither declared nor deployed</source>
+        <translation>„%1“ ist weder deklariert noch bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Error: `remove` does not support --dry-run for a storage or an instance, so nothing was done. Omit it to only edit the YAML, and then run `plan` to see the effect.</source>
+        <translation>Fehler: `remove` unterstützt --dry-run nicht für einen Speicher oder eine Instanz, daher ist nichts geschehen. Lassen Sie es weg, um nur das YAML zu ändern, und führen Sie dann `plan` aus, um die Wirkung zu sehen.</translation>
+    </message>
+    <message>
+        <source>--from is for users. Remove storages and instances with a separate command.</source>
+        <translation>--from gilt für Benutzer. Entfernen Sie Speicher und Instanzen mit einem eigenen Befehl.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::KeySite</name>
@@ -17289,6 +17673,81 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>There is nobody to add.</source>
         <translation>Es ist niemand hinzuzufügen.</translation>
+    </message>
+    <message>
+        <source>This would give keys to %1 in %2.</source>
+        <translation>Das gäbe %1 in %2 Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>Es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Gave keys to %1 in %2.</source>
+        <translation>%1 in %2 Schlüssel gegeben.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runs::removeUsers</name>
+    <message>
+        <source>Nobody was removed.</source>
+        <translation>Niemand wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>This user is now called %1. Correct the row.</source>
+        <translation>Dieser Benutzer heißt jetzt %1. Korrigieren Sie die Zeile.</translation>
+    </message>
+    <message>
+        <source>The project has no such user. Correct or delete the row.</source>
+        <translation>Das Projekt hat keinen solchen Benutzer. Korrigieren oder löschen Sie die Zeile.</translation>
+    </message>
+    <message>
+        <source>The project has no such user</source>
+        <translation>Das Projekt hat keinen solchen Benutzer</translation>
+    </message>
+    <message>
+        <source>The list has no people.</source>
+        <translation>Die Liste enthält keine Personen.</translation>
+    </message>
+    <message>
+        <source>Nobody on the list is a user of this project. Either they are removed already, or this is another list.</source>
+        <translation>Niemand auf der Liste ist Benutzer dieses Projekts. Entweder sind sie schon entfernt, oder dies ist eine andere Liste.</translation>
+    </message>
+    <message>
+        <source>The list has every user of the project. Delete your own row from it.</source>
+        <translation>Die Liste enthält alle Benutzer des Projekts. Löschen Sie Ihre eigene Zeile daraus.</translation>
+    </message>
+    <message>
+        <source>These people were removed earlier, and are skipped: %1.</source>
+        <translation>Diese Personen wurden schon früher entfernt und werden übersprungen: %1.</translation>
+    </message>
+    <message>
+        <source>These administrators stay, although they are on the list: %1. To remove one, name them, as in `%2`.</source>
+        <translation>Diese Administratoren bleiben, obwohl sie auf der Liste stehen: %1. Um einen zu entfernen, nennen Sie ihn, etwa mit `%2`.</translation>
+    </message>
+    <message>
+        <source>There is nobody to remove.</source>
+        <translation>Es ist niemand zu entfernen.</translation>
+    </message>
+    <message>
+        <source>This would remove user &apos;%1&apos; in %2.</source>
+        <translation>Das würde den Benutzer „%1“ in %2 entfernen.</translation>
+    </message>
+    <message>
+        <source>Removed user &apos;%1&apos; in %2.</source>
+        <translation>Der Benutzer „%1“ wurde in %2 entfernt.</translation>
+    </message>
+    <message>
+        <source>This would remove %1 users in %2: %3.</source>
+        <translation>Das würde %1 Benutzer in %2 entfernen: %3.</translation>
+    </message>
+    <message>
+        <source>Removed %1 users in %2: %3.</source>
+        <translation>%1 Benutzer in %2 entfernt: %3.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>Es wurde nichts geändert.</translation>
     </message>
 </context>
 <context>
@@ -18289,14 +18748,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>alle</translation>
     </message>
     <message>
-        <source>Without an SSH key, this user cannot log in. You can add one later.</source>
-        <translation>Ohne SSH-Schlüssel ist keine Anmeldung möglich. Sie können ihn später hinzufügen.</translation>
-    </message>
-    <message>
-        <source>In this project, every user has sudo.</source>
-        <translation>In diesem Projekt haben alle Benutzer sudo.</translation>
-    </message>
-    <message>
         <source>A disk fits one instance. For several, use a shared folder.</source>
         <translation>Eine Festplatte passt zu einer Instanz. Verwenden Sie für mehrere einen gemeinsamen Ordner.</translation>
     </message>
@@ -18605,6 +19056,29 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>%1 (not applied yet)</source>
         <translation>%1 (noch nicht angewendet)</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ColumnSelector</name>
+    <message>
+        <source>Column for “%1”</source>
+        <translation>Spalte für „%1“</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>The account&apos;s name</source>
+        <translation>Der Name des Kontos</translation>
+    </message>
+    <message>
+        <source>No column</source>
+        <translation>Keine Spalte</translation>
+    </message>
+    <message>
+        <source>All columns with keys</source>
+        <translation>Alle Spalten mit Schlüsseln</translation>
     </message>
 </context>
 <context>
@@ -19084,6 +19558,14 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>Writes one page that tells all users how to log in to the instances whose SSH port is open, and how to copy files. It has no secret and names nobody.</source>
         <translation>Schreibt eine englische Seite, die allen Benutzern erklärt, wie sie sich bei den Instanzen mit offenem SSH-Port anmelden und Dateien kopieren. Sie enthält kein Geheimnis und nennt niemanden.</translation>
+    </message>
+    <message>
+        <source>Export everyone&apos;s kits</source>
+        <translation>Kits für alle exportieren</translation>
+    </message>
+    <message>
+        <source>Writes a directory with a kit for each user who has an account on an instance. To use theirs, a user needs an AWS identity with their AWS policy.</source>
+        <translation>Schreibt ein Verzeichnis mit einem Kit für jeden Benutzer, der ein Konto auf einer Instanz hat. Um es zu nutzen, braucht ein Benutzer eine AWS-Identität mit seiner AWS-Richtlinie.</translation>
     </message>
 </context>
 <context>
@@ -20308,14 +20790,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Nach dem nächsten Anwenden wird %1 nicht mehr verwaltet und bleibt in AWS.</translation>
     </message>
     <message>
-        <source>%1 has no account on a deployed instance.</source>
-        <translation>%1 hat auf keiner bereitgestellten Instanz ein Konto.</translation>
-    </message>
-    <message>
-        <source>The next apply removes the access of %1 to %2, and ends their sessions. Their files are kept.</source>
-        <translation>Das nächste Anwenden entzieht %1 den Zugang zu %2 und beendet die Sitzungen. Die Dateien bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>A snapshot keeps the files on its root volume.</source>
         <translation>Ein Snapshot bewahrt die Dateien des Root-Volumes.</translation>
     </message>
@@ -20374,6 +20848,14 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>The settings of %1 stay the same, and are written out.</source>
         <translation>Die Einstellungen von %1 bleiben gleich und werden ausgeschrieben.</translation>
+    </message>
+    <message>
+        <source>This is the same person, who may have the removed user&apos;s files</source>
+        <translation>Das ist dieselbe Person, und sie darf die Dateien des entfernten Benutzers bekommen</translation>
+    </message>
+    <message>
+        <source>Give the keys to %1</source>
+        <translation>%1 die Schlüssel geben</translation>
     </message>
 </context>
 <context>
@@ -23096,10 +23578,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Mehrere Benutzer hinzufügen</translation>
     </message>
     <message>
-        <source>Paste one person on each line: a login name, and then an SSH public key, github:NAME or gitlab:NAME. A spreadsheet needs a header row, with the columns login, key, github, gitlab or admin.</source>
-        <translation>Fügen Sie je Zeile eine Person ein: einen Anmeldenamen und danach einen öffentlichen SSH-Schlüssel, github:NAME oder gitlab:NAME. Eine Tabelle braucht eine Kopfzeile mit den Spalten login, key, github, gitlab oder admin.</translation>
-    </message>
-    <message>
         <source>People</source>
         <translation>Personen</translation>
     </message>
@@ -23146,6 +23624,61 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
             <numerusform>Es gibt %n weiteres Problem.</numerusform>
             <numerusform>Es gibt %n weitere Probleme.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Paste the cells of a spreadsheet, or one person on each line: a login name, and then an SSH public key, github:NAME or gitlab:NAME.</source>
+        <translation>Fügen Sie die Zellen einer Tabelle ein, oder eine Person pro Zeile: einen Anmeldenamen und dann einen öffentlichen SSH-Schlüssel, github:NAME oder gitlab:NAME.</translation>
+    </message>
+    <message>
+        <source>Columns</source>
+        <translation>Spalten</translation>
+    </message>
+    <message>
+        <source>Bring back</source>
+        <translation>Zurückholen</translation>
+    </message>
+    <message>
+        <source>A list skips the people who were removed, unless you enter their login names here.</source>
+        <translation>Eine Liste überspringt entfernte Personen, außer Sie tragen ihre Anmeldenamen hier ein.</translation>
+    </message>
+    <message>
+        <source>Login names of removed people, who get their files back</source>
+        <translation>Anmeldenamen entfernter Personen, die ihre Dateien zurückbekommen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::UserRemovalSheet</name>
+    <message>
+        <source>Remove 1 user</source>
+        <translation>1 Benutzer entfernen</translation>
+    </message>
+    <message>
+        <source>Remove %1 users</source>
+        <translation>%1 Benutzer entfernen</translation>
+    </message>
+    <message>
+        <source>remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>There is nobody to remove.</source>
+        <translation>Es ist niemand zu entfernen.</translation>
+    </message>
+    <message>
+        <source>Removes these users and every mention of them: %1.</source>
+        <translation>Entfernt diese Benutzer und jede Erwähnung: %1.</translation>
+    </message>
+    <message>
+        <source>Remove users</source>
+        <translation>Benutzer entfernen</translation>
+    </message>
+    <message>
+        <source>Also remove the administrators: %1</source>
+        <translation>Auch die Administratoren entfernen: %1</translation>
+    </message>
+    <message>
+        <source>The selected items that are not users stay.</source>
+        <translation>Die ausgewählten Einträge, die keine Benutzer sind, bleiben.</translation>
     </message>
 </context>
 <context>
@@ -24959,16 +25492,16 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>Öffentlicher SSH-Schlüssel</translation>
     </message>
     <message>
-        <source>Public keys (*.pub)</source>
-        <translation>Öffentliche Schlüssel (*.pub)</translation>
-    </message>
-    <message>
         <source>List of people</source>
         <translation>Liste der Personen</translation>
     </message>
     <message>
-        <source>Lists (*.csv *.tsv *.txt);;All files (*)</source>
-        <translation>Listen (*.csv *.tsv *.txt);;Alle Dateien (*)</translation>
+        <source>Public keys (*.pub);;All files (*)</source>
+        <translation>Öffentliche Schlüssel (*.pub);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Lists (*.csv *.tsv *.txt *.xlsx *.xls *.ods);;All files (*)</source>
+        <translation>Listen (*.csv *.tsv *.txt *.xlsx *.xls *.ods);;Alle Dateien (*)</translation>
     </message>
 </context>
 <context>
