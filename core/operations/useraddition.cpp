@@ -151,7 +151,7 @@ void UserAddition::takeDeclared(NewUser user, const model::User &declared, bool 
                                  "another login name.")
                                   .arg(user.name));
     } else if (isComplete) { // so a list can be added again after it has grown
-        m_notes.append(tr("%1 is in the project already, and stays as it is.").arg(user.name));
+        m_unchanged.append(user.name);
     }
 }
 
@@ -201,6 +201,11 @@ bool UserAddition::admitFormer(const NewUser &user)
 
 void UserAddition::noteSkipped()
 {
+    if (m_unchanged.size() == 1)
+        m_notes.append(tr("%1 is in the project already, and stays as it is.").arg(m_unchanged.first()));
+    else if (!m_unchanged.isEmpty())
+        m_notes.append(tr("%1 people on the list are in the project already, and stay as they are.")
+                           .arg(m_unchanged.size()));
     if (!m_skipped.isEmpty())
         m_warnings.prepend(tr("These people were removed from the project, and are skipped: %1.")
                                .arg(m_skipped.join(u", "_s)) +

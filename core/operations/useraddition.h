@@ -67,6 +67,7 @@ private:
     QList<NewUser> m_gainers;
     QList<rules::KeyAccount> m_accounts;
     QStringList m_skipped;
+    QStringList m_unchanged;
     bool m_reusesLogin = false;
     QHash<QString, int> m_rowOfName;
     QHash<QString, QString> m_siteOfKey; ///< for the user who is being taken

@@ -226,7 +226,7 @@ private Q_SLOTS:
         Q_EMIT studio.window().editPage()->outline()->addAsked(u"users"_s);
         sheet = sheetOf(studio);
         QVERIFY(sheet);
-        QCOMPARE(sheet->value(u"uid"_s), u"6004"_s);
+        QVERIFY(control<QLineEdit>(*sheet, u"uid"_s)->placeholderText().contains(u"6004"_s));
         sheet->reject();
     }
 

@@ -274,7 +274,7 @@ void ResourceView::drawRow(QPainter *painter, const QStyleOptionViewItem &option
 
 void ResourceView::resizeEvent(QResizeEvent *event)
 {
-    constexpr std::array shares{18, 14, 26, 11, 13, 18};
+    constexpr std::array shares{17, 13, 25, 11, 17, 17};
     constexpr int iconsAndMargins = 105;
     QTreeView::resizeEvent(event);
     const int buttons =
