@@ -25,6 +25,7 @@ struct Fact {
     QString where;   ///< a path
     QString how;     ///< how it was found: "path", "settings", "environment", "tree"
     QString trouble; ///< the exact error when it is not there
+    QString warning = {}; ///< about something that is there
 
     friend bool operator==(const Fact &, const Fact &) = default;
 };

@@ -3,6 +3,7 @@
 // What the window shows of the computer beside the tree, by real events: what was found, settings, past runs, the gate's
 // details, comparisons, recorded state, searches.
 #include "tests/shell/userinput.h"
+#include "core/live/toolsupport.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
@@ -147,6 +148,20 @@ private Q_SLOTS:
         studio.controller().setSurveying(true);
         studio.window().actions()->action(u"tools.found"_s)->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(bar->isVisible() && bar->text().contains(studio.path(u"tfmodules"_s)), 30'000);
+    }
+
+    void theEnvironmentCheckNamesTheEndOfSupport()
+    {
+        const auto warning = [](const char *product, const char *version, QDate today) {
+            return live::endOfSupport(QLatin1StringView(product), QLatin1StringView(version), today);
+        };
+        QCOMPARE(warning("tofu", "1.12.6", {2027, 2, 1}), QString());
+        QCOMPARE(warning("tofu", "1.14.0", {2030, 1, 1}), QString());
+        QCOMPARE(warning("terraform", "1.11.2", {2027, 2, 2}), QString());
+        const shell::FoundText text =
+            shell::foundText({{.found = true, .warning = warning("tofu", "1.12.6", {2027, 2, 2})}});
+        QVERIFY(text.missing.value(0).startsWith(u"OpenTofu 1.12 is past its support"_s));
+        QCOMPARE(text.kind, look::MessageBar::Kind::Info);
     }
 
     void everythingMissingHasItsCure()

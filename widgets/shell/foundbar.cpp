@@ -63,6 +63,10 @@ FoundText foundText(const desk::Surroundings &surroundings)
     for (const desk::Fact &fact : surroundings) {
         if (fact.found) {
             found.append(foundWord(fact));
+            if (!fact.warning.isEmpty()) {
+                text.missing.append(fact.warning);
+                text.kind = text.kind == look::MessageBar::Kind::Ok ? look::MessageBar::Kind::Info : text.kind;
+            }
             continue;
         }
         text.missing.append(missingWord(fact));

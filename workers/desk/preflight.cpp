@@ -59,7 +59,12 @@ void tellThings(const Surroundings &facts, Preflight &report)
     for (const Fact &fact : facts) {
         const QString name = thingName(fact.thing);
         report.lines.append(name + u": "_s + thingText(fact));
-        report.json.insert(name, QJsonObject{{u"found"_s, fact.found}, {u"text"_s, thingText(fact)}, {u"where"_s, fact.where}});
+        QJsonObject json{{u"found"_s, fact.found}, {u"text"_s, thingText(fact)}, {u"where"_s, fact.where}};
+        if (!fact.warning.isEmpty()) {
+            report.lines.append(name + u": "_s + fact.warning);
+            json.insert(u"warning"_s, fact.warning);
+        }
+        report.json.insert(name, json);
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/config/runtimes.h"
 #include "core/config/singlefileloader.h"
+#include "core/live/toolsupport.h"
 #include "workers/cloud/accounts.h"
 #include "workers/process/command.h"
 #include "workers/sandbox/sandbox.h"
@@ -33,7 +34,8 @@ QString declaredTool(const config::Configuration *tree)
 
 Fact factOf(const tools::Tool &tool, const QString &how)
 {
-    return {Thing::Tool, true, tool.product + u' ' + tool.version, tool.path, how, {}};
+    return {Thing::Tool, true, tool.product + u' ' + tool.version, tool.path, how, {},
+            live::endOfSupport(tool.product, tool.version, QDate::currentDate())};
 }
 
 QStringList foldersIn(const QString &path)
