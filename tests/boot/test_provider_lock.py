@@ -44,6 +44,14 @@ class ProviderLock(ProjectTest):
         for folder in ("generated", "_private"):
             shutil.rmtree(self.project / folder, ignore_errors=True)
 
+    def test_the_second_root_module_starts_with_the_checksums_of_the_first(self):
+        """OpenTofu uses its plugin cache only for a provider whose checksum is locked."""
+        self.write("instances/instances.yaml", "instances: [{name: web, image: workbench}]\n")
+        self.program("tofu", f'case " $* " in *" init "*) grep -c h1: .terraform.lock.hcl >>{self.home}/hashes;; esac; exec {TOFU} "$@"')
+        self.cli("run", "storage", "instance-image", "--no-apply")
+        first, *later = (self.home / "hashes").read_text().split()
+        self.assertEqual((first, set(later)), ("0", {"1"}))
+
     def test_a_new_project_starts_on_the_tested_version(self):
         self.assertEqual(self.locked(), {self.package.name})
         self.assertEqual(self.locked("plan", "storage", "--no-readiness-check", "--upgrade-providers"), {NEWER})

@@ -40,6 +40,9 @@ struct RunContext : RunSession
     lifecycle::Emission emission;
     lifecycle::Summary summary;
     QMap<QString, QString> accounts; ///< as STS reported them, by runtime
+    /// What an `init` of this run has locked. Without its checksums, the next one would ignore the plugin
+    /// cache.
+    QByteArray testedLockFile;
     QList<std::shared_ptr<SharedBackend>> backends;
     QString commit; ///< that holds the configuration of this run; empty if there is none
     gate::ReviewedPlans plannedTerms;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/testedprovider.h"
 
+#include "core/providers/lockfile.h"
 #include "workers/files/atomic.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -18,12 +19,13 @@ namespace {
 constexpr auto testedProviderVersion = "6.46.0"_L1;
 
 // `init` adds the checksums, and removes the entry of the registry that it does not use.
-QByteArray proposedLockFile()
+QByteArray proposedLockFile(const QByteArray &finished = {})
 {
-    QString text;
-    for (const auto registry : {"registry.opentofu.org"_L1, "registry.terraform.io"_L1})
-        text += u"provider \"%1/hashicorp/aws\" {\n  version = \"%2\"\n}\n"_s.arg(registry,
-                                                                                  testedProviderVersion);
+    QString text = QString::fromUtf8(finished);
+    for (const auto registry : {"registry.opentofu.org"_L1, "registry.terraform.io"_L1}) {
+        if (const QString head = u"provider \"%1/hashicorp/aws\""_s.arg(registry); !text.contains(head))
+            text += u"%1 {\n  version = \"%2\"\n}\n"_s.arg(head, testedProviderVersion);
+    }
     return text.toUtf8();
 }
 
@@ -39,12 +41,20 @@ void preferTestedProvider(RunContext &run, PlannedStep &init)
 {
     const QString path = init.process.folder + u"/.terraform.lock.hcl"_s;
     // A killed run can have left the proposal.
-    const auto isProposal = [path] { return contentsOf(path) == proposedLockFile(); };
     if (init.kind != events::StepKind::Init || run.request.upgradeProviders ||
-        (QFile::exists(path) && !isProposal()) || !files::replaceFile(path, proposedLockFile()))
+        (QFile::exists(path) && contentsOf(path) != proposedLockFile()))
         return;
-    init.repeats = [&run, path, isProposal](const QString &log, bool hasFailed) {
-        if (!isProposal() || !QFile::remove(path))
+    const QByteArray proposal = proposedLockFile(run.testedLockFile);
+    if (!files::replaceFile(path, proposal))
+        return;
+    init.repeats = [&run, path, proposal](const QString &log, bool hasFailed) {
+        const QByteArray result = contentsOf(path);
+        if (const auto locked = providers::readLockFile(result); locked && !hasFailed) {
+            if (locked->version == QByteArrayView(testedProviderVersion))
+                run.testedLockFile = result;
+            return false;
+        }
+        if (result != proposal || !QFile::remove(path))
             return false;
         const QString text = unwrappedLog(log);
         const bool isUnavailable = text.contains("is no longer available"_L1) ||
