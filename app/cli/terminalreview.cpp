@@ -28,6 +28,23 @@ QStringList unappliedIn(const runreview::Review &review)
     return titles;
 }
 
+// An account that encrypts sessions with KMS refuses the shell without --user, but not SSH.
+QStringList loginCommand(const events::Forecast &forecast, const model::ItemRef &instance)
+{
+    QStringList users;
+    for (const events::PendingItem &item : forecast.items) {
+        for (const AccessChange &change : item.ref() == instance ? item.access : QList<AccessChange>()) {
+            if (change.kind == AccessChange::Kind::GainsLogin &&
+                !item.access.contains(AccessChange{change.user, AccessChange::Kind::HasNoKey}))
+                users.append(change.user);
+        }
+    }
+    const QStringList command{u"connect"_s, instance.name};
+    return users.isEmpty()
+               ? command
+               : command + QStringList{u"--user"_s, users.size() == 1 ? users.first() : u"NAME"_s};
+}
+
 } // namespace
 
 TerminalReview::TerminalReview(RunConsole &console, const GlobalOptions &global, bool shown)
@@ -261,7 +278,8 @@ void TerminalReview::showNextStep(const QStringList &apply)
         m_view.message(tr("The sandbox keeps running. To stop it: %1")
                            .arg(process::hints().command({u"sandbox"_s, u"stop"_s})));
     else if (created != now.rows.end())
-        m_view.message(tr("To log in: %1").arg(process::hints().command({u"connect"_s, created->item.name})),
+        m_view.message(tr("To log in: %1")
+                           .arg(process::hints().command(loginCommand(m_builder.forecast(), created->item))),
                        Color::Bold);
 }
 

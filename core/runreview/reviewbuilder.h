@@ -27,6 +27,7 @@ public:
     /// The path of each root module's plan JSON.
     QMap<QString, QString> planFiles() const;
     const events::RunStarted &started() const { return m_started; }
+    events::Forecast forecast() const { return m_forecast.value_or(m_expected); }
     /// Only a stateless run has one.
     const std::optional<events::Estate> &estate() const { return m_estate; }
     const QList<Diagnostic> &validationErrors() const { return m_validationErrors; }
