@@ -5,6 +5,7 @@
 #include "core/aws/place.h"
 #include "core/aws/stockimage.h"
 #include "core/lifecycle/bakeplan.h"
+#include "core/meta/resources.h"
 #include "core/operations/say.h"
 #include "core/rules/findings.h"
 
@@ -117,6 +118,37 @@ Result<RecordChange> upgrade(const config::Configuration &configuration, const m
         entry.set(u"runtime"_s, series.runtime);
     pins.upgrades.append(std::move(entry));
     return RecordChange{{{QString(meta::file::pins), meta::encodePins(pins)}}, {movedLine(upgrade.kind, name, from, *to)}};
+}
+
+bool isPinnedByPlan(const meta::MetaState &meta, const QString &instance)
+{
+    QString last;
+    for (const yaml::Record &entry : meta.pins.upgrades.list()) {
+        if (entry[u"kind"_s].text() == "instance"_L1 && entry[u"name"_s].text() == instance)
+            last = entry[u"op"_s].text();
+    }
+    return last == "bind"_L1 && !meta.launchParams.value(instance).launched && meta::instanceId(meta, instance).isEmpty();
+}
+
+RecordChange repinNewInstances(const config::Configuration &configuration, const meta::MetaState &meta, const QString &image,
+                               const QString &runtime, const QString &run)
+{
+    meta::Pins pins = meta.pins;
+    RecordChange change;
+    const QString head = meta::seriesHead(meta, image, runtime);
+    for (const model::Instance &instance : configuration.instances) {
+        const model::Builder *builder = configuration.builder(config::BuilderClass::Instance, instance.type);
+        const model::AwsRuntime *own = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
+        const QString pin = pins.instances.value(instance.name, head);
+        if (instance.image != image || !own || own->name != runtime || pin == head || !isPinnedByPlan(meta, instance.name))
+            continue;
+        pins.instances.insert(instance.name, head);
+        pins.upgrades.append(lifecycle::historyEntry({u"instance"_s, instance.name, u"bind"_s, pin, head}, run));
+        change.lines.append(movedLine(u"instance"_s, instance.name, pin, head));
+    }
+    if (!change.lines.isEmpty())
+        change.files.insert(QString(meta::file::pins), meta::encodePins(pins));
+    return change;
 }
 
 Result<RecordChange> forgetInstance(const config::Configuration &configuration, const meta::MetaState &meta, const QString &instance,

@@ -24,6 +24,12 @@ struct Upgrade {
 /// of that build already, or that of an image to another build of its parent. Errors: "upgrade.refused" with the sentence.
 Result<RecordChange> upgrade(const config::Configuration &configuration, const meta::MetaState &meta, const Upgrade &upgrade, const QString &run);
 
+/// Whether an instance has its pin only because a run has generated it, and has not been launched since.
+bool isPinnedByPlan(const meta::MetaState &meta, const QString &instance);
+/// Moves those pins to the newest build of their image, as if the instances had not been planned yet.
+RecordChange repinNewInstances(const config::Configuration &configuration, const meta::MetaState &meta, const QString &image,
+                               const QString &runtime, const QString &run);
+
 /// Drops the pin and the launch parameters of an instance that is no longer declared, and closes its generation. No files when
 /// nothing is recorded of it. Errors: "forget.declared".
 Result<RecordChange> forgetInstance(const config::Configuration &configuration, const meta::MetaState &meta, const QString &instance,

@@ -209,6 +209,16 @@ CommandAnswer upgradeWithLookup(const TreeOptions &options, const operations::Up
     if (resolved.exit != 0)
         return resolved;
     if (!instance) {
+        const CommandAnswer repinned =
+            changeRecords(options,
+                          [&](const LoadedTree &now,
+                              const lifecycle::Occasion &occasion) -> Result<operations::RecordChange> {
+                              return operations::repinNewInstances(*now.configuration, now.meta, image->name,
+                                                                   runtime->name, occasion.run);
+                          });
+        if (repinned.exit != 0)
+            return repinned;
+        resolved.out += repinned.out;
         if (resolved.out.isEmpty())
             resolved.out.append(tr("image %1 is up to date").arg(image->name));
         return resolved;
