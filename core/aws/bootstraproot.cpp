@@ -55,7 +55,8 @@ bool needsRepositories(const InstanceView &view)
     if (!view.firstBoot || view.firstBoot->osType == "amazon"_L1 ||
         !view.firstBoot->image.ssmParameter.startsWith("/aws/service/"_L1))
         return false;
-    return view.firstBoot->osType == "debian"_L1 || view.docker || view.securityUpdates ||
+    return view.firstBoot->image.ssmParameter.contains("/debian/"_L1) ||
+           view.firstBoot->osType == "debian"_L1 || view.docker || view.securityUpdates ||
            !view.packages.isEmpty() ||
            std::ranges::any_of(view.mounts, [](const MountView &mount) { return mount.type != "ebs"_L1; });
 }

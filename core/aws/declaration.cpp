@@ -124,15 +124,24 @@ QList<ScriptPart> settingEntries(const InstanceView &instance)
         for (const Prerequisite &program : prerequisites(boot.osType, types, boot.agentRegion))
             entries.append({u"package %1 %2"_s.arg(program.command, program.source).simplified(), why});
     }
-    if (const QString &os = instance.firstBoot->osType; instance.docker) {
+    const QString &os = instance.firstBoot->osType;
+    const auto add = [&](const QString &command, const QString &withApt, const QString &withDnf) {
+        const QString source = os == detectedOs ? QString(withApt + u'|' + withDnf)
+                               : usesApt(os)    ? withApt
+                                                : withDnf;
+        if (!source.isEmpty())
+            entries.append({u"package %1 %2"_s.arg(command, source), why});
+    };
+    if (instance.docker) {
         why.append(instance.key(u"docker"_s));
-        entries.append({usesApt(os) ? u"package dockerd docker.io"_s : u"package dockerd docker"_s, why});
-        if (os == "debian"_L1) // from version 13 on
-            entries.append({u"package docker docker-cli"_s, why});
+        add(u"dockerd"_s, u"docker.io"_s, u"docker"_s);
+        if (os == "debian"_L1 || os == detectedOs) // from Debian 13 on
+            add(u"docker"_s, u"docker-cli"_s, {});
     }
-    if (instance.securityUpdates && usesApt(instance.firstBoot->osType))
-        entries.append(
-            {u"package unattended-upgrade unattended-upgrades"_s, why << instance.key(u"updates"_s)});
+    if (instance.securityUpdates) {
+        why.append(instance.key(u"updates"_s));
+        add(u"unattended-upgrade"_s, u"unattended-upgrades"_s, {});
+    }
     return entries + upkeepEntries(instance);
 }
 

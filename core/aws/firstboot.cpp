@@ -4,6 +4,8 @@
 
 #include "core/base/text.h"
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::aws {
@@ -54,6 +56,15 @@ QList<Prerequisite> prerequisites(const QString &osType, const QStringList &stor
                                   const QString &agentRegion)
 {
     QList<Prerequisite> programs;
+    if (osType == detectedOs) {
+        programs = prerequisites(u"ubuntu"_s, storageTypes, agentRegion);
+        const QList<Prerequisite> withDnf = prerequisites(u"rhel"_s, storageTypes, agentRegion);
+        for (auto [program, other] : std::views::zip(programs, withDnf)) {
+            if (program.source != other.source)
+                program.source += u'|' + other.source;
+        }
+        return programs;
+    }
     if (!agentRegion.isEmpty())
         programs.append({agentCommand, agentSource(osType, agentRegion)});
     programs.append({u"sudo"_s, u"sudo"_s});
@@ -84,6 +95,10 @@ bool lacksEfsHelper(const QString &osType, const StockImage &stock)
 
 QString prerequisiteScript(const QString &osType, const QStringList &storageTypes, const QString &agentRegion)
 {
+    if (osType == detectedOs)
+        return u"if command -v apt-get >/dev/null; then\n%1\nelse\n%2\nfi"_s.arg(
+            prerequisiteScript(u"ubuntu"_s, storageTypes, agentRegion),
+            prerequisiteScript(u"rhel"_s, storageTypes, agentRegion));
     const QString install =
         usesApt(osType)
             ? uR"sh({ apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=120 install "$2"; })sh"_s
@@ -112,7 +127,11 @@ std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration,
     const model::OsBuilder *os = stock ? osBuilderOf(configuration, image) : nullptr;
     if (!stock || !os)
         return std::nullopt;
-    FirstBoot boot{*stock, os->type, AccountList::declared(configuration, image, *os), {}, stock->sources};
+    FirstBoot boot{*stock,
+                   stock->detectsOs ? QString(detectedOs) : os->type,
+                   AccountList::declared(configuration, image, *os),
+                   {},
+                   stock->sources};
     if (isForeign && boot.accounts.group.isEmpty()) // another system, such as Okta, creates its accounts
         return std::nullopt;
     if (isForeign) {

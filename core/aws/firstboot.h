@@ -7,6 +7,9 @@
 
 namespace csis::aws {
 
+/// The OS type of an instance that finds out for itself whether it has apt or dnf.
+inline constexpr QLatin1StringView detectedOs{"linux"};
+
 /// What the reconciler does on a stock image in place of a bake.
 struct FirstBoot
 {
@@ -35,7 +38,9 @@ std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration,
 struct Prerequisite
 {
     QString command;
-    QString source; ///< a package, or a URL in which `{arch}` and `{machine}` stand for the architecture
+    /// A package, or a URL in which `{arch}` and `{machine}` stand for the architecture. With `detectedOs`,
+    /// it can be APT|DNF.
+    QString source;
 };
 
 /// The programs for the storage types ("ebs", "efs", "s3", or "nfs" for EFS without its helper), after the

@@ -3,8 +3,8 @@
 #include "core/aws/stockimage.h"
 
 #include "core/aws/place.h"
-#include "core/model/distributions.h"
 #include "core/model/instancekeys.h"
+#include "core/schema/scalars.h"
 
 #include <algorithm>
 #include <ranges>
@@ -37,7 +37,8 @@ yaml::Node stockNode(const config::Configuration &configuration, const model::It
     return item.node.find(u"stock_image");
 }
 
-// Without `architecture`, the instances decide. The rule instance.architecture reports a mixture.
+} // namespace
+
 bool needsArm(const config::Configuration &configuration, const model::Image &image, const QString &runtime)
 {
     for (const model::Image *step : ancestry(configuration, image)) {
@@ -51,7 +52,15 @@ bool needsArm(const config::Configuration &configuration, const model::Image &im
     return model::isArmType(first->machineType.isEmpty() ? target->defaultMachineType : first->machineType);
 }
 
-} // namespace
+const model::Distribution *StockImage::knownDistribution() const
+{
+    for (const QString &one : model::distributionNames()) {
+        const model::Distribution *named = model::distribution(one);
+        if (ssmParameter == named->parameterFor(false) || ssmParameter == named->parameterFor(true))
+            return named;
+    }
+    return nullptr;
+}
 
 QString StockImage::description() const
 {
@@ -70,6 +79,7 @@ StockImage readStockImage(const yaml::Node &node, bool isArm)
         stock.distribution = named->name;
         stock.ssmParameter = named->parameterFor(isArm);
     }
+    stock.detectsOs = schema::booleanWord(text(u"detect_os")).value_or(false);
     const yaml::Node preinstalled = node.find(u"preinstalled");
     for (const yaml::Node &item : preinstalled.items())
         stock.preinstalled.append(item.text());

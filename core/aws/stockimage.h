@@ -4,6 +4,7 @@
 
 #include "core/config/configuration.h"
 #include "core/meta/records.h"
+#include "core/model/distributions.h"
 #include "core/terraform/sources.h"
 
 namespace csis::aws {
@@ -18,9 +19,12 @@ struct StockImage
     QStringList preinstalled;
     terraform::SourceList sources; ///< the keys that select this value
     QString distribution = {};     ///< if it is set, `ssmParameter` follows from it
+    bool detectsOs = false;
 
     /// Identifies the lookup in lineage.yaml and in messages.
     QString description() const;
+    /// The one whose parameter it reads, or null.
+    const model::Distribution *knownDistribution() const;
 
     friend bool operator==(const StockImage &, const StockImage &) = default;
 };
@@ -31,6 +35,9 @@ StockImage readStockImage(const yaml::Node &node, bool isArm = false);
 /// the `runtimes:` entry for `runtime` takes precedence.
 std::optional<StockImage> stockImageOf(const config::Configuration &configuration, const model::Image &image,
                                        const QString &runtime);
+
+/// Without `architecture`, the instances decide. The rule instance.architecture reports a mixture.
+bool needsArm(const config::Configuration &configuration, const model::Image &image, const QString &runtime);
 
 /// The OS builder at the end of the `source_image` chain, or null.
 const model::OsBuilder *osBuilderOf(const config::Configuration &configuration, const model::Image &image);

@@ -185,8 +185,9 @@ private:
         ImpliedKeys keys{{u"image"_s, u"linux"_s}, {u"machine_type"_s, u"t3.micro"_s}};
         if (m_project.version < 2)
             return linesOf(instance, keys);
-        const QString arm = armImageOf(instance);
-        if (!arm.isEmpty())
+        const auto own = OwnImage::written(instance.find(u"image").text());
+        const QString image = own && own->name != own->source ? own->name : armImageOf(instance);
+        if (!image.isEmpty())
             keys.removeFirst();
         // Whether a subnet of the user's own has an internet gateway is not known.
         if (m_project.keys.subnetId.isEmpty())
@@ -194,7 +195,7 @@ private:
         keys.append({u"mount_root"_s, u"/mnt"_s});
         if (needsHome(instance))
             keys.append({u"home"_s, yaml::writeScalar(homeOf(instance))});
-        return linesOf(instance, keys, arm.isEmpty() ? arm : u"    image: %1\n"_s.arg(arm));
+        return linesOf(instance, keys, image.isEmpty() ? image : u"    image: %1\n"_s.arg(image));
     }
 
     // The home volume follows its instance through a rename, and shares its removal policy.
@@ -337,6 +338,16 @@ QStringList armImagesOf(const ImpliedProject &project)
         names.append(arm.isEmpty() ? safeName(instance.find(u"image").text()) : arm);
     }
     return names;
+}
+
+QMap<QString, OwnImage> ownImagesOf(const ImpliedProject &project)
+{
+    QMap<QString, OwnImage> images;
+    for (const yaml::Node &instance : namedEntries(project.written.find(u"instances"))) {
+        if (const auto own = OwnImage::written(instance.find(u"image").text()))
+            images.insert(own->name, *own);
+    }
+    return images;
 }
 
 QString impliedEntries(const ImpliedProject &project)

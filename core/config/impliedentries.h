@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/ownimage.h"
 #include "core/config/volumezones.h"
 #include "core/model/singlefile.h"
 
@@ -38,9 +39,11 @@ const QList<std::pair<QString, QString>> &impliedImageSources();
 inline constexpr QLatin1StringView armImageSuffix("-arm64");
 /// The arm64 variants of those images that the instances need.
 QStringList armImagesOf(const ImpliedProject &project);
+/// By name.
+QMap<QString, OwnImage> ownImagesOf(const ImpliedProject &project);
 
 /// The group, and the implied keys of users, storages and instances, as YAML. An instance's `image` is there
-/// even if it is written, when its arm64 variant takes its place.
+/// even if it is written, when its arm64 variant or the image of its SSM parameter takes its place.
 QString impliedEntries(const ImpliedProject &project);
 
 /// Files belong to IDs, so a user's ID must not depend on who else is listed, or in what order.

@@ -133,6 +133,15 @@ constexpr auto impliedImage = R"(  - name: %1
       - image_builder: stock
 )"_L1;
 
+constexpr auto impliedOwnImage = R"(  - name: %1
+    source_image: amazon-linux
+    stock_image: %2
+    primary_disk_size: 30
+    group: team
+    runtimes:
+      - image_builder: stock
+)"_L1;
+
 QString impliedSettings(const ImpliedProject &project)
 {
     ImpliedKeys keys{{u"apply_storage"_s, u"true"_s},      {u"apply_instances"_s, u"true"_s},
@@ -245,6 +254,8 @@ QString impliedBuildersAndImages(const ImpliedProject &project)
         if (const QString arm = name + armImageSuffix; armImages.contains(arm))
             text += impliedImage.arg(arm, base, source, u"arm64"_s, size);
     }
+    for (const OwnImage &own : ownImagesOf(project))
+        text += impliedOwnImage.arg(own.name, own.stockImage());
     return text;
 }
 

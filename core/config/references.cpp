@@ -142,7 +142,9 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
         if (isNone(value))
             advice = Say::tr(" -- `none` names nothing and is not this field's default: leave the field out (or write `default`) for the "
                      "default");
-        if (kind == "images"_L1 && value.startsWith("ami-"_L1))
+        if (kind == "images"_L1 && m_c.defaultsVersion >= 2 && advice.isEmpty())
+            advice = u". "_s + Say::tr("It can also be an AMI ID such as ami-0123456789abcdef0, or an SSM parameter such as /aws/service/debian/release/12/latest/amd64.");
+        else if (kind == "images"_L1 && value.startsWith("ami-"_L1))
             advice += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
                        + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(mention(Remedies::separateFiles())) : QString());
         else if (kind == "images"_L1 && m_state.isSingleFile && advice.isEmpty())

@@ -7,6 +7,7 @@
 #include "core/aws/storageroot.h"
 #include "core/aws/volumemoves.h"
 #include "core/meta/resources.h"
+#include "core/model/instancekeys.h"
 
 #include <QRegularExpression>
 
@@ -35,14 +36,20 @@ std::optional<LaunchSource> amiOf(const aws::Scope &scope, const model::Instance
     const auto stock = aws::stockImageOf(scope.configuration, *image, runtime.name);
     const meta::BuildRecord *newest = aws::newestBuild(scope.meta, image->name, runtime.name);
     QString id = scope.meta.pins.instances.value(instance.name, newest ? newest->buildId : QString());
+    const bool isUnknown =
+        stock && !stock->knownDistribution() && (!newest || aws::originOf(*newest) == "stock"_L1);
     // A run looks a stock image up again if it follows its source, or if that has changed.
     if (stock && (!newest || (aws::originOf(*newest) == "stock"_L1 &&
                               (instance.imagePolicy == "follow"_L1 || image->parentPolicy == "follow"_L1 ||
                                newest->raw[u"source"_s].text() != stock->description()))))
-        id = stock->amiId;
-    if (!id.startsWith("ami-"_L1))
+        id = stock->amiId.isEmpty() && isUnknown ? stock->ssmParameter : stock->amiId;
+    if (!id.startsWith("ami-"_L1) && !id.startsWith(u'/'))
         return std::nullopt;
-    return LaunchSource{instance.ref(), runtime.name, id, !stock || id != stock->amiId};
+    LaunchSource source{instance.ref(), runtime.name, id, !stock || id != stock->description()};
+    if (isUnknown)
+        source.architecture =
+            model::isArmType(aws::machineTypeOf(scope.configuration, instance)) ? u"arm64"_s : u"x86_64"_s;
+    return source;
 }
 
 } // namespace

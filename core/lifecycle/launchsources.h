@@ -12,8 +12,9 @@ struct LaunchSource
 {
     model::ItemRef item;
     QString runtime;
-    QString id;
-    bool isRecorded = false; ///< an AMI that meta-state has chosen, and not the YAML
+    QString id;                ///< or an SSM parameter that the run looks up
+    bool isRecorded = false;   ///< an AMI that meta-state has chosen, and not the YAML
+    QString architecture = {}; ///< that the AMI must have, unless the YAML shows that it does
 };
 
 /// It leaves out replacements of instances, whose plan has a check of its own.

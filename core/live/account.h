@@ -88,11 +88,14 @@ template<class T> Presence presenceOf(const Result<QList<T>> &list, const QStrin
     return Presence::Absent;
 }
 
+/// By ID: nothing for a snapshot or an AMI that does not exist, or the architecture of an AMI that does not fit.
+using UnusableSources = QMap<QString, QString>;
+
 /// What was found out for the runtimes of a tree, by the name of the runtime, and when it was looked at.
 struct AccountLook {
     QMap<QString, AccountFacts> runtimes;
     qint64 now = 0; ///< seconds since 1970
-    QMap<QString, Result<QStringList>> absentSources = {}; ///< the IDs of snapshots and AMIs that do not exist; never cached
+    QMap<QString, Result<UnusableSources>> unusableSources = {}; ///< never cached
     bool hasOnlySources = false;                           ///< nothing else was asked
 };
 

@@ -34,6 +34,8 @@ Field stockImageField()
                    {.name = u"ssm_parameter"_s, .doc = Say::tr("Name of an SSM parameter whose value is an AMI ID.")},
                    {.name = u"owner"_s, .doc = Say::tr("Account ID of the AMI's owner, or amazon or self. Requires name.")},
                    {.name = u"name"_s, .doc = Say::tr("AMI name, with * and ? as wildcards. The newest match is used. Requires owner.")},
+                   {.name = u"detect_os"_s, .type = FieldType::Boolean,
+                    .doc = Say::tr("Lets an instance find out whether it has apt or dnf, whatever the OS builder's type is. Requires live updates.")},
                    {.name = u"preinstalled"_s, .type = FieldType::TextList, .choices = {u"efs"_s, u"okta"_s}, .effect = Effect::Gate,
                     .doc = Say::tr("Storage or identity types whose software the AMI already contains, such as efs for amazon-efs-utils.")}}};
     return {.name = kind.key, .type = FieldType::Object, .doc = kind.doc, .object = [] { return &kind; }};

@@ -5,8 +5,10 @@
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
 #include "core/aws/recordedsettings.h"
+#include "core/aws/stockimage.h"
 #include "core/base/settingchange.h"
 #include "core/config/impliedvalues.h"
+#include "core/config/ownimage.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
 #include "core/model/instancekeys.h"
@@ -203,7 +205,10 @@ yaml::Record entryRecord(const config::Configuration &configuration, const meta:
     }
     if (configuration.defaultsVersion >= 2 && home != item.name + u"-home"_s) // that one is implied
         add(u"home"_s, home);
-    add(u"image"_s, launch.image);
+    const auto build = aws::findBuild(meta, launch.build, launch.image, {});
+    const bool isOwnImage = configuration.defaultsVersion >= 2 && config::OwnImage::isNamed(launch.image);
+    add(u"image"_s,
+        isOwnImage && build != meta.lineage.end() ? build->raw[u"source"_s].text() : launch.image);
     add(u"userdata"_s, launch.userdata);
     add(u"storages"_s, mounts);
     addContents(entry, configuration, {meta, item, record, nullptr});

@@ -5,9 +5,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/base/remedies.h"
 #include "core/config/runtimes.h"
-#include "core/cost/instancetypes.h"
 #include "core/meta/resources.h"
-#include "core/model/distributions.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -147,7 +145,7 @@ void checkDocker(const Subject &subject, Findings &findings)
         },
         [&](const aws::InstanceView &view, const model::AwsRuntime &) {
             const QString os = view.firstBoot ? view.firstBoot->osType : QString();
-            if (view.docker && os != "amazon"_L1 && !aws::usesApt(os))
+            if (view.docker && os != "amazon"_L1 && os != aws::detectedOs && !aws::usesApt(os))
                 findings.add(view.ref(), u"docker"_s,
                              RuleText::tr("instance '%1': `docker` needs a stock or baked image of Amazon "
                                           "Linux, Debian or Ubuntu; use one, or install Docker in `userdata`")
@@ -174,42 +172,6 @@ void checkShells(const Subject &subject, Findings &findings)
     }
 }
 
-// Nothing is known about other AMIs.
-bool lacksGpuDriver(const aws::StockImage &stock)
-{
-    return std::ranges::any_of(model::distributionNames(), [&](const QString &name) {
-        const model::Distribution &named = *model::distribution(name);
-        return !named.hasGpuDriver && (stock.ssmParameter == named.parameterFor(false) ||
-                                       stock.ssmParameter == named.parameterFor(true));
-    });
-}
-
-void checkGpuDrivers(const Subject &subject, Findings &findings)
-{
-    const config::Configuration &configuration = subject.configuration;
-    const auto hasGpu = [&](const model::Instance &instance) {
-        const cost::InstanceType *type = cost::instanceType(aws::machineTypeOf(configuration, instance));
-        return type && type->gpuModel.startsWith("NVIDIA"_L1);
-    };
-    forEachView(subject, hasGpu, [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
-        const meta::BuildRecord *build = aws::newestBuild(subject.meta, view.image, runtime.name);
-        if (!view.firstBoot || !lacksGpuDriver(view.firstBoot->image) ||
-            (build && aws::originOf(*build) != "stock"_L1))
-            return;
-        const QString fix =
-            configuration.defaultsVersion >= 2 ? RuleText::tr("set `image: gpu`")
-            : configuration.defaultsVersion == 1
-                ? RuleText::tr("run `%1` and set `image: gpu`").arg(mention(Remedies::upgradeDefaults()))
-                : RuleText::tr("use `stock_image: {distribution: gpu}`");
-        Diagnostic &found =
-            findings.add(view.ref(), u"machine_type"_s,
-                         RuleText::tr("instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4")
-                             .arg(view.name, view.machineType, view.image, fix));
-        if (configuration.defaultsVersion == 1)
-            found.advice.remedies = {Remedies::upgradeDefaults()};
-    });
-}
-
 // A default subnet has no NAT gateway, and only Amazon Linux gets its packages through the S3 endpoint.
 void checkRepositories(const Subject &subject, Findings &findings)
 {
@@ -221,7 +183,7 @@ void checkRepositories(const Subject &subject, Findings &findings)
                                           !instance.packages.isEmpty());
         },
         [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
-            if (view.firstBoot && view.firstBoot->osType != "amazon"_L1 &&
+            if (view.firstBoot && view.firstBoot->osType != "amazon"_L1 && !view.firstBoot->image.detectsOs &&
                 aws::viewOf(runtime).subnet == "default"_L1)
                 findings.add(view.ref(), u"internet"_s,
                              RuleText::tr("instance '%1' cannot install packages, because %2 needs the "
@@ -265,7 +227,6 @@ QList<Rule> dailyUseRules()
         {u"user.admin"_s, Severity::Error, checkAdminKeys},
         {u"user.shell"_s, Severity::Warning, checkShells},
         {u"instance.docker"_s, Severity::Error, checkDocker},
-        {u"instance.gpu-driver"_s, Severity::Warning, checkGpuDrivers},
         {u"instance.no-repositories"_s, Severity::Warning, checkRepositories},
         {u"instance.security-group-count"_s, Severity::Error, checkGroupCount},
     };

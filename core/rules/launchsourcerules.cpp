@@ -12,21 +12,28 @@ using namespace Qt::StringLiterals;
 namespace csis::rules {
 namespace {
 
-QList<lifecycle::LaunchSource> absentSourcesOf(const Subject &subject, const QString &kind)
+// Each with the architecture that it has, or with nothing if it does not exist.
+QList<std::pair<lifecycle::LaunchSource, QString>> unusableSourcesOf(const Subject &subject,
+                                                                     const QString &kind)
 {
-    if (!subject.account || subject.account->absentSources.isEmpty())
+    if (!subject.account || subject.account->unusableSources.isEmpty())
         return {};
-    QList<lifecycle::LaunchSource> sources = lifecycle::launchSources(subject.configuration, subject.meta);
-    sources.removeIf([&](const lifecycle::LaunchSource &one) {
-        return one.item.kind != kind ||
-               !subject.account->absentSources.value(one.runtime).value_or(QStringList()).contains(one.id);
-    });
+    QList<std::pair<lifecycle::LaunchSource, QString>> sources;
+    for (const lifecycle::LaunchSource &one : lifecycle::launchSources(subject.configuration, subject.meta)) {
+        const live::UnusableSources unusable =
+            subject.account->unusableSources.value(one.runtime).value_or(live::UnusableSources());
+        const QString architecture = unusable.value(one.id);
+        const bool fits =
+            !architecture.isEmpty() && (one.architecture.isEmpty() || one.architecture == architecture);
+        if (one.item.kind == kind && unusable.contains(one.id) && !fits)
+            sources.append({one, architecture});
+    }
     return sources;
 }
 
 void checkSnapshotsExist(const Subject &subject, Findings &findings)
 {
-    for (const lifecycle::LaunchSource &source : absentSourcesOf(subject, u"storages"_s)) {
+    for (const auto &[source, architecture] : unusableSourcesOf(subject, u"storages"_s)) {
         const bool rollsBack = !subject.configuration.storage(source.item.name)->replacesVolume.isEmpty();
         const QString cause =
             RuleText::tr("The account has no snapshot %1 in this region. It may be deleted, or "
@@ -43,15 +50,30 @@ void checkSnapshotsExist(const Subject &subject, Findings &findings)
 
 void checkAmisExist(const Subject &subject, Findings &findings)
 {
-    for (const lifecycle::LaunchSource &source : absentSourcesOf(subject, u"instances"_s)) {
-        const QString &image = subject.configuration.instance(source.item.name)->image;
+    for (const auto &[source, architecture] : unusableSourcesOf(subject, u"instances"_s)) {
+        const model::Instance &instance = *subject.configuration.instance(source.item.name);
+        const QString &image = instance.image;
+        if (!architecture.isEmpty()) {
+            findings.add(
+                source.item, u"image"_s,
+                RuleText::tr(
+                    "The AMI of instance '%1' is for %2, but its type is for %3. Choose another AMI or "
+                    "another `machine_type`.")
+                    .arg(instance.name, architecture, source.architecture));
+            continue;
+        }
         const QString cause =
             RuleText::tr("Instance '%1' would boot %2, which is not available to the account in "
                          "this region.")
                 .arg(source.item.name, source.id);
         if (!source.isRecorded) {
             findings.add(source.item, u"image"_s,
-                         cause + u' ' + RuleText::tr("Give image '%1' another `ami_id`.").arg(image));
+                         cause + u' ' +
+                             (subject.configuration.defaultsVersion > 0
+                                  ? RuleText::tr("Correct its `image`. Each region has its own AMI IDs.")
+                              : source.id.startsWith(u'/')
+                                  ? RuleText::tr("Give image '%1' another `ssm_parameter`.").arg(image)
+                                  : RuleText::tr("Give image '%1' another `ami_id`.").arg(image)));
             continue;
         }
         const Remedy upgrade = subject.meta.pins.instances.contains(source.item.name)
@@ -65,7 +87,7 @@ void noteUncheckedSources(const Subject &subject, Findings &findings)
 {
     if (!subject.account)
         return;
-    for (const auto &[runtime, absent] : subject.account->absentSources.asKeyValueRange()) {
+    for (const auto &[runtime, absent] : subject.account->unusableSources.asKeyValueRange()) {
         if (const model::Builder *builder =
                 subject.configuration.builder(config::BuilderClass::Runtime, runtime);
             builder && !absent)

@@ -8,6 +8,7 @@
 #include "core/config/loader.h"
 #include "core/model/singlefile.h"
 #include "core/rules/effectivevalues.h"
+#include "core/rules/ruletext.h"
 
 #include <QRegularExpression>
 
@@ -99,11 +100,17 @@ public:
                 describeEntries(detachedKind(field), list, within + yaml::Path{{field.name}, {{}, 0}});
             else if (!field.required && field.name != "uid"_L1) // no placeholder can express a hash
                 field.defaultText = withPlaceholders(defaultOf(list, within, field));
-            // Images and builders cannot be declared, so the implied ones are the only choices.
+            // Images and builders cannot be declared, so the implied ones are the only names.
             if (field.type == schema::FieldType::Reference &&
                 !model::singleFileLists().contains(field.refersTo)) {
                 field.type = schema::FieldType::Choice;
                 field.choices = m_configuration->names(field.refersTo);
+                if (field.refersTo == "images"_L1 && m_configuration->defaultsVersion >= 2) {
+                    field.type = schema::FieldType::Text;
+                    field.doc =
+                        RuleText::tr("One of %1, an AMI ID, or the name of an SSM parameter that holds one.")
+                            .arg(field.choices.join(u", "_s));
+                }
             }
         }
         putCommonKeysFirst(kind);

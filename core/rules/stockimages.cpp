@@ -137,9 +137,10 @@ public:
             report(image.ref(), u"source_image"_s,
                    RuleText::tr("image '%1': %2 needs an OS builder of type %3, but '%4' has the type %5")
                        .arg(image.name, named->name, named->osType, os->name, os->type));
-        if (aws::lacksEfsHelper(os->type, *stock)) {
+        if (const QString type = stock->detectsOs ? aws::detectedOs : os->type;
+            aws::lacksEfsHelper(type, *stock)) {
             for (const model::Instance *instance : instances)
-                rejectShares(*instance, *os, image.group);
+                rejectShares(*instance, type, image.group);
         }
         m_exampleAccount = runtime.accountId == "123456789012"_L1;
         rejectExampleKeys(terraform::settingsRef(), u"admin_public_keys"_s,
@@ -147,9 +148,11 @@ public:
         const auto identity = identity::identityOf(configuration, image.group);
         if (!identity)
             return;
-        if (identity->type == "posix"_L1)
-            checkAccounts(*configuration.group(image.group), *os);
-        else if (!stock->preinstalled.contains(identity->type))
+        if (identity->type == "posix"_L1) {
+            for (const QString &type :
+                 stock->detectsOs ? u"rhel ubuntu debian"_s.split(u' ') : QStringList{os->type})
+                checkAccounts(*configuration.group(image.group), type, os->adminUser);
+        } else if (!stock->preinstalled.contains(identity->type))
             report(image.ref(), u"group"_s,
                    RuleText::tr("image '%1': first boot cannot install the %2 agent; use a posix group, or "
                                 "an AMI that has it and `preinstalled: [%2]`")
@@ -166,7 +169,7 @@ private:
     }
 
     // Plain NFS can mount a group's directory, but not an access point.
-    void rejectShares(const model::Instance &instance, const model::OsBuilder &os, const QString &group)
+    void rejectShares(const model::Instance &instance, const QString &osType, const QString &group)
     {
         for (const model::StorageMapping &mapping : instance.storages) {
             const model::Storage *storage = m_subject.configuration.storage(mapping.storage);
@@ -178,7 +181,7 @@ private:
                                RuleText::tr("instance '%1' cannot mount EFS storage '%2': `%4` needs an "
                                             "access point, and %3 has no amazon-efs-utils package; use "
                                             "Amazon Linux, or an AMI that has it and `preinstalled: [efs]`")
-                                   .arg(instance.name, storage->name, os.type,
+                                   .arg(instance.name, storage->name, osType,
                                         hasPolicy ? u"mount_policy"_s : u"public_read"_s));
         }
     }
@@ -195,17 +198,17 @@ private:
                        .arg(key));
     }
 
-    void checkAccounts(const model::Group &group, const model::OsBuilder &os)
+    void checkAccounts(const model::Group &group, const QString &osType, const QString &adminUser)
     {
         static const QStringList systemGroups =
             u"root bin daemon sys adm tty disk mail games users nobody lp kmem man dialout cdrom floppy tape audio video utmp input kvm render systemd-journal"_s
                 .split(u' ');
         static const QStringList systemUsers =
             u"root bin daemon sync mail games nobody sshd ssm-user lp"_s.split(u' ');
-        const bool debian = os.type == "debian"_L1 || os.type == "ubuntu"_L1;
-        const QString vendorUser = os.type == "debian"_L1                             ? u"admin"_s
-                                   : os.type == "ubuntu"_L1 || os.type == "fedora"_L1 ? os.type
-                                                                                      : u"ec2-user"_s;
+        const bool debian = osType == "debian"_L1 || osType == "ubuntu"_L1;
+        const QString vendorUser = osType == "debian"_L1                            ? u"admin"_s
+                                   : osType == "ubuntu"_L1 || osType == "fedora"_L1 ? osType
+                                                                                    : u"ec2-user"_s;
         const QStringList groups =
             (debian
                  ? u"admin staff sudo operator backup www-data news uucp proxy fax voice dip list irc src shadow sasl plugdev netdev nogroup"_s
@@ -219,13 +222,13 @@ private:
             RuleText::tr("%1 '%2' already exists on %3 instances with another ID; choose another name");
         if (!group.unmanaged &&
             (systemGroups.contains(group.name) || groups.contains(group.name) || group.name == vendorUser))
-            report(group.ref(), u"name"_s, taken.arg(RuleText::tr("group"), group.name, os.type));
+            report(group.ref(), u"name"_s, taken.arg(RuleText::tr("group"), group.name, osType));
         for (const identity::Account &account : identity::accountsOf(m_subject.configuration, group)) {
             const model::User &user = *account.user;
-            const bool isOfRebuild = os.type == "rhel"_L1 && user.name == "rocky"_L1;
+            const bool isOfRebuild = osType == "rhel"_L1 && user.name == "rocky"_L1;
             if (isOfRebuild || systemUsers.contains(user.name) || users.contains(user.name) ||
-                user.name == vendorUser || user.name == os.adminUser)
-                report(user.ref(), u"name"_s, taken.arg(RuleText::tr("user"), user.name, os.type));
+                user.name == vendorUser || user.name == adminUser)
+                report(user.ref(), u"name"_s, taken.arg(RuleText::tr("user"), user.name, osType));
             rejectExampleKeys(user.ref(), u"public_keys"_s, user.publicKeys);
             for (qsizetype i = 0; i < user.publicKeys.size(); ++i) {
                 const QString &key = user.publicKeys.at(i);

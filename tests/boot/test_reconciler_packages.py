@@ -4,6 +4,7 @@
 
 import json
 import os
+import time
 
 from throwaway import BASE, Throwaway, main_with_root
 
@@ -89,6 +90,16 @@ class Repositories(Throwaway):
 
     def test_apt(self):
         self.check(APT, "8000/main", "dpkg-query -Wf '${Version}' old")
+
+    def test_an_unknown_image_with_dnf(self):
+        self.edit("cfg/builders.yml", "ami_id: ", "detect_os: true, ami_id: ")
+        self.settings = {"updates": "security"}
+        self.launch(image=DNF + SERVER)
+        self.assertIn("unattended-upgrades|", self.declaration)
+        self.publish(self.declaration + "\npackage tool with-apt|tool", time.time())
+        report = self.report_after_work(1)
+        # The package has no files, so it does not provide the command.
+        self.assertEqual(([one["name"] for one in report["problems"]], self.sh("rpm -q --qf %{version} tool old")), (["tool"], "12"))
 
     def test_the_reconciler_runs_with_the_python_of_amazon_linux(self):
         if not os.path.isdir(f"{BASE}/opt/python"):

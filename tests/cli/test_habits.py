@@ -123,7 +123,7 @@ class Spellings(typed.TypedInput):
     def test_the_fix_is_named(self):
         for text, rule, fix in [
             (self.TEXT + "    userdata: docker ps --format '{{.Names}}'", "template.syntax", "write {{ '{{' }}"),
-            (self.TEXT + "    image: ami-0123", "reference.unresolved", "stock_image: {ami_id: ami-0123}"),
+            (self.TEXT + "    image: ami-0123", "reference.unresolved", "an AMI ID such as ami-0123456789abcdef0"),
             (self.TEXT + "    home: 100GB", "reference.unresolved", "{name: web-home, size: 100GB}"),
             (self.TEXT + "    home: true", "schema.type", "omit it"),
             (self.TEXT + "monthly_budget: 100", "schema.unknown-key", "under `config:`"),

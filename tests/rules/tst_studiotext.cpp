@@ -153,7 +153,7 @@ private Q_SLOTS:
             {"reference.unresolved", "storages: [{name: data, groups: [staff]}]"},
             {"reference.unresolved type", "storages: [{name: data, type: disk}]"},
             {"reference.unresolved instance", "instances: [{name: web, type: machine}]"},
-            {"reference.unresolved image", "instances: [{name: web, image: ami-0123abcd}]"},
+            {"reference.unresolved image", "instances: [{name: web, image: ami-0123}]"},
             {"storage.single-attach", "instances: [{name: a, storages: data}, {name: b, storages: data}]"},
             {"storage.data-lifecycle",
              "storages: [{name: data, type: efs, lifecycle: {ia_days: 90, archive_days: 90}}]"},
@@ -287,8 +287,8 @@ private Q_SLOTS:
         files.insert(u"meta-state/pins.yaml"_s, "instances: {web: ami-0123abcd}");
         files.insert(u"meta-state/lineage.yaml"_s,
                      "builds: [{build_id: ami-0123abcd, series: linux, runtime: aws, origin: registered}]");
-        const auto answered = [&](const Result<QStringList> &absent) {
-            const live::AccountLook look{.absentSources = {{u"aws"_s, absent}}, .hasOnlySources = true};
+        const auto answered = [&](const Result<live::UnusableSources> &absent) {
+            const live::AccountLook look{.unusableSources = {{u"aws"_s, absent}}, .hasOnlySources = true};
             return validated(files, {{}, std::make_shared<live::AccountLook>(look)});
         };
         const auto find = [this](const rules::Verdict &verdict, const QString &rule) {
@@ -296,7 +296,8 @@ private Q_SLOTS:
             const auto found = std::ranges::find(verdict.diagnostics, rule, &Diagnostic::id);
             return found == verdict.diagnostics.end() ? Diagnostic() : *found;
         };
-        const rules::Verdict lacking = answered(QStringList{u"snap-0123abcd"_s, u"ami-0123abcd"_s});
+        const rules::Verdict lacking =
+            answered(live::UnusableSources{{u"snap-0123abcd"_s, {}}, {u"ami-0123abcd"_s, {}}});
         QVERIFY2(faultsOf(lacking).isEmpty(), qPrintable(faultsOf(lacking)));
         QVERIFY(find(lacking, u"account.ami"_s).advice.remedies == QList{Remedies::upgradeImage(u"web"_s)});
         Diagnostic snapshot = find(lacking, u"account.snapshot"_s);

@@ -235,7 +235,7 @@ QString AddForm::fittingImage() const
         // A single file switches to an image's arm64 variant by itself.
         const bool isOtherArchitecture =
             m_project.defaultsVersion > 0
-                ? image.name.endsWith(config::armImageSuffix)
+                ? image.name.endsWith(config::armImageSuffix) || config::OwnImage::isNamed(image.name)
                 : type && !architecture.isEmpty() && architecture != type->architecture;
         return std::tuple(isOtherArchitecture, hasDriver != (type && type->gpus > 0), image.group.isEmpty());
     };

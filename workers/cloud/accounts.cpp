@@ -170,14 +170,14 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
     own.now = options.now ? options.now : QDateTime::currentSecsSinceEpoch();
     look.now = own.now;
     const QList<lifecycle::LaunchSource> sources = lifecycle::launchSources(configuration, options.meta);
-    QMap<QString, Result<QStringList>> absent;
+    QMap<QString, Result<live::UnusableSources>> absent;
     QMap<QString, live::AccountFacts> answered; // runtimes that sign in alike are asked once
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
         const aws::BootstrapInputs needs = aws::bootstrapNeeds(configuration, *runtime);
         QStringList sourceIds;
         for (const lifecycle::LaunchSource &source : sources) {
             if (source.runtime == runtime->name)
-                sourceIds.append(source.id);
+                sourceIds.append(source.id + source.architecture);
         }
         const Result<QString> file = keptFile(*runtime, needs, sourceIds, environment, own.cacheFolder);
         if (!file) {
@@ -192,12 +192,12 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
             facts = askAccount(*runtime, environment, own, stop, needs);
             if (facts->identity && !sourceIds.isEmpty())
                 absent.insert(path, clientOf(*runtime, environment, own.retries, stop).and_then([&](const AwsClient &client) {
-                    return absentSources(client, sources, runtime->name);
+                    return unusableSources(client, sources, runtime->name);
                 }));
             // What cannot be kept is asked again, no more.
             const auto isClear = [](const Result<QList<live::Obstacle>> &obstacles) { return obstacles && obstacles->isEmpty(); };
             if (facts->isComplete() && isClear(facts->networkObstacles) && isClear(facts->roleObstacles) && facts->readiness.shortfalls.isEmpty()
-                && absent.value(path).value_or(QStringList()).isEmpty()) {
+                && absent.value(path).value_or(live::UnusableSources()).isEmpty()) {
                 static_cast<void>(files::replaceFile(path, live::encodeFacts(*facts), {.root = {}, .mode = ownerOnly}));
                 dropOld(QFileInfo(path).path(), own.oldest);
             }
@@ -205,7 +205,7 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
         }
         look.runtimes.insert(runtime->name, *facts);
         if (absent.contains(path))
-            look.absentSources.insert(runtime->name, absent[path]);
+            look.unusableSources.insert(runtime->name, absent[path]);
     }
     return look;
 }

@@ -5,7 +5,7 @@
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/requests.h"
 
-#include <QSet>
+#include <QHash>
 
 using namespace Qt::StringLiterals;
 
@@ -24,34 +24,62 @@ Result<bool> isSnapshotAvailable(const AwsClient &client, const QString &snapsho
     });
 }
 
+// Nothing if it is not available.
+Result<std::optional<Ami>> availableAmi(const AwsClient &client, const QString &source)
+{
+    const Result<Ami> found =
+        findAmi(client, source.startsWith(u'/') ? aws::StockImage{.ssmParameter = source}
+                                                : aws::StockImage{.amiId = source});
+    if (found)
+        return *found;
+    const Error &error = found.error();
+    if (error.id == "image.not-found"_L1 || error.code.startsWith("InvalidAMIID."_L1) ||
+        error.code == "ParameterNotFound"_L1)
+        return std::nullopt;
+    return std::unexpected(error);
+}
+
+// Nothing if it is not available, and empty for a snapshot.
+Result<std::optional<QString>> architectureOf(const AwsClient &client, const QString &source)
+{
+    if (source.startsWith("snap-"_L1))
+        return isSnapshotAvailable(client, source).transform([](bool exists) {
+            return exists ? std::optional(QString()) : std::nullopt;
+        });
+    return availableAmi(client, source).transform([](const std::optional<Ami> &ami) {
+        return ami ? std::optional(ami->architecture) : std::nullopt;
+    });
+}
+
 } // namespace
 
 Result<bool> isAmiAvailable(const AwsClient &client, const QString &ami)
 {
-    const Result<Ami> found = findAmi(client, {.amiId = ami});
-    if (found || found.error().id == "image.not-found"_L1 ||
-        found.error().code.startsWith("InvalidAMIID."_L1))
+    return availableAmi(client, ami).transform([](const std::optional<Ami> &found) {
         return found.has_value();
-    return std::unexpected(found.error());
+    });
 }
 
-Result<QStringList> absentSources(const AwsClient &client, const QList<lifecycle::LaunchSource> &sources,
-                                  const QString &runtime)
+Result<live::UnusableSources> unusableSources(const AwsClient &client,
+                                              const QList<lifecycle::LaunchSource> &sources,
+                                              const QString &runtime)
 {
-    QStringList absent;
-    QSet<QString> asked;
+    live::UnusableSources unusable;
+    QHash<QString, std::optional<QString>> answers;
     for (const lifecycle::LaunchSource &source : sources) {
-        if (source.runtime != runtime || asked.contains(source.id))
+        if (source.runtime != runtime)
             continue;
-        asked.insert(source.id);
-        const Result<bool> exists = source.id.startsWith("ami-"_L1) ? isAmiAvailable(client, source.id)
-                                                                    : isSnapshotAvailable(client, source.id);
-        if (!exists)
-            return std::unexpected(exists.error());
-        if (!*exists)
-            absent.append(source.id);
+        if (!answers.contains(source.id)) {
+            const Result<std::optional<QString>> answer = architectureOf(client, source.id);
+            if (!answer)
+                return std::unexpected(answer.error());
+            answers.insert(source.id, *answer);
+        }
+        const std::optional<QString> found = answers.value(source.id);
+        if (!found || (!found->isEmpty() && !source.architecture.isEmpty() && *found != source.architecture))
+            unusable.insert(source.id, found.value_or(QString()));
     }
-    return absent;
+    return unusable;
 }
 
 } // namespace csis::cloud

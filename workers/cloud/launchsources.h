@@ -3,14 +3,16 @@
 #pragma once
 
 #include "core/lifecycle/launchsources.h"
+#include "core/live/account.h"
 #include "workers/cloud/awsclient.h"
 
 namespace csis::cloud {
 
 Result<bool> isAmiAvailable(const AwsClient &client, const QString &ami);
 
-/// The IDs among the sources of this runtime from which the account can create nothing.
-Result<QStringList> absentSources(const AwsClient &client, const QList<lifecycle::LaunchSource> &sources,
-                                  const QString &runtime);
+/// The sources of this runtime from which the account cannot create their item.
+Result<live::UnusableSources> unusableSources(const AwsClient &client,
+                                              const QList<lifecycle::LaunchSource> &sources,
+                                              const QString &runtime);
 
 } // namespace csis::cloud

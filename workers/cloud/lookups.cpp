@@ -44,8 +44,12 @@ Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock)
         if (device["deviceName"_L1].text == newest["rootDeviceName"_L1].text)
             rootSize = device["ebs"_L1]["volumeSize"_L1].text.toInt();
     }
-    return Ami{newest["imageId"_L1].text, newest["name"_L1].text, newest["imageOwnerId"_L1].text,
-               newest["architecture"_L1].text, rootSize};
+    return Ami{newest["imageId"_L1].text,
+               newest["name"_L1].text,
+               newest["imageOwnerId"_L1].text,
+               newest["architecture"_L1].text,
+               rootSize,
+               newest["creationDate"_L1].text};
 }
 
 SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet)

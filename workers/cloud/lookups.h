@@ -15,6 +15,7 @@ struct Ami
     QString owner;
     QString architecture = {};
     int rootSize = 0; ///< in GiB; 0 if it is not known
+    QString created = {};
 };
 
 /// The newest available AMI that matches. Errors: "image.not-found" and those of AwsClient.

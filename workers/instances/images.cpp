@@ -6,6 +6,7 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/model/instancekeys.h"
+#include "core/model/singlefile.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/files/system.h"
@@ -40,7 +41,8 @@ public:
         if (sameSource && !refresh)
             return {};
         Result<cloud::Ami> ami = cloud::Ami{stock->amiId, {}, {}};
-        if (stock->amiId.isEmpty())
+        // In one file, nothing else tells the size and the architecture of an AMI.
+        if (stock->amiId.isEmpty() || image.file == model::impliedFile)
             ami = client(runtime).and_then(
                 [&](const cloud::AwsClient &aws) { return cloud::findAmi(aws, *stock); });
         if (!ami)
@@ -102,6 +104,9 @@ private:
                                   build.raw.set(u"name"_s, ami.name);
                               if (!ami.architecture.isEmpty())
                                   build.raw.set(u"architecture"_s, ami.architecture);
+                              // An AMI that was looked up was the current one at `time`.
+                              if (!ami.created.isEmpty() && build.raw[u"source"_s].text() == ami.id)
+                                  build.raw.set(u"created"_s, ami.created);
                               if (ami.rootSize > 0)
                                   build.raw.set(u"root_size"_s, ami.rootSize);
                               lineage.append(build);

@@ -270,12 +270,12 @@ live::AccountLook lookForLaunchSources(const RunContext &context)
         if (context.accounts.value(runtime->name).isEmpty() ||
             !std::ranges::contains(sources, runtime->name, &lifecycle::LaunchSource::runtime))
             continue;
-        look.absentSources.insert(runtime->name, process::aside([&] {
-                                      return context.clientOf(*runtime).and_then(
-                                          [&](const cloud::AwsClient &client) {
-                                              return cloud::absentSources(client, sources, runtime->name);
-                                          });
-                                  }));
+        look.unusableSources.insert(runtime->name, process::aside([&] {
+                                        return context.clientOf(*runtime).and_then(
+                                            [&](const cloud::AwsClient &client) {
+                                                return cloud::unusableSources(client, sources, runtime->name);
+                                            });
+                                    }));
     }
     return look;
 }

@@ -12,6 +12,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QSet>
 
 using namespace Qt::StringLiterals;
@@ -55,14 +56,14 @@ public:
         add(u"images"_s, id.isEmpty() ? region + u'/' + name : id, entry);
     }
 
-    void stockImage(const aws::StockImage &stock, const QString &region)
+    void stockImage(const aws::StockImage &stock, const QString &region, bool isForArm = false)
     {
         QJsonObject entry{{u"name"_s, stock.name.isEmpty() ? stock.description() : stock.name}, {u"region"_s, region}};
         if (stock.owner != "self"_L1)
             entry.insert(u"owner"_s, stock.owner.isEmpty() ? u"amazon"_s : stock.owner);
         if (!stock.amiId.isEmpty())
             entry.insert(u"id"_s, stock.amiId);
-        if (stock.description().contains("arm64"_L1))
+        if (stock.description().contains("arm64"_L1) || (isForArm && !stock.description().contains(QRegularExpression(u"x86_64|amd64"_s))))
             entry.insert(u"architecture"_s, u"arm64"_s);
         if (!stock.ssmParameter.isEmpty())
             entry.insert(u"parameter"_s, stock.ssmParameter);
@@ -137,7 +138,7 @@ QByteArray seedFor(const config::Configuration &configuration, const meta::MetaS
         seed.prepared(aws::bootstrapNeeds(configuration, *runtime), aws::viewOf(*runtime));
         for (const model::Image &image : configuration.images) {
             if (const auto stock = aws::stockImageOf(configuration, image, runtime->name)) {
-                seed.stockImage(*stock, runtime->region);
+                seed.stockImage(*stock, runtime->region, aws::needsArm(configuration, image, runtime->name));
                 continue;
             }
             for (const QString &baker : bakers(image))

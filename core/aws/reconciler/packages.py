@@ -8,6 +8,7 @@ import tempfile
 import urllib.request
 
 from .packagenames import check_available, has_package, refresh_lists
+from .parts import WITH_LIVE
 from .system import Problem, Waiting, run, try_run
 
 AGENT = "amazon-ssm-agent"
@@ -17,8 +18,15 @@ def has_command(name: str) -> bool:
     return bool(shutil.which(name)) or os.path.exists("/snap/" + name)
 
 
+def own_source(source: str) -> str:
+    """Of APT|DNF, the part for this system. It is empty if the system needs nothing."""
+    return source.split("|")[0 if shutil.which("apt-get") else -1]
+
+
 def is_installed(name: str, source: str) -> bool:
     """The name is that of a command or, if the source is `-`, of a package."""
+    if WITH_LIVE and not own_source(source):
+        return True
     return has_package(name) if source == "-" else has_command(name)
 
 
@@ -28,6 +36,8 @@ def start_agent() -> None:
 
 def install_from(source: str) -> None:
     """`source` is the name of a package, or the URL of a package or of the AWS CLI's archive."""
+    if WITH_LIVE:
+        source = own_source(source)
     with tempfile.TemporaryDirectory(dir="/root") as directory:
         if "://" in source:
             machine = os.uname().machine

@@ -12,6 +12,7 @@ from contextlib import suppress
 from .declaration import Declaration
 from .hold import utc
 from .packagenames import refresh_lists
+from .packages import own_source
 from .state import State
 from .system import STATE, Problem, read, run, write
 
@@ -61,7 +62,8 @@ def last_update() -> dict[str, str]:
 
 def awaits_updater() -> bool:
     """The missing package is reported as a problem. An attempt without it would fail, and postpone the next one."""
-    return UPDATER in dict(Declaration(State().text).entries("package", 2)) and not shutil.which(UPDATER)
+    source = dict(Declaration(State().text).entries("package", 2)).get(UPDATER, "")
+    return bool(own_source(source)) and not shutil.which(UPDATER)
 
 
 def are_updates_due() -> bool:
