@@ -188,10 +188,15 @@ CSIS_STORED(UpkeepReport::Updates,
     field("time", &T::time),
     field("error", &T::error),
     field("reboot", &T::needsReboot))
+CSIS_STORED(UpkeepReport::Memory,
+    field("time", &T::time),
+    field("program", &T::program),
+    field("mebibytes", &T::mebibytes))
 CSIS_STORED(UpkeepReport,
     field("idle", &T::idle, OmitEmpty),
     field("updates", &T::updates, OmitEmpty),
-    field("host_key", &T::hostKey, OmitEmpty))
+    field("host_key", &T::hostKey, OmitEmpty),
+    field("memory", &T::memory, OmitEmpty))
 CSIS_STORED(InstanceReport::DiskUse,
     field("used", &T::used),
     field("total", &T::total))

@@ -34,6 +34,8 @@ QStringList UpkeepReport::lines() const
     QStringList lines;
     if (idle)
         lines.append(tr("Idle stop: %1").arg(idleState(*idle)));
+    if (memory)
+        lines.append(tr("Memory: it ran out at %1, and %2 was ended").arg(memory->time, memory->program));
     if (!updates)
         return lines;
     lines.append(updates->time.isEmpty() ? tr("Security updates: none has finished yet")

@@ -12,7 +12,7 @@
 
 namespace csis::meta {
 
-/// The part of an instance's report about idle stop, security updates and SSH.
+/// The part of an instance's report about idle stop, security updates, SSH and memory.
 struct UpkeepReport
 {
     struct Idle
@@ -31,10 +31,19 @@ struct UpkeepReport
         bool needsReboot = false;
         friend bool operator==(const Updates &, const Updates &) = default;
     };
+    /// The last time that the kernel ended a program for lack of memory.
+    struct Memory
+    {
+        QString time;
+        QString program;
+        int mebibytes = 0; ///< that the instance had then
+        friend bool operator==(const Memory &, const Memory &) = default;
+    };
 
     std::optional<Idle> idle;
     std::optional<Updates> updates;
     QString hostKey = {}; ///< sshd's public key, if the instance has `ssh_from`
+    std::optional<Memory> memory = {};
 
     QStringList lines() const;
 

@@ -46,6 +46,7 @@ csis_test(boot_qemu PYTHON test_qemu.py NEEDS cs-image-system LABELS heavy TIMEO
 csis_test(boot_qemu_live_launched PYTHON test_qemu_live.py Launched NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_live_older PYTHON test_qemu_live.py Older NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_ssh PYTHON test_qemu_live.py PlainSsh NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
+csis_test(boot_qemu_memory PYTHON test_qemu_memory.py NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_daily PYTHON test_qemu_daily.py NEEDS cs-image-system LABELS heavy TIMEOUT 4500 COST 1700)
 csis_test(boot_qemu_work PYTHON test_qemu_work.py Work NEEDS cs-image-system LABELS heavy TIMEOUT 4500 COST 1600)
 csis_test(boot_qemu_watched PYTHON test_qemu_work.py Watched NEEDS cs-image-system LABELS heavy TIMEOUT 3600)

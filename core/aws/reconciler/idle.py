@@ -11,6 +11,7 @@ from contextlib import suppress
 from .activity import Sample, is_being_maintained, is_gpu_busy, machine_load, terminals, work_of_people
 from .declaration import Declaration
 from .hold import IDLE, held_until, utc
+from .memory import remember_kills
 from .revocation import revoke_grants
 from .state import State
 from .system import is_full, run, write
@@ -92,8 +93,9 @@ class IdleWatch:
 def watch_idle() -> None:
     os.makedirs(IDLE + "holds", exist_ok=True)
     os.chmod(IDLE + "holds", 0o1777)
-    watch = IdleWatch()
+    watch, kills = IdleWatch(), 0
     while True:
+        kills = remember_kills(kills)
         watch.check()
         if is_full("/"):  # the SSM agent fails then, so this makes room for it and fetches what it could not deliver
             revoke_grants([])

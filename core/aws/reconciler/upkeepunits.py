@@ -4,11 +4,13 @@
 
 import json
 import os
+from contextlib import suppress
 from typing import Any
 
 from .declaration import Declaration
 from .directssh import confirm_ssh
 from .hold import IDLE, held_until, utc
+from .memory import last_kill, protect_services
 from .packages import is_installed
 from .state import State
 from .system import PROGRAM, Problem, is_active, read, run, write
@@ -34,6 +36,7 @@ def install_upkeep(is_new: bool) -> None:
     write("/etc/profile.d/csis-idle.sh", f"case $- in *i*) cat {IDLE}notice 2>/dev/null || : ;; esac\n")
     for name, text in UNITS.items():
         write("/etc/systemd/system/" + name, text)
+    protect_services()
     if is_new or not all(map(is_unit_running, UNIT_OF_ENTRY.values())):
         enable(*UNIT_OF_ENTRY.values())
         run("systemctl", "restart", *UNIT_OF_ENTRY.values())
@@ -51,6 +54,10 @@ def describe_upkeep(state: State, declaration: Declaration) -> dict[str, Any]:
         if state.docker or (declaration.entries("docker") and is_active("docker")):
             entries.append("docker 1")
     report: dict[str, Any] = {"entries": entries}
+    with suppress(OSError, ValueError):
+        kill = last_kill()
+        if kill:
+            report["memory"] = kill
     with state.step("ssh"):
         if declaration.entries("ssh"):
             report["host_key"] = confirm_ssh(state, declaration)
