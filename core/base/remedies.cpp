@@ -181,6 +181,12 @@ Remedy Remedies::upgradeParent(const QString &image)
                    Remedy::command(tr("Move an image to a newer parent"), {u"upgrade"_s, u"image"_s, image}));
 }
 
+Remedy Remedies::currentAmi(const QString &image)
+{
+    return forTask(task::currentAmi, Remedy::command(tr("Use the current AMI for new instances"),
+                                                     {u"upgrade"_s, u"image"_s, image}));
+}
+
 Remedy Remedies::upgradeDefaults()
 {
     return forTask(task::upgradeDefaults,

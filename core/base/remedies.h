@@ -32,6 +32,7 @@ inline constexpr QLatin1StringView checkDrift{"check-drift"};
 inline constexpr QLatin1StringView bake{"bake"};
 inline constexpr QLatin1StringView registerImage{"register-image"};
 inline constexpr QLatin1StringView upgradeParent{"upgrade-parent"};
+inline constexpr QLatin1StringView currentAmi{"current-ami"};
 inline constexpr QLatin1StringView upgradeDefaults{"upgrade-defaults"};
 inline constexpr QLatin1StringView separateFiles{"separate-files"};
 inline constexpr QLatin1StringView newProject{"new-project"};
@@ -82,6 +83,7 @@ public:
     static Remedy bake();
     static Remedy registerImage();
     static Remedy upgradeParent(const QString &image);
+    static Remedy currentAmi(const QString &image);
     static Remedy upgradeDefaults();
     static Remedy separateFiles();
     static Remedy newProject();

@@ -31,6 +31,7 @@ constexpr auto noticeRows = [] {
         {.kind = ProviderUntested, .id = "provider.untested", .meaning = Nothing},
         {.kind = OldSandboxRecords, .id = "sandbox.old-records", .meaning = Nothing},
         {.kind = OverBudget, .id = "cost.over-budget", .meaning = Nothing},
+        {.kind = OldImage, .id = "image.old", .meaning = Nothing},
         {.kind = Validation, .id = "validation.warning", .meaning = Nothing},
         {.kind = WouldBlock, .id = "run.would-block", .meaning = Nothing},
         {.kind = AccountUnconfirmed, .id = "account.unconfirmed", .meaning = Nothing},

@@ -12,6 +12,7 @@ enum class Notice {
     ProviderUntested,
     OldSandboxRecords,
     OverBudget,
+    OldImage,
     Validation,
     WouldBlock,
     AccountUnconfirmed,

@@ -375,6 +375,33 @@ private Q_SLOTS:
         QVERIFY(fileBytes(page).contains("ssh LOGIN@203.0.113.5"));
     }
 
+    void theReviewOfANewInstanceOffersTheCurrentAmi()
+    {
+        using Status = runreview::Review::Status;
+        deploy(labProject());
+        const QString lineage = m_project->path(u"meta-state/lineage.yaml"_s);
+        QVERIFY(writeBytes(
+            lineage,
+            fileBytes(lineage) +
+                "- {build_id: ami-0123abcd, series: linux, runtime: aws, origin: stock, time: '2020-01-01', "
+                "source: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64}\n"));
+        m_project->edit("instances:\n", "instances:\n  - {name: late, home: none}\n");
+        open();
+        awaitEverything();
+        window().actions()->action(u"run.apply"_s)->trigger();
+        awaitReview(*m_studio, Status::AwaitingApproval);
+        CSIS_SHOWS(window(), u"The AMI for late is at least"_s);
+        click(window(), u"Use the current AMI for new instances"_s);
+        CSIS_SHOWS(window(), u"New instances now get the current AMI"_s);
+        picture(u"current-ami"_s);
+        QTRY_VERIFY(!dialog());
+        click(*window().workspace()->messages(), u"Review"_s);
+        awaitReview(*m_studio, Status::AwaitingApproval);
+        QVERIFY(!visibleText(window()).contains("months old"_L1));
+        click(window(), u"Cancel"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!window().runsPage()->current()->state().isActive(), 30'000);
+    }
+
     void aClassFitsTheScreenAndWorksByKeyboard()
     {
         deployClass(10);

@@ -234,6 +234,21 @@ private Q_SLOTS:
         QCOMPARE(ids.size(), events::allNotices().size());
     }
 
+    void anOldAmiOffersTheCurrentOne()
+    {
+        const SimulatedProject project(smallProject());
+        CSIS_ENDS_WITH(outside(project, u"upgrade-modules --write"_s), 0);
+        QVERIFY(
+            writeBytes(project.path(u"meta-state/lineage.yaml"_s),
+                       "builds: [{build_id: ami-0123abcd, series: linux, runtime: aws, origin: stock, time: "
+                       "'2020-01-01', "
+                       "source: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64}]"));
+        const QString plan = u"plan --no-readiness-check --no-state-query"_s;
+        expect(inStudio(project, plan), OldImage, "The AMI for web is at least");
+        CSIS_ENDS_WITH(PASTE(outside(project, plan), currentAmi, (u"linux"_s)), 0);
+        QVERIFY(!outside(project, plan).all().contains("months old"_L1));
+    }
+
     void noticesOfAFirstApply()
     {
         const SimulatedProject project(smallProject() + "config: {monthly_budget: 1, colour: red}\n");

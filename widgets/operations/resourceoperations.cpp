@@ -163,6 +163,12 @@ void ResourceOperations::perform(const Remedy &remedy)
         openWithName(u"snapshot-restore"_s);
     else if (remedy.task == task::upgradeParent)
         openWithName(u"upgrade-image"_s);
+    else if (remedy.task == task::currentAmi)
+        Q_EMIT m_workspace->commandAsked(
+            {.title = remedy.title,
+             .explanation = {},
+             .arguments = remedy.arguments,
+             .applyPrompt = tr("New instances now get the current AMI. Existing ones keep theirs.")});
     else if (remedy.task == task::show)
         Q_EMIT m_workspace->commandAsked({.title = remedy.title,
                                           .explanation = {},

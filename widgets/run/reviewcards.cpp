@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/reviewcards.h"
 
+#include "core/base/remedies.h"
 #include "core/cost/costtext.h"
 #include "core/gate/valuediff.h"
 #include "core/runreview/gatetext.h"
@@ -333,7 +334,12 @@ QWidget *ReviewCards::buttonsFor(const QList<runreview::Remedy> &remedies)
 {
     QWidget *buttons = remedyButtons(
         remedies.mid(0, m_limit), [this](const runreview::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
-    buttons->setEnabled(m_remediesEnabled);
+    // An AMI has to be chosen before the approval. RunsPage then declines the run.
+    const bool choosesAmi = std::ranges::all_of(remedies, [](const runreview::Remedy &one) {
+        return one.task == task::currentAmi || one.task == task::upgradeImage;
+    });
+    buttons->setEnabled(m_remediesEnabled ||
+                        (choosesAmi && m_review.status == runreview::Review::Status::AwaitingApproval));
     return buttons;
 }
 

@@ -267,8 +267,8 @@ void RunsPage::connectCurrentRun()
         m_stopClicks = {};
         Q_EMIT m_workspace->rescanAsked();
         // Queued, because others have yet to learn that this run has ended.
-        if (std::exchange(m_plansAgain, false))
-            QTimer::singleShot(0, this, [this] { start(m_requested); });
+        if (m_afterDecline)
+            QTimer::singleShot(0, this, std::exchange(m_afterDecline, {}));
     });
 }
 
@@ -354,7 +354,13 @@ void RunsPage::stop()
 
 void RunsPage::planAgain()
 {
-    m_declined = m_plansAgain = true;
+    declineAnd([this] { start(m_requested); });
+}
+
+void RunsPage::declineAnd(std::function<void()> next)
+{
+    m_declined = true;
+    m_afterDecline = std::move(next);
     answerIfDecided();
 }
 
@@ -401,7 +407,8 @@ void RunsPage::start(run::RunChoice choice)
     m_approval.reset();
     m_evaluated.clear();
     m_workspace->live()->forgetResults();
-    m_declined = m_plansAgain = false;
+    m_declined = false;
+    m_afterDecline = {};
     m_stopClicks = {};
     m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
     m_pending.clear();
@@ -524,6 +531,9 @@ void RunsPage::applyRemedy(const runreview::Remedy &remedy)
     case Command:
         if (remedy.task == task::connect)
             Q_EMIT connectionAsked(remedy.itemName);
+        else if ((remedy.task == task::currentAmi || remedy.task == task::upgradeImage) &&
+                 m_follower->state().asked && !m_follower->isAttached())
+            declineAnd([this, remedy] { m_resources->perform(remedy); });
         else
             m_resources->perform(remedy);
         break;

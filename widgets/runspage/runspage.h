@@ -55,6 +55,7 @@ private:
     void start(run::RunChoice choice);
     void stop();
     void planAgain();
+    void declineAnd(std::function<void()> next);
     void showHistory();
     void answerIfDecided();
     ReviewCache::Source sourceOf(const run::RunFollower *follower) const;
@@ -88,7 +89,7 @@ private:
     QString m_evaluated;                  ///< the ID of the question that `m_approval` has been tried on
     QList<events::PendingItem> m_pending; ///< at the start of the current run
     bool m_declined = false;
-    bool m_plansAgain = false; ///< once the declined run has ended
+    std::function<void()> m_afterDecline; ///< is called once the declined run has ended
     run::StopClicks m_stopClicks;
     QString m_listedRun;           ///< the active run, if showHistory() has listed it
     QString m_configurationDigest; ///< at the start of the current run

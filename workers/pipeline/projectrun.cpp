@@ -15,6 +15,7 @@
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/leftoverreview.h"
 #include "workers/pipeline/leftparts.h"
+#include "workers/pipeline/oldimages.h"
 #include "workers/pipeline/pendingreports.h"
 #include "workers/pipeline/preflight.h"
 #include "workers/pipeline/restorecheck.h"
@@ -184,6 +185,7 @@ QList<Stage> ProjectRun::stages()
         {"repository", project && r.commit,          of(checkRepository)},
         {"validation", project,                      own(&ProjectRun::validate)},
         {"images",     project && launches && !r.isDryRun(), of(resolveImages)},
+        {"ages",       project && launches && plans && !r.isShutdown, of(noteOldImages)},
         {"budget",     project && plans,             of(noteExceededBudget)},
         {"evidence",   teams,                        removals(&RemovalReview::findProofs)},
         {"names",      project && r.asksForNames,    removals(&RemovalReview::askForNames)},

@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// Notes the new instances that would boot an AMI that is months old, and offers the current one.
+void noteOldImages(const RunContext &run);
+
+} // namespace csis::runs
