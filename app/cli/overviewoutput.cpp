@@ -55,6 +55,8 @@ QStringList attentionLines(const QString &heading, const QList<overview::Attenti
             fix = tr("Change `%1` in its entry, and apply.").arg(button.key);
         else if (button.fix == Fix::Archive)
             fix = tr("Set `state: archived` in its entry, and apply.");
+        else if (button.fix == Fix::UpgradeImage)
+            fix = toRun({u"upgrade"_s, u"instance"_s, one.item.name});
         else if (button.fix == Fix::DeleteSnapshots)
             fix = toRun(QStringList{u"snapshot"_s, u"delete"_s} + one.snapshots);
         else if (button.fix == Fix::Snapshot)

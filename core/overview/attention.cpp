@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
+#include "core/overview/health.h"
 #include "core/overview/overviewtext.h"
 
 #include <QCoreApplication>
@@ -38,6 +39,7 @@ public:
             addFullDisk(row);
             addReport(row);
         }
+        m_found += findUnhealthyInstances(m_facts, m_rows);
         addMissedBackups();
         for (const QString &sentence : m_status.stalledWork)
             m_found.append({u"schedule.stalled"_s, Level::Error, {}, sentence, {review()}});

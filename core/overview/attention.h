@@ -29,6 +29,7 @@ struct Attention
         Verify,
         Snapshot,
         Archive,
+        UpgradeImage,
         DeleteSnapshots,
         ShowPermission,
     };

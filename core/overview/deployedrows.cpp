@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/overview/deployedrows.h"
 
+#include "core/aws/imageage.h"
 #include "core/aws/recordedsettings.h"
 #include "core/cost/estimate.h"
 #include "core/lifecycle/moves.h"
@@ -86,6 +87,8 @@ private:
         row.size = applied.machineType;
         row.schedule = applied.schedule;
         row.idleMinutes = applied.idleMinutes;
+        row.hasUpdates = applied.securityUpdates;
+        row.imageMonths = aws::imageMonths(m_meta, m_meta.launchParams.value(name).build, m_facts.now);
         row.areSettingsKnown = !recorded.value(u"schedule.time_zone"_s).isEmpty();
         row.id = meta::instanceId(m_meta, name);
         row.ssh = aws::SshEndpoint::recorded(name, record);

@@ -39,6 +39,8 @@ struct DeployedRow
     QStringList logins; ///< the instances on which a person has an account
     bool hasSudo = false;
     bool hasKey = false;
+    bool hasUpdates = false;             ///< an instance installs security updates
+    int imageMonths = 0;                 ///< the age of its AMI; 0 if it is unknown
     QString actualType;                  ///< of an instance, as AWS reports it
     QDateTime since;                     ///< when an instance last started, or a storage was created
     std::optional<QStringList> loggedIn; ///< at the time of `report`

@@ -112,6 +112,26 @@ private Q_SLOTS:
         m_lab->edit(" ssh_from: anywhere,", "");
     }
 
+    void aShortageOfMemoryOffersALargerTypeForAWeek()
+    {
+        const auto entries = [this](int daysAgo, const QString &type) {
+            Facts known = facts();
+            operations::InstanceStatus &live = known.status.instances.emplace_back(operations::InstanceStatus{
+                .name = m_web.name, .state = u"running"_s, .id = instanceId("web"), .machineType = type});
+            live.report.time = known.now.addSecs(60).toString(Qt::ISODate);
+            live.report.upkeep.memory = {
+                {known.now.addDays(-daysAgo).toString(Qt::ISODate), u"python3"_s, 904}};
+            QList<Attention> found = summarize(known).attention;
+            found.removeIf([](const Attention &one) { return one.id != "memory.exhausted"_L1; });
+            return found;
+        };
+        const Attention recent = entries(2, u"t3.micro"_s).value(0);
+        VERIFY_HAS(recent.text, "its program “python3” was ended");
+        QCOMPARE(recent.buttons.value(0).value, u"t3.small"_s);
+        QVERIFY(entries(9, u"t3.micro"_s).isEmpty());
+        QVERIFY(entries(2, u"t3.small"_s).isEmpty());
+    }
+
     void anArchiveIsNoOldSnapshot()
     {
         Facts known = facts();

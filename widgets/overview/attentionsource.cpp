@@ -130,6 +130,8 @@ void AttentionSource::perform(const Attention &attention, const Attention::Butto
         return m_resources->start(Operation::Verify, attention.item);
     case Archive:
         return m_resources->start(Operation::Archive, attention.item);
+    case UpgradeImage:
+        return m_resources->start(Operation::Upgrade, attention.item);
     case ShowPermission:
         return start(CommandRequest{
             .title = tr("Permission to read running hours"),

@@ -118,7 +118,8 @@ QStringList elsewhereLines(const QStringList &changes)
 QStringList overviewLines(const overview::Summary &summary)
 {
     static const QStringList printed{u"apply.failed"_s,  u"apply.unfinished"_s, u"disk.full"_s,
-                                     u"backup.missed"_s, u"user.keyless"_s,     u"saving.snapshots"_s};
+                                     u"backup.missed"_s, u"user.keyless"_s,     u"saving.snapshots"_s,
+                                     u"updates.off"_s,   u"memory.exhausted"_s};
     QList<overview::Attention> entries = summary.attention;
     entries.removeIf([](const overview::Attention &one) { return !printed.contains(one.id); });
     return (summary.rows.isEmpty() ? QStringList()
