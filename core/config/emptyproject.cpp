@@ -26,7 +26,7 @@ void offerStart(QList<Diagnostic> &problems, const SourceTree &tree, const yaml:
     const QString id =
         tree.root.section(u'/', -1).toLower().left(24).split(separators, Qt::SkipEmptyParts).join(u'-');
     QString text =
-        u"defaults: %1\nid: %2\nregion: us-east-1\n\ninstances:\n  - name: web\n    machine_type: t3.micro\n"_s
+        u"defaults: %1\nid: %2\nregion: us-east-1\n\ninstances:\n  - name: web\n    machine_type: t3.micro\n    updates: security\n"_s
             .arg(QString::number(model::newestDefaults), yaml::writeScalar(id.isEmpty() ? u"project"_s : id));
     const yaml::TextMap map(bytes);
     const bool isBlank = bytes.trimmed().isEmpty();

@@ -18,10 +18,12 @@ instances:
   - name: app
     image: debian-13
     packages: [postgresql-client]
+    updates: security
   - name: db
     image: debian-13
     machine_type: t3.small
     packages: [postgresql]
+    updates: security
     storages: [tables]
     # It keeps the data on the volume, so that it survives a replacement.
     userdata: |

@@ -7,6 +7,7 @@ instances:
   - name: trainer
     image: gpu
     machine_type: g5.xlarge
+    updates: security
     idle_stop: 1h
 
 storages:

@@ -17,6 +17,7 @@ instances:
     image: ubuntu-24.04
     machine_type: m7i.xlarge
     packages: [python3-venv]
+    updates: security
     idle_stop: 2h
     userdata: |
       umask 022

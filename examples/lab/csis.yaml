@@ -9,9 +9,11 @@ instances:
     image: ubuntu-24.04
     machine_type: t3.small
     packages: [git]
+    updates: security
     storages: [shared]
   - name: analysis
     machine_type: t3.large
+    updates: security
     idle_stop: 1h
     storages: [data, shared]
 

@@ -10,4 +10,5 @@ storages:
     size: 20
 instances:
   - name: web
+    updates: security
     storages: [{name: data, mount_point: /data}]

@@ -73,6 +73,8 @@ class ProjectTest(Scenario):
         self.tool_version("1.11.0")
         self.cli("init-config", "project")
         self.project = self.home / "project"
+        # That key would keep a test from turning live updates off.
+        self.write(INSTANCES, self.read(INSTANCES).replace("    updates: security\n", ""))
 
     def cli(self, *arguments, code=0, answers=""):
         result = subprocess.run(

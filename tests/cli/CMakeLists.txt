@@ -24,6 +24,7 @@ csis_test(cli_add_users PYTHON test_add_users.py NEEDS cs-image-system ENVIRONME
 csis_test(cli_class_lists PYTHON test_class_lists.py NEEDS cs-image-system LABELS slow ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_key_files PYTHON test_key_files.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_first_contact PYTHON test_first_contact.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
+csis_test(cli_image_key PYTHON test_image_key.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_ssh_from PYTHON test_ssh_from.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_remove_users PYTHON test_remove_users.py NEEDS cs-image-system ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/boot)
 csis_test(cli_usage PYTHON test_usage.py NEEDS cs-image-system TIMEOUT 300)

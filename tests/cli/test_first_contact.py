@@ -178,7 +178,7 @@ class Wishes(Newcomer):
         for image, answer in (
             ("ubuntu", "did you mean 'ubuntu-24.04'"),
             ("debian", "did you mean 'debian-13'"),
-            ("rocky-9", "write-defaults"),
+            ("rocky-9", "It can also be an AMI ID"),
         ):
             self.write(FILE, original.replace("  - name: web\n", f"  - name: web\n    image: {image}\n"))
             self.assertIn(answer.lower(), self.cli("validate", code=1).text.lower())
@@ -187,7 +187,7 @@ class Wishes(Newcomer):
         self.start()
         self.edit(
             FILE,
-            "  - name: web\n    storages: [{name: data, mount_point: /data}]\n",
+            "  - name: web\n    updates: security\n    storages: [{name: data, mount_point: /data}]\n",
             "  - &box\n    name: web\n  - {<<: *box, name: web-2}\n",
         )
         self.edit(FILE, "storages:\n", "storages:\n  - {name: web-home, size: 200GB}\n")

@@ -74,6 +74,8 @@ private Q_SLOTS:
         QVERIFY(writeBytes(path(u"instances/instances.yaml"_s), fileBytes(path(u"instances/instances.yaml"_s)) + probe));
         // A stand-in for SSM answers every request as a command here.
         QVERIFY(edit(u"cfg/_config.yml"_s, "live_updates: true", "live_updates: false"));
+        const QString instances = path(u"instances/instances.yaml"_s);
+        QVERIFY(writeBytes(instances, fileBytes(instances).replace("    updates: security\n", "")));
         // What no machine mounts would only cost time.
         QVERIFY(cut(u"storages/storages.yaml"_s, "  # Not mounted by any", "  # Any number of instances"));
         QVERIFY(cut(u"storages/storages.yaml"_s, "  - name: archive", {}));

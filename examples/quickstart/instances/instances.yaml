@@ -7,6 +7,7 @@ instances:
     image: workbench
     # More than the runtime's default.
     machine_type: t3.large
+    updates: security
     storages:
       - name: results
         mount_point: /mnt/results
@@ -18,6 +19,7 @@ instances:
   - name: notebook
     image: workbench
     machine_type: t3.medium
+    updates: security
     storages:
       - name: homes
         mount_point: /mnt/homes

@@ -6,6 +6,7 @@ instances:
   - name: app
     image: server
     machine_type: t3.micro
+    updates: security
     storages:
       - name: homes
         mount_point: /mnt/homes
@@ -17,6 +18,7 @@ instances:
     image: server
     # More than the runtime's default.
     machine_type: t3.small
+    updates: security
     storages:
       - name: database
         mount_point: /var/lib/database
@@ -28,6 +30,7 @@ instances:
   - name: analysis
     image: desk
     machine_type: t3.small
+    updates: security
     storages:
       - name: homes
         mount_point: /mnt/homes

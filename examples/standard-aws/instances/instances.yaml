@@ -6,6 +6,7 @@ instances:
   - name: app
     image: server
     machine_type: t3.micro
+    updates: security
     storages:
       - name: exports
     tags:
@@ -15,6 +16,7 @@ instances:
     image: server
     # More than the runtime's default.
     machine_type: t3.small
+    updates: security
     storages:
       - name: database
         mount_point: /var/lib/database
