@@ -28,7 +28,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 055043a94a23d548053422d2d758002321a9e0bc6ed68e1774750faa47ab2b2a
+    user_data_sha256: af5c121ea636b70ef4b73b3349b644859d81892ad0116581a4095a8a12f9bb9d
   notebook:
     build: unbound
     enrollment: {}
@@ -50,5 +50,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 980828ec283faea576241fb1891b95eaf62284b37626934152e52f78755e8ef8
+    user_data_sha256: 996cd4f22135a17c44df9af278465dfad6bf5454e157674f410056de2e4d43e8
     userdata: echo "welcome to $(hostname)" > /etc/motd

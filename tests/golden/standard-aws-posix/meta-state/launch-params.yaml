@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 6cac923d1027a93365b3903e591c56d1e29579b7840255f9cd74b00eff7d153d
+    user_data_sha256: cf9e3f53ad647e20239822e1d14bea6d0098430377a3e0e911b777e6b9a381b4
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -57,7 +57,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: a58091452e5c99cc1c4f34cd23caad9a32d9886ee7944f34b5c40dccd4d36b12
+    user_data_sha256: 577a2701fff7aed007aa366016296bfacc390df2b99bd69dae3ac75a536dfaa3
   db:
     build: unbound
     enrollment: {}
@@ -87,4 +87,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: d790cefef639da16596cb67d8d7885d08869c16f00e57bd4032c354fb2023fee
+    user_data_sha256: 96d7805611676bfd04164f2c1714109a265ba02e4ab98ccecc25afa9dde363ed

@@ -20,7 +20,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 4e53929f8b064cc9122ca6cdeb566fd6dd958a42df674412c09a9909db6c7f6e
+    user_data_sha256: 6bb2150ea5dc1d13ff33fb680634549b1960fdaca81386fab3e016022bace496
   db:
     build: unbound
     enrollment: {}
@@ -43,4 +43,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: cd7ac5e3bc58f32ad6738c3aa81efc6cdb3c2768bc5855231f837b01e2fa9988
+    user_data_sha256: e552859b75581db348b5084dfc9a2fe780d3e4b27a85bda21cf3056b6466bc9d

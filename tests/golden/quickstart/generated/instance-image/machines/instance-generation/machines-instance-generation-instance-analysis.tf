@@ -53,6 +53,8 @@ module "instance_analysis" {
     "package mkfs.xfs xfsprogs",
     "package mount.nfs4 nfs-common",
     "package mount.efs amazon-efs-utils",
+    "package unattended-upgrade unattended-upgrades",
+    "updates security",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_results.volume_id, "/dev/xvdf 2770 new /mnt/results"]),
     join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["research"], "- - /mnt/homes"]),
   ]

@@ -41,6 +41,8 @@ module "instance_notebook" {
     "package fuser psmisc",
     "package mount.nfs4 nfs-common",
     "package mount.efs amazon-efs-utils",
+    "package unattended-upgrade unattended-upgrades",
+    "updates security",
     join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["research"], "- - /mnt/homes"]),
   ]
 }

@@ -38,6 +38,7 @@ module "instance_app" {
     "package mount.nfs4 nfs-utils",
     "package mount.efs amazon-efs-utils",
     "package aws awscli",
+    "updates security",
     join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["engineering"], "- - /mnt/homes"]),
   ]
 }

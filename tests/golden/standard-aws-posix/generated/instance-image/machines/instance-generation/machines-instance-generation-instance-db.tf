@@ -49,6 +49,7 @@ module "instance_db" {
     "package mkfs.xfs xfsprogs",
     "package mount.nfs4 nfs-utils",
     "package mount.efs amazon-efs-utils",
+    "updates security",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_database.volume_id, "/dev/xvdf 2770 new /var/lib/database"]),
     join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["engineering"], "- - /mnt/homes"]),
   ]

@@ -27,6 +27,7 @@ module "instance_app" {
     "package amazon-ssm-agent amazon-ssm-agent",
     "package sudo sudo",
     "package aws awscli",
+    "updates security",
   ]
 }
 data "aws_ssm_parameter" "ami_app" {

@@ -40,6 +40,7 @@ module "instance_db" {
     "package chattr e2fsprogs",
     "package fuser psmisc",
     "package mkfs.xfs xfsprogs",
+    "updates security",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_database.volume_id, "/dev/xvdf 2770 new /var/lib/database"]),
   ]
 }
