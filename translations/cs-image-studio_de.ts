@@ -647,6 +647,10 @@
         <source>Restart %1</source>
         <translation>%1 neu starten</translation>
     </message>
+    <message>
+        <source>Use the current AMI for new instances</source>
+        <translation>Das aktuelle AMI für neue Instanzen verwenden</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws</name>
@@ -3220,6 +3224,10 @@
         <source>Other images need separate files, which `%1` creates.</source>
         <translation>Andere Images brauchen getrennte Dateien, die `%1` anlegt.</translation>
     </message>
+    <message>
+        <source>It can also be an AMI ID such as ami-0123456789abcdef0, or an SSM parameter such as /aws/service/debian/release/12/latest/amd64.</source>
+        <translation>Möglich ist auch eine AMI-ID wie ami-0123456789abcdef0 oder ein SSM-Parameter wie /aws/service/debian/release/12/latest/amd64.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>
@@ -5512,6 +5520,13 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::live::ToolSupport</name>
+    <message>
+        <source>OpenTofu 1.%1 is past its support. It keeps working, but gets no security fixes. To use a newer one, put it on PATH.</source>
+        <translation>OpenTofu 1.%1 wird nicht mehr unterstützt. Es funktioniert weiter, bekommt aber keine Sicherheitskorrekturen. Um ein neueres zu verwenden, legen Sie es in den PATH.</translation>
+    </message>
+</context>
+<context>
     <name>csis::live::TreeDisk</name>
     <message>
         <source>There is no project in %1. Choose the folder that has csis.yaml or cfg.</source>
@@ -5792,6 +5807,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>a user&apos;s program writes files</source>
         <translation>das Programm eines Benutzers schreibt Dateien</translation>
+    </message>
+    <message>
+        <source>Memory: it ran out at %1, and %2 was ended</source>
+        <translation>Arbeitsspeicher: Er war am %1 erschöpft, und %2 wurde beendet</translation>
     </message>
 </context>
 <context>
@@ -8448,6 +8467,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>A storage cannot be made read-only for its own users. To only read a bucket that exists, write `access: {read: [s3://BUCKET]}` instead of a storage, at the top level of csis.yaml or on a group.</source>
         <translation>Ein Speicher lässt sich für seine eigenen Benutzer nicht schreibschützen. Um einen vorhandenen Bucket nur zu lesen, schreiben Sie statt eines Speichers `access: {read: [s3://BUCKET]}`, auf der obersten Ebene von csis.yaml oder bei einer Gruppe.</translation>
     </message>
+    <message>
+        <source>Lets an instance find out whether it has apt or dnf, whatever the OS builder&apos;s type is. Requires live updates.</source>
+        <translation>Lässt eine Instanz selbst feststellen, ob sie apt oder dnf hat, unabhängig vom Typ des OS-Builders. Erfordert Live-Aktualisierungen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -9218,6 +9241,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>The project would have %1 users, which is more than the tags of an instance can list. They hold about 260. Give each instance its own `users`, or add fewer people.</source>
         <translation>Das Projekt hätte %1 Benutzer, mehr als die Tags einer Instanz aufzählen können. Sie fassen etwa 260. Geben Sie jeder Instanz eigene `users`, oder fügen Sie weniger Personen hinzu.</translation>
     </message>
+    <message>
+        <source>%1 people on the list are in the project already, and stay as they are.</source>
+        <translation>%1 Personen auf der Liste sind bereits im Projekt und bleiben unverändert.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::UserList</name>
@@ -9637,6 +9664,45 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>There is no new report from %1, so logins, disk space and updates were not checked.</source>
         <translation>Von %1 gibt es keinen neuen Bericht, daher wurden Anmeldungen, Speicherplatz und Updates nicht geprüft.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::Health</name>
+    <message>
+        <source>Review</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Use %1 (%2 GiB)</source>
+        <translation>%1 verwenden (%2 GiB)</translation>
+    </message>
+    <message>
+        <source>Change the type</source>
+        <translation>Typ ändern</translation>
+    </message>
+    <message>
+        <source>%1 ran out of memory on %2, and its program “%3” was ended.</source>
+        <translation>Auf %1 war am %2 der Arbeitsspeicher erschöpft, und das Programm „%3“ wurde beendet.</translation>
+    </message>
+    <message>
+        <source>ran out of memory</source>
+        <translation>Arbeitsspeicher erschöpft</translation>
+    </message>
+    <message>
+        <source>Turn on updates</source>
+        <translation>Updates einschalten</translation>
+    </message>
+    <message>
+        <source>Upgrade the image…</source>
+        <translation>Image aktualisieren…</translation>
+    </message>
+    <message>
+        <source>%1 gets no security updates, and its AMI is at least %2 months old.</source>
+        <translation>%1 bekommt keine Sicherheitsupdates, und das AMI ist mindestens %2 Monate alt.</translation>
+    </message>
+    <message>
+        <source>no updates</source>
+        <translation>keine Updates</translation>
     </message>
 </context>
 <context>
@@ -13052,6 +13118,38 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Read %1 through `access` instead</source>
         <translation>%1 stattdessen über `access` lesen</translation>
+    </message>
+    <message>
+        <source>use an AMI that has one</source>
+        <translation>verwenden Sie ein AMI, das einen hat</translation>
+    </message>
+    <message>
+        <source>The driver of the GPU image cannot drive the GPU of %1. Use a type such as g4dn.xlarge, or an AMI with a driver for this one.</source>
+        <translation>Der Treiber des GPU-Images unterstützt die GPU von %1 nicht. Verwenden Sie einen Typ wie g4dn.xlarge oder ein AMI mit einem passenden Treiber.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; has the GPU image, but %2 has no GPU. Set `machine_type` to a type such as %3, or use another image.</source>
+        <translation>Die Instanz „%1“ hat das GPU-Image, aber %2 hat keine GPU. Setzen Sie `machine_type` auf einen Typ wie %3, oder verwenden Sie ein anderes Image.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; needs live updates to find out which Linux its AMI has. Turn them on, remove `ephemeral`, or use another image.</source>
+        <translation>Die Instanz „%1“ braucht Live-Aktualisierungen, um festzustellen, welches Linux ihr AMI hat. Schalten Sie sie ein, entfernen Sie `ephemeral`, oder verwenden Sie ein anderes Image.</translation>
+    </message>
+    <message>
+        <source>The AMI of instance &apos;%1&apos; is for %2, but its type is for %3. Choose another AMI or another `machine_type`.</source>
+        <translation>Das AMI der Instanz „%1“ ist für %2, ihr Typ aber für %3. Wählen Sie ein anderes AMI oder einen anderen `machine_type`.</translation>
+    </message>
+    <message>
+        <source>Correct its `image`. Each region has its own AMI IDs.</source>
+        <translation>Korrigieren Sie `image`. Jede Region hat eigene AMI-IDs.</translation>
+    </message>
+    <message>
+        <source>Give image &apos;%1&apos; another `ssm_parameter`.</source>
+        <translation>Geben Sie dem Image „%1“ einen anderen `ssm_parameter`.</translation>
+    </message>
+    <message>
+        <source>One of %1, an AMI ID, or the name of an SSM parameter that holds one.</source>
+        <translation>Eines von %1, eine AMI-ID oder der Name eines SSM-Parameters, der eine enthält.</translation>
     </message>
 </context>
 <context>
@@ -17607,6 +17705,13 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>meta-state was behind the account.</source>
         <translation>Der Meta-State war älter als das Konto.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runs::OldImages</name>
+    <message>
+        <source>The AMI for %1 is at least %2 months old, and lacks the security updates since then.</source>
+        <translation>Das AMI für %1 ist mindestens %2 Monate alt, und ihm fehlen die Sicherheitsupdates seitdem.</translation>
     </message>
 </context>
 <context>
@@ -22321,6 +22426,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>verifying…</source>
         <translation>wird überprüft…</translation>
+    </message>
+    <message>
+        <source>New instances now get the current AMI. Existing ones keep theirs.</source>
+        <translation>Neue Instanzen bekommen jetzt das aktuelle AMI. Vorhandene behalten ihres.</translation>
     </message>
 </context>
 <context>
