@@ -43,8 +43,11 @@ QString targetOf(const hcl::Syntax &file, hcl::NodeId traversal)
 
 void collectTargets(const QString &prefix, const hcl::Syntax &file, hcl::NodeId node, QSet<QString> &into)
 {
-    if (file.node(node).kind == hcl::NodeKind::Traversal)
-        into.insert(prefix + targetOf(file, node));
+    // An index into a function's result names nothing. The bare prefix would mean the whole module.
+    if (const QString target =
+            file.node(node).kind == hcl::NodeKind::Traversal ? targetOf(file, node) : QString();
+        !target.isEmpty())
+        into.insert(prefix + target);
     for (const hcl::NodeId child : file.children(node))
         collectTargets(prefix, file, child, into);
 }

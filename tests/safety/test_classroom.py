@@ -8,6 +8,7 @@ import json
 import re
 import struct
 
+import yaml
 from lab import KEY, Lab
 from policies import denied_by
 
@@ -54,6 +55,16 @@ class Classroom(Lab):
 
     def actions_since(self, count):
         return [one.action for one in self.requests[count:]]
+
+    def assert_groups_were_left_first(self, since, count):
+        """AWS refuses to delete a group that an instance is in."""
+        actions = [
+            one
+            for one in self.actions_since(since)
+            if re.match("ec2:(Modify(Instance|NetworkInterface)Attribute|DeleteSecurityGroup)", one)
+        ]
+        self.assertRegex(actions[0], "Modify")
+        self.assertEqual(actions.count("ec2:DeleteSecurityGroup"), count)
 
 
 class Exposure(Classroom):
@@ -150,6 +161,26 @@ class Exposure(Classroom):
         self.commit()
 
 
+class WithoutState(Classroom):
+    def test_a_stateless_builder_opens_and_closes_the_port(self):
+        self.write("csis.yaml", PROJECT.replace("state: s3\n", "").replace("  - {name: office, home: none}\n", ""))
+        self.set_ranges([CAMPUS])
+        self.cli("upgrade-modules", "--write")
+        self.cli("write-defaults")
+        (backends,) = [path for path in self.project.glob("cfg/*") if "type: local" in path.read_text()]
+        backends.write_text(re.sub(r" +path: state\n", "", backends.read_text()).replace("type: local", "type: stateless"))
+        self.apply()
+        ids, since = self.ids(), len(self.requests)
+        self.assertEqual((self.open_to(), self.changes(roots=1)), ({"room": [f"{CAMPUS}:22-22"]}, []))
+        (instances,) = self.project.glob("instances/*")
+        entries = yaml.safe_load(instances.read_text())
+        del entries["instances"][0]["ssh_from"]
+        instances.write_text(yaml.safe_dump(entries))
+        self.apply()
+        self.assertEqual((self.ids(), self.open_to(), self.addresses(), self.changes(roots=1)), (ids, {}, {}, []))
+        self.assert_groups_were_left_first(since, 1)
+
+
 def key_of(name):
     fields = (b"ssh-ed25519", hashlib.sha256(name.encode()).digest())
     return base64.b64encode(b"".join(struct.pack(">I", len(one)) + one for one in fields)).decode()
@@ -200,14 +231,7 @@ class Term(Classroom):
         self.assertIn("on the storage homes", self.settle([]))
         self.assertEqual((self.open_to(), self.addresses()), ({}, {}))
         self.assertEqual(denied_by(policies, self.requests[since:], self.instance_tags()), [])
-        # AWS refuses to delete a group that an instance is in.
-        actions = [
-            one
-            for one in self.actions_since(since)
-            if re.match("ec2:(Modify(Instance|NetworkInterface)Attribute|DeleteSecurityGroup)", one)
-        ]
-        self.assertRegex(actions[0], "Modify")
-        self.assertEqual(actions.count("ec2:DeleteSecurityGroup"), 2)
+        self.assert_groups_were_left_first(since, 2)
         self.assertEqual(len(self.aws("efs").describe_file_systems()["FileSystems"]), 1)
 
     def key_file(self):
