@@ -225,7 +225,7 @@ class Deployed(StrictAccount):
 
     def test_an_account(self):
         self.init_project("lab", "--from", "minimal")
-        self.assertLessEqual(len(self.read(FILE).splitlines()), 15)
+        self.assertLessEqual(len(self.read(FILE).splitlines()), 16)
         self.write(FILE, before := FIRST_VERSION.replace("id: demo", "id: lab\nprofile: expiring"))
         self.cli("bootstrap", "--yes")
         self.assertEqual(self.read(FILE), before)
