@@ -10,6 +10,7 @@
 #include <QSet>
 
 #include <limits>
+#include <memory>
 
 class QListWidget;
 
@@ -26,12 +27,15 @@ struct EffectLine {
     friend bool operator==(const EffectLine &, const EffectLine &) = default;
 };
 
+struct PendingRows;
+
 /// What a run would do. Of thousands of sentences only the first are made: nobody reads more.
 struct Effects {
     QList<EffectLine> lines;
     int count = 0; ///< of all sentences
     /// The sentence of each item that differs, by "kind:name". Nothing of a kind of which nothing is recorded: all of it would be new.
     QHash<QString, QString> pending;
+    std::shared_ptr<const PendingRows> rows = {}; ///< from which `lines` were made
 
     friend bool operator==(const Effects &, const Effects &) = default;
 };

@@ -12,6 +12,14 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
+
+/// Pending items, and the rows of a review for them.
+struct PendingRows
+{
+    QList<events::PendingItem> items;
+    runreview::Review review;
+};
+
 namespace {
 
 using review::ChangeText;
@@ -54,7 +62,7 @@ EffectLine lineOf(const rules::Verdict &verdict, const Pending &item, const QStr
 
 } // namespace
 
-Effects effectsOf(const rules::Verdict &verdict, int most)
+Effects effectsOf(const rules::Verdict &verdict, int most, const Effects &before)
 {
     Effects effects;
     if (!verdict.loaded.configuration)
@@ -67,8 +75,11 @@ Effects effectsOf(const rules::Verdict &verdict, int most)
              std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity)->where});
     const QList<Pending> &pending = verdict.pending.items;
     const qsizetype shown = std::min<qsizetype>(pending.size(), most - effects.count);
-    const runreview::Review rows =
-        runreview::ChangeRows::ofPending({pending.begin(), pending.begin() + shown});
+    const QList<events::PendingItem> items(pending.begin(), pending.begin() + shown);
+    effects.rows = before.rows && before.rows->items == items
+                       ? before.rows
+                       : std::make_shared<const PendingRows>(items, runreview::ChangeRows::ofPending(items));
+    const runreview::Review &rows = effects.rows->review;
     for (const runreview::ChangeRow &row : rows.rows)
         effects.lines.append(
             lineOf(verdict, *verdict.pending.find(row.item), runreview::ReviewText::plainText(row)));

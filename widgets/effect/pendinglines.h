@@ -7,8 +7,9 @@
 // The pending changes of a verdict, as the Effect tab, the outline and the map show them.
 namespace csis::shell {
 
-/// Only the first `most` lines are made.
-Effects effectsOf(const rules::Verdict &verdict, int most = readSentences);
+/// Only the first `most` lines are made. Most keystrokes change no pending item, and then the rows of
+/// `before` are used.
+Effects effectsOf(const rules::Verdict &verdict, int most = readSentences, const Effects &before = {});
 QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict);
 
 } // namespace csis::shell

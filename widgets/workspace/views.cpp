@@ -14,7 +14,7 @@ ViewsPtr viewsOf(const rules::Verdict &latest, const QStringList &files, const V
     made->shown = shownProject(latest, before ? before->shown : ShownProject());
     const rules::Verdict &verdict = *made->shown.verdict;
     made->prices = prices;
-    made->effects = effectsOf(verdict);
+    made->effects = effectsOf(verdict, readSentences, before ? before->effects : Effects());
     if (before)
         made->machineTypes = before->machineTypes;
     if (const auto &project = verdict.loaded.configuration) {
