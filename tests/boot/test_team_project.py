@@ -152,7 +152,7 @@ class Account(StrictAccount):
         screen = on_terminal(self, "apply", answers=["yes"])
         self.assertRegex(
             screen,
-            r"(?s)AWS account: Prepare.*adds the role csis-lab-us-east-2.*Estimated cost: \+\$.*Instance web: created.*connect \w+\s*$",
+            r"(?s)AWS account: Prepare.*adds the role csis-lab-us-east-2.*Estimated cost: \+\$.*Instance web: created.*connect \w+ --user \w+\s*$",
         )
         self.assertNotRegex(screen, r"module\.|aws_|disks|machines")
         self.assertLess(rows_of(screen), 50, screen)  # one more row said above that the modules were copied
