@@ -3,12 +3,14 @@
 """A temporary project, a loopback mock server and the AWS emulator, for tests that run the CLI."""
 
 import base64
+import hashlib
 import http.server
 import json
 import os
 import pathlib
 import re
 import shutil
+import struct
 import subprocess
 import sys
 import tempfile
@@ -46,6 +48,11 @@ PUBLIC_IMAGES = {
     "gpu": "deeplearning/ami/x86_64/base-oss-nvidia-driver-gpu-amazon-linux-2023/latest/ami-id",
 }
 IDENTITY = "<GetCallerIdentityResponse><GetCallerIdentityResult><Account>123456789012</Account></GetCallerIdentityResult></GetCallerIdentityResponse>"
+
+
+def key_of(name):
+    fields = (b"ssh-ed25519", hashlib.sha256(name.encode()).digest())
+    return "ssh-ed25519 " + base64.b64encode(b"".join(struct.pack(">I", len(one)) + one for one in fields)).decode()
 
 
 def main(**requirements):

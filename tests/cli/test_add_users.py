@@ -2,27 +2,20 @@
 # SPDX-License-Identifier: Apache-2.0
 """`add user`, with simulated GitHub and GitLab sites on a loopback port."""
 
-import base64
 import hashlib
 import http.server
 import itertools
 import json
 import shutil
 import socket
-import struct
 import subprocess
 import threading
 import unittest
 
 import yaml
-from support import PEOPLE, PROGRAM, ProjectTest
+from support import PEOPLE, PROGRAM, ProjectTest, key_of
 
 FILE = "csis.yaml"
-
-
-def key_of(name):
-    fields = (b"ssh-ed25519", hashlib.sha256(name.encode()).digest())
-    return "ssh-ed25519 " + base64.b64encode(b"".join(struct.pack(">I", len(one)) + one for one in fields)).decode()
 
 
 def implied_uid(name):

@@ -2,15 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A class in a simulated AWS. The emulator has addresses and rules, but carries no traffic."""
 
-import base64
-import hashlib
 import json
 import re
-import struct
 
 import yaml
 from lab import KEY, Lab
 from policies import denied_by
+from support import key_of
 
 CAMPUS = "192.0.2.0/24"
 PROJECT = f"""defaults: 2
@@ -181,16 +179,11 @@ class WithoutState(Classroom):
         self.assert_groups_were_left_first(since, 1)
 
 
-def key_of(name):
-    fields = (b"ssh-ed25519", hashlib.sha256(name.encode()).digest())
-    return base64.b64encode(b"".join(struct.pack(">I", len(one)) + one for one in fields)).decode()
-
-
 class Term(Classroom):
     """Follows docs/guides/classes.md."""
 
     def export_form(self, count):
-        rows = [f'2027/01/04 9:{n:02},stud{n}@example.edu,"Student, No. {n}",ssh-ed25519 {key_of(f"stud{n}")} me@pc' for n in range(count)]
+        rows = [f'2027/01/04 9:{n:02},stud{n}@example.edu,"Student, No. {n}",{key_of(f"stud{n}")} me@pc' for n in range(count)]
         (self.home / "form.csv").write_text("\r\n".join(["Timestamp,Email Address,Your name,Paste your SSH public key", *rows, ""]))
         return str(self.home / "form.csv")
 
