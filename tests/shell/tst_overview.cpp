@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/languages.h"
+#include "core/base/remedies.h"
 #include "tests/shell/userinput.h"
 #include "tests/simulation/simulatedload.h"
 #include "tests/support/program.h"
@@ -9,6 +10,7 @@
 #include "widgets/overview/usagechart.h"
 
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QScrollBar>
 
 using namespace csis;
@@ -402,6 +404,25 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!window().runsPage()->current()->state().isActive(), 30'000);
     }
 
+    void onlyTheAmiCanBeChosenBeforeTheApproval()
+    {
+        const QList<Remedy> remedies{Remedies::reboot(u"web"_s), Remedies::currentAmi(u"linux"_s)};
+        runreview::Review review;
+        review.status = runreview::Review::Status::AwaitingApproval;
+        for (const Remedy &remedy : remedies) {
+            events::Note note;
+            note.advice = {remedy.title + u'.', {remedy}};
+            review.notices.append(note);
+        }
+        run::ReviewCards cards;
+        cards.setReview(review, false);
+        QMap<QString, bool> isEnabled;
+        for (const QPushButton *button : cards.findChildren<QPushButton *>())
+            isEnabled.insert(button->text(), button->isEnabled());
+        QVERIFY(!isEnabled.value(remedies.first().title, true));
+        QVERIFY(isEnabled.value(remedies.last().title));
+    }
+
     void aClassFitsTheScreenAndWorksByKeyboard()
     {
         deployClass(10);
@@ -433,3 +454,4 @@ private Q_SLOTS:
 
 CSIS_WIDGET_TEST_MAIN(TestOverview)
 #include "tst_overview.moc"
+#include "widgets/run/reviewcards.h"

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/reviewcards.h"
 
-#include "core/base/remedies.h"
 #include "core/cost/costtext.h"
 #include "core/gate/valuediff.h"
 #include "core/runreview/gatetext.h"
@@ -332,15 +331,12 @@ QWidget *ReviewCards::detailsToggle()
 
 QWidget *ReviewCards::buttonsFor(const QList<runreview::Remedy> &remedies)
 {
-    QWidget *buttons = remedyButtons(
-        remedies.mid(0, m_limit), [this](const runreview::Remedy &remedy) { Q_EMIT remedyChosen(remedy); });
-    // An AMI has to be chosen before the approval. RunsPage then declines the run.
-    const bool choosesAmi = std::ranges::all_of(remedies, [](const runreview::Remedy &one) {
-        return one.task == task::currentAmi || one.task == task::upgradeImage;
-    });
-    buttons->setEnabled(m_remediesEnabled ||
-                        (choosesAmi && m_review.status == runreview::Review::Status::AwaitingApproval));
-    return buttons;
+    const bool awaitsApproval = m_review.status == runreview::Review::Status::AwaitingApproval;
+    return remedyButtons(
+        remedies.mid(0, m_limit), [this](const runreview::Remedy &remedy) { Q_EMIT remedyChosen(remedy); },
+        [&](const runreview::Remedy &remedy) {
+            return m_remediesEnabled || (awaitsApproval && precedesApproval(remedy));
+        });
 }
 
 void ReviewCards::addNotes(QLayout *layout)

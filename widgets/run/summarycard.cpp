@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/summarycard.h"
 
+#include "core/base/remedies.h"
 #include "core/cost/costtext.h"
 #include "core/runreview/reviewtext.h"
 #include "widgets/look/icons.h"
@@ -112,8 +113,14 @@ QString withCodeSpans(const QString &text)
     return forStudio(text).toHtmlEscaped().replace(u'\n', u"<br>"_s).replace(code, u"<code>\\1</code>"_s);
 }
 
+bool precedesApproval(const runreview::Remedy &remedy)
+{
+    return remedy.task == task::currentAmi || remedy.task == task::upgradeImage;
+}
+
 QWidget *remedyButtons(const QList<runreview::Remedy> &remedies,
-                       const std::function<void(const runreview::Remedy &)> &chosen)
+                       const std::function<void(const runreview::Remedy &)> &chosen,
+                       const std::function<bool(const runreview::Remedy &)> &isEnabled)
 {
     constexpr int rowWidth = 520;
     auto *buttons = new QWidget;
@@ -124,6 +131,7 @@ QWidget *remedyButtons(const QList<runreview::Remedy> &remedies,
     for (const runreview::Remedy &remedy : remedies) {
         auto *button = new QPushButton(look::icon(u"fix"_s, look::Role::Accent),
                                        QString(remedy.title).replace(u'&', u"&&"_s));
+        button->setEnabled(!isEnabled || isEnabled(remedy));
         QObject::connect(button, &QPushButton::clicked, buttons, [chosen, remedy] { chosen(remedy); });
         used += button->sizeHint().width();
         if (!row || used > rowWidth) {

@@ -45,9 +45,12 @@ private:
     QTimer m_more; ///< many rows take several turns of the event loop
 };
 
-/// A button for each remedy, in as many lines as they need.
+/// A button for each remedy, in as many lines as they need. `isEnabled` can disable some.
 QWidget *remedyButtons(const QList<runreview::Remedy> &remedies,
-                       const std::function<void(const runreview::Remedy &)> &chosen);
+                       const std::function<void(const runreview::Remedy &)> &chosen,
+                       const std::function<bool(const runreview::Remedy &)> &isEnabled = {});
+/// Whether the remedy has to be chosen before the approval. Choosing it declines the waiting run.
+bool precedesApproval(const runreview::Remedy &remedy);
 /// Whether the run was blocked or cancelled, so that the rest of its changes will not happen.
 bool isCalledOff(const runreview::Review &review);
 /// A change of cost, with words for what has no amount.

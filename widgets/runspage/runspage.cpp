@@ -13,6 +13,7 @@
 #include "widgets/run/approvalbar.h"
 #include "widgets/run/historyview.h"
 #include "widgets/run/reviewcards.h"
+#include "widgets/run/summarycard.h"
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/revertsetting.h"
 #include "widgets/workspace/scopequestion.h"
@@ -531,8 +532,7 @@ void RunsPage::applyRemedy(const runreview::Remedy &remedy)
     case Command:
         if (remedy.task == task::connect)
             Q_EMIT connectionAsked(remedy.itemName);
-        else if ((remedy.task == task::currentAmi || remedy.task == task::upgradeImage) &&
-                 m_follower->state().asked && !m_follower->isAttached())
+        else if (run::precedesApproval(remedy) && m_follower->state().asked && !m_follower->isAttached())
             declineAnd([this, remedy] { m_resources->perform(remedy); });
         else
             m_resources->perform(remedy);
