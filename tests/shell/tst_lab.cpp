@@ -182,6 +182,8 @@ private Q_SLOTS:
                               .section(u"```"_s, 0, 0);
         for (const QChar last : {u'A', u'B'})
             example.replace(example.indexOf(u"ssh-ed25519 AAAA…"_s), 17, publicKey(last));
+        // The dialog turns updates on, as the templates do.
+        example.replace(u", image: "_s, u", updates: security, image: "_s);
         const QTemporaryDir written;
         QVERIFY(
             writeBytes(written.filePath(u"csis.yaml"_s), example.toUtf8() + "account_id: '123456789012'\n"));

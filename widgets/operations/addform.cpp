@@ -258,8 +258,12 @@ QList<FormField> AddForm::instanceRows() const
     storages.field.refersTo = u"storages"_s;
     QList<FormField> rows{type, image, storages, row(u"users"_s)};
     rows.last().field.defaultText = tr("everyone");
-    if (m_project.settings.config.liveUpdates)
-        rows << row(u"packages"_s) << row(u"idle_stop"_s);
+    if (m_project.settings.config.liveUpdates) {
+        const bool areAllLive = std::ranges::none_of(config::awsRuntimes(m_project), &QString::isEmpty,
+                                                     &model::AwsRuntime::sessionMechanism);
+        rows << row(u"packages"_s) << row(u"updates"_s, areAllLive ? u"security"_s : QString())
+             << row(u"idle_stop"_s);
+    }
     if (m_project.builders.value(config::BuilderClass::Instance).size() > 1)
         rows.append(row(u"type"_s));
     return rows;
