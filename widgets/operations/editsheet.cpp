@@ -447,7 +447,7 @@ void EditSheet::take(const std::shared_ptr<const Shown> &shown)
     m_apply->setText(outcome.apply);
     m_fingerprints->setPlainText(outcome.fingerprints.join(u'\n'));
     m_fingerprints->setVisible(!outcome.fingerprints.isEmpty());
-    m_apply->setEnabled(m_progress->isHidden() && (outcome.needsPreparation || (shown->places > 0 && !std::ranges::contains(outcome.problems, Severity::Error, &Diagnostic::severity))));
+    m_apply->setEnabled(m_progress->isHidden() && (!outcome.missingKeys.isEmpty() || (shown->places > 0 && !std::ranges::contains(outcome.problems, Severity::Error, &Diagnostic::severity))));
     if (std::exchange(m_applyThen, false) && m_apply->isEnabled())
         apply();
 }
@@ -481,8 +481,8 @@ void EditSheet::apply()
             start();
         return;
     }
-    if (m_made && m_made->outcome.needsPreparation) {
-        Q_EMIT preparationRequested();
+    if (m_made && !m_made->outcome.missingKeys.isEmpty()) {
+        Q_EMIT keysRequested(m_made->outcome.missingKeys);
         return;
     }
     if (!m_made || !m_made->outcome.edits || !m_carryOut)

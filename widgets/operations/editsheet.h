@@ -4,6 +4,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/base/result.h"
+#include "core/rules/keyaccounts.h"
 #include "widgets/forms/suggestionlist.h"
 #include "widgets/operations/sheetinput.h"
 
@@ -57,7 +58,7 @@ public:
         qsizetype ticks = 0;   ///< so many of the first ticks have a meaning
         QMultiMap<QString, Diagnostic> problems{}; ///< by the path of a row; an error prevents the edit
         QStringList fingerprints{};
-        bool needsPreparation = false; ///< the button emits preparationRequested() instead of making the edit
+        QList<rules::KeyAccount> missingKeys{}; ///< if there are any, the button emits keysRequested() instead of making the edit
         look::Price price{};
     };
     /// Makes the outcome, in any thread.
@@ -106,7 +107,7 @@ public:
 Q_SIGNALS:
     /// A row of setFields has another value.
     void fieldChanged(const QString &path);
-    void preparationRequested();
+    void keysRequested(const QList<csis::rules::KeyAccount> &accounts);
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -361,9 +361,7 @@ void ItemOperations::startAdd(const QString &kind)
         if (path == "name"_L1)
             former->setChecked(false);
     });
-    const auto *lookup = new KeyLookup(sheet, m_workspace, [sheet, kind, verdict = m_workspace->verdict()] {
-        return AddForm(verdict, kind, sheet->values()).accounts();
-    });
+    const auto *lookup = new KeyLookup(sheet, m_workspace);
     sheet->setMake([this, kind, sheet, file, lookup, former, only = files.first()]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)

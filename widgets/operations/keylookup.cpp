@@ -6,29 +6,28 @@
 
 namespace csis::shell {
 
-KeyLookup::KeyLookup(EditSheet *sheet, const Workspace *workspace,
-                     const std::function<QList<rules::KeyAccount>()> &accounts)
-    : QObject(sheet)
+KeyLookup::KeyLookup(EditSheet *sheet, const Workspace *workspace) : QObject(sheet)
 {
-    connect(sheet, &EditSheet::preparationRequested, this, [this, sheet, workspace, accounts] {
-        const QList<rules::KeyAccount> missing = rules::accountsWithoutKeys(accounts(), m_published);
-        const int total = int(missing.size());
-        m_answered = 0;
-        sheet->showProgress(0, total);
-        workspace->fetchKeys(
-            this, missing,
-            [this, sheet, total](const rules::KeyAccount &account, const Result<QStringList> &keys) {
-                m_published.insert(account, keys);
-                sheet->showProgress(++m_answered, total);
+    connect(sheet, &EditSheet::keysRequested, this,
+            [this, sheet, workspace](const QList<rules::KeyAccount> &accounts) {
+                const QList<rules::KeyAccount> missing = rules::accountsWithoutKeys(accounts, m_published);
+                const int total = int(missing.size());
+                m_answered = 0;
+                sheet->showProgress(0, total);
+                workspace->fetchKeys(
+                    this, missing,
+                    [this, sheet, total](const rules::KeyAccount &account, const Result<QStringList> &keys) {
+                        m_published.insert(account, keys);
+                        sheet->showProgress(++m_answered, total);
+                    });
             });
-    });
 }
 
 void KeyLookup::offer(EditSheet::Outcome &outcome, const QList<rules::KeyAccount> &accounts,
                       const rules::PublishedKeys &published)
 {
-    outcome.needsPreparation = !rules::accountsWithoutKeys(accounts, published).isEmpty();
-    if (!outcome.needsPreparation)
+    outcome.missingKeys = rules::accountsWithoutKeys(accounts, published);
+    if (outcome.missingKeys.isEmpty())
         return;
     outcome.apply = tr("Get the keys");
     outcome.notes.append(

@@ -16,9 +16,7 @@ class KeyLookup : public QObject
     Q_OBJECT
 
 public:
-    /// `accounts` gives those that the sheet names now.
-    KeyLookup(EditSheet *sheet, const Workspace *workspace,
-              const std::function<QList<rules::KeyAccount>()> &accounts);
+    KeyLookup(EditSheet *sheet, const Workspace *workspace);
 
     const rules::PublishedKeys &published() const { return m_published; }
     /// Makes the sheet's button get the keys, if some are missing.

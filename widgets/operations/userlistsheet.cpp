@@ -60,27 +60,15 @@ void UserListSheet::open(Workspace *workspace)
                                  sheet->showRefusal(text.error().message);
                          });
                      });
-    const auto inputWith = [=](const rules::VerdictPtr &verdict, const rules::PublishedKeys &published) {
-        return Input{verdict,
-                     list->toPlainText(),
-                     columns->choices(),
-                     restored->text(),
-                     filesFor(verdict->loaded, workspace->files(), u"users"_s).value(0),
-                     group ? group->currentText() : QString(),
-                     published};
-    };
-    const auto *lookup = new KeyLookup(sheet, workspace, [workspace, inputWith] {
-        const rules::VerdictPtr verdict = workspace->validated();
-        return verdict ? operations::UserAddition(*verdict->loaded.configuration, verdict->meta,
-                                                  inputWith(verdict, {}).list(), {})
-                             .accounts()
-                       : QList<rules::KeyAccount>();
-    });
+    const auto *lookup = new KeyLookup(sheet, workspace);
     sheet->setMake([=]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = workspace->validated();
         if (!verdict)
             return {};
-        return std::bind_front(outcomeOf, inputWith(verdict, lookup->published()));
+        return std::bind_front(outcomeOf,
+                               Input{verdict, list->toPlainText(), columns->choices(), restored->text(),
+                                     filesFor(verdict->loaded, workspace->files(), u"users"_s).value(0),
+                                     group ? group->currentText() : QString(), lookup->published()});
     });
     sheet->open();
 }
@@ -113,7 +101,7 @@ EditSheet::Outcome UserListSheet::outcomeOf(const Input &input)
     addProblems(made, addition.problems() + addition.fetchProblems());
     if (addition.problems().isEmpty())
         KeyLookup::offer(made, addition.accounts(), input.published);
-    if (!made.problems.isEmpty() || made.needsPreparation)
+    if (!made.problems.isEmpty() || !made.missingKeys.isEmpty())
         return made;
 
     config::ProjectEdit edit(verdict.loaded, verdict.tree.files);
