@@ -191,6 +191,13 @@ class Offline(ProjectTest):
         self.cli("upgrade-modules", "--write")
         self.generate()
 
+    def test_write_defaults_gives_a_new_project_the_modules(self):
+        shutil.rmtree(self.project / "tfmodules")
+        self.cli("write-defaults", "--dry-run")
+        self.assertFalse((self.project / "tfmodules").exists())
+        self.cli("write-defaults")
+        self.assertEqual(self.read("tfmodules/aws_instance/main.tf"), (SOURCE / "tfmodules/aws_instance/main.tf").read_text())
+
     def test_upgrade_defaults_keeps_what_version_1_implied(self):
         self.edit(FILE, "    storages: [{name: data, mount_point: /data}]", "    storages: [data] # here")
         before = self.generate("user-data*")

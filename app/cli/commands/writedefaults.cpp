@@ -44,6 +44,13 @@ private:
                 texts.append(u"# %1\n%2"_s.arg(path, QString::fromUtf8(bytes)));
             return {0, texts, {tr("Nothing was written.")}};
         }
+        // Only a single file gets its modules from the first run. A project that has lost them restores its
+        // own.
+        if (runs::lacksImpliedModules(*tree->configuration)) {
+            const Result<void> copied = runs::copyImpliedModules(*tree->configuration, false);
+            if (!copied && copied.error().id != "modules.missing"_L1)
+                return runs::refusal(copied.error().message);
+        }
         if (const Result<void> written = runs::replaceSingleFile(*tree, *replacements); !written)
             return runs::refusal(written.error().message);
         return {0,
