@@ -8666,12 +8666,16 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>eine %1-Instanz mit Ubuntu, %2</translation>
     </message>
     <message>
-        <source>To manage or delete it, declare an instance of that name and apply. Or terminate it in the AWS console.</source>
-        <translation>Um sie zu verwalten oder zu löschen, deklarieren Sie eine Instanz dieses Namens und wenden Sie die Änderung an. Oder beenden Sie sie in der AWS-Konsole.</translation>
+        <source>To manage it, declare an instance of that name and apply.</source>
+        <translation>Um sie zu verwalten, deklarieren Sie eine Instanz dieses Namens und wenden Sie die Änderung an.</translation>
     </message>
     <message>
-        <source>To manage or delete it, declare a storage of that name and import it. Or delete it in the AWS console.</source>
-        <translation>Um es zu verwalten oder zu löschen, deklarieren Sie einen Speicher dieses Namens und importieren Sie es. Oder löschen Sie es in der AWS-Konsole.</translation>
+        <source>To manage it, declare a storage of that name and import it.</source>
+        <translation>Um es zu verwalten, deklarieren Sie einen Speicher dieses Namens und importieren Sie es.</translation>
+    </message>
+    <message>
+        <source>To delete it after a snapshot, let an apply discard it by its ID.</source>
+        <translation>Zum Löschen nach einem Snapshot lassen Sie die Ressource beim Anwenden anhand ihrer ID verwerfen.</translation>
     </message>
 </context>
 <context>

@@ -143,12 +143,12 @@ QString describeUnrecorded(const config::Configuration &configuration, const Unt
              ? tr("The instance %1 has this project's tag and is billed, but no apply has recorded it.")
              : tr("The volume %1 has this project's tag and is billed, but no apply has recorded it."))
             .arg(label);
+    if (configuration.item(resource.item))
+        return fact + u' ' + tr("An apply offers to take it over.");
     return fact + u' ' +
-           (configuration.item(resource.item) ? tr("An apply offers to take it over.")
-            : isInstance ? tr("To manage or delete it, declare an instance of that name and apply. Or "
-                              "terminate it in the AWS console.")
-                         : tr("To manage or delete it, declare a storage of that name and import it. Or "
-                              "delete it in the AWS console."));
+           (isInstance ? tr("To manage it, declare an instance of that name and apply.")
+                       : tr("To manage it, declare a storage of that name and import it.")) +
+           u' ' + tr("To delete it after a snapshot, let an apply discard it by its ID.");
 }
 
 } // namespace csis::operations
