@@ -104,12 +104,12 @@ QString SelfTestProgress::report(const QString &summary, const QMap<QString, QSt
         lines.append(u"| %1 | %2 | %3 | %4 |"_s.arg(one.title, outcome, QString::number(one.seconds),
                                                     one.detail.simplified().replace(u'|', u"\\|"_s)));
     }
-    lines << QString()
-          << u"Never part of this test: signing in, tags, a budget, that a backup policy takes a snapshot or "
-             u"expires one, a restore, a "
-             "move, a scheduled start, waiting for an idle stop, a replacement, a member's policy, GPU, ARM "
-             "and "
-             "Debian instances, a project in separate files, and baking an image."_s;
+    lines
+        << QString()
+        << u"Never part of this test: signing in, plain SSH, tags, a budget, the cost so far, that a backup "
+           "policy takes a snapshot or expires one, a restore, a move, a scheduled start, waiting for an "
+           "idle stop, running out of memory, a replacement, a member's policy, GPU, ARM and Debian "
+           "instances, your own AMI, a project in separate files, and baking an image."_s;
     for (const SelfTestResult &one : results) {
         if (!one.output.isEmpty())
             lines << QString() << u"## "_s + one.title << QString()

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 using namespace csis;
 using namespace csis::test;
 
-/// Costs and instance types on the Edit and Map pages.
+/// Costs and instance types on the Edit page and the map.
 class TestCosts : public QObject
 {
     Q_OBJECT
