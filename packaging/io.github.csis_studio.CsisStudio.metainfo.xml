@@ -33,6 +33,11 @@
   </branding>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="0.7.0" date="2027-01-05" type="development">
+      <description>
+        <p>An Overview of what runs and what it has cost, plain SSH for classes, your own AMIs, and instances that stay updated and reachable.</p>
+      </description>
+    </release>
     <release version="0.6.0" date="2027-01-04" type="development">
       <description>
         <p>A review in one list, an editor that helps with YAML, one apply for the whole project, ports between instances, and adding people from a list.</p>
