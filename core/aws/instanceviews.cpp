@@ -5,6 +5,7 @@
 #include "core/aws/efsoptions.h"
 #include "core/aws/hostname.h"
 #include "core/aws/imagearchitecture.h"
+#include "core/aws/liveupdates.h"
 #include "core/aws/membertags.h"
 #include "core/aws/policytag.h"
 #include "core/aws/removalrecords.h"
@@ -219,7 +220,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.machineType = instance.machineType.isEmpty() ? m_runtime.defaultMachineType : instance.machineType;
     view.mounts = mountsOf(instance, view.group);
     view.runtime = m_runtime.ref();
-    view.isLive = m_scope.configuration.settings.config.liveUpdates && !m_runtime.sessionMechanism.isEmpty() && !view.ephemeral;
+    view.isLive = hasLiveUpdates(m_scope.configuration, m_runtime) && !view.ephemeral;
     view.publishesAccounts = view.firstBoot && (view.firstBoot->bakedAdmin.isEmpty() || m_scope.configuration.modules.publishesAccounts);
     view.profile = view.identity ? view.identity->iamRole : QString();
     if (view.profile.isEmpty() && !m_runtime.sessionMechanism.isEmpty())

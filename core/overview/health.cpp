@@ -3,6 +3,7 @@
 #include "core/overview/health.h"
 
 #include "core/aws/imageage.h"
+#include "core/aws/liveupdates.h"
 #include "core/cost/instancetypes.h"
 
 #include <QCoreApplication>
@@ -72,7 +73,7 @@ QList<Attention> missedUpdates(const Facts &facts, const QList<DeployedRow> &row
         if (!instance || row.hasUpdates || row.imageMonths < aws::oldImageMonths)
             continue;
         const Attention::Button edit =
-            project.settings.config.liveUpdates
+            aws::hasLiveUpdates(project, *instance)
                 ? Attention::Button{Attention::Fix::SetValue, HealthText::tr("Turn on updates"), u"updates"_s,
                                     u"security"_s}
                 : Attention::Button{Attention::Fix::UpgradeImage, HealthText::tr("Upgrade the image…")};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/overview/savings.h"
 
+#include "core/aws/liveupdates.h"
 #include "core/aws/place.h"
 #include "core/cost/instancetypes.h"
 #include "core/overview/overviewtext.h"
@@ -51,8 +52,7 @@ private:
     {
         const model::Builder *builder = m_project.builder(config::BuilderClass::Instance, instance.type);
         const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_project, *builder) : nullptr;
-        return runtime && m_project.settings.config.liveUpdates && !runtime->sessionMechanism.isEmpty() &&
-               !instance.ephemeral && instance.sshFrom.isEmpty() &&
+        return runtime && aws::hasLiveUpdates(m_project, instance) && instance.sshFrom.isEmpty() &&
                (!runtime->networking || runtime->networking->internalPorts.isEmpty());
     }
 

@@ -3,8 +3,8 @@
 // Keys of instances and users that would not have the effect that they promise.
 #include "core/aws/efsoptions.h"
 #include "core/aws/instanceroot.h"
+#include "core/aws/liveupdates.h"
 #include "core/base/remedies.h"
-#include "core/config/runtimes.h"
 #include "core/meta/resources.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -32,9 +32,7 @@ QString upkeepKeyOf(const model::InstanceOptions &instance)
 
 void checkLiveUpdates(const Subject &subject, Findings &findings)
 {
-    const bool areAllLive = subject.configuration.settings.config.liveUpdates &&
-                            std::ranges::none_of(config::awsRuntimes(subject.configuration),
-                                                 &QString::isEmpty, &model::AwsRuntime::sessionMechanism);
+    const bool areAllLive = aws::everyRuntimeHasLiveUpdates(subject.configuration);
     forEachView(
         subject,
         [&](const model::Instance &instance) {

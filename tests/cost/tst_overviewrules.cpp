@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/iampolicy.h"
 #include "core/aws/policydocument.h"
+#include "core/overview/health.h"
 #include "core/overview/overviewtext.h"
 #include "core/overview/usageestimator.h"
 #include "tests/simulation/simulatedload.h"
@@ -130,6 +131,23 @@ private Q_SLOTS:
         QCOMPARE(recent.buttons.value(0).value, u"t3.small"_s);
         QVERIFY(entries(9, u"t3.micro"_s).isEmpty());
         QVERIFY(entries(2, u"t3.small"_s).isEmpty());
+    }
+
+    void updatesAreOfferedOnlyWhereTheyWouldValidate()
+    {
+        const SimulatedProject lab(
+            labProject().replace(" idle_stop: 1h,", "").replace(" packages: [git],", ""));
+        QCOMPARE(lab.command("write-defaults").exit, 0);
+        const auto offeredFix = [&] {
+            Facts known{.now = QDateTime::currentDateTimeUtc()};
+            known.setProject(lab.validate());
+            DeployedRow old{.item = m_web, .type = u"instance"_s};
+            old.imageMonths = 12;
+            return findUnhealthyInstances(known, {old}).value(0).buttons.value(0).fix;
+        };
+        QCOMPARE(offeredFix(), Attention::Fix::SetValue);
+        lab.edit("    session_mechanism: ssm\n", "", u"cfg/aws.yml"_s);
+        QCOMPARE(offeredFix(), Attention::Fix::UpgradeImage);
     }
 
     void anArchiveIsNoOldSnapshot()

@@ -4,6 +4,7 @@
 
 #include "core/aws/imagearchitecture.h"
 #include "core/aws/instanceviews.h"
+#include "core/aws/liveupdates.h"
 #include "core/aws/stockimage.h"
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
@@ -259,8 +260,7 @@ QList<FormField> AddForm::instanceRows() const
     QList<FormField> rows{type, image, storages, row(u"users"_s)};
     rows.last().field.defaultText = tr("everyone");
     if (m_project.settings.config.liveUpdates) {
-        const bool areAllLive = std::ranges::none_of(config::awsRuntimes(m_project), &QString::isEmpty,
-                                                     &model::AwsRuntime::sessionMechanism);
+        const bool areAllLive = aws::everyRuntimeHasLiveUpdates(m_project);
         rows << row(u"packages"_s) << row(u"updates"_s, areAllLive ? u"security"_s : QString())
              << row(u"idle_stop"_s);
     }

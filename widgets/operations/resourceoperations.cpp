@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/resourceoperations.h"
 
+#include "core/aws/liveupdates.h"
 #include "core/base/remedies.h"
 #include "core/base/result.h"
 #include "core/meta/resources.h"
@@ -53,7 +54,9 @@ QString whenMounted(const rules::Verdict &verdict, const QString &instance)
 {
     if (!verdict.meta.launchParams.value(instance).launched)
         return ResourceOperations::tr("The instance mounts the storage when it first boots.");
-    return verdict.loaded.configuration->settings.config.liveUpdates
+    const config::Configuration &project = *verdict.loaded.configuration;
+    const model::Instance *declared = project.instance(instance);
+    return declared && aws::hasLiveUpdates(project, *declared)
                ? ResourceOperations::tr("The next apply mounts the storage on the running instance.")
                : ResourceOperations::tr("This instance is deployed. Without live updates, it must be "
                                         "replaced to get the new mount.");

@@ -3,6 +3,7 @@
 #include "workers/pipeline/accessrevoker.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/liveupdates.h"
 #include "core/aws/place.h"
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
@@ -78,8 +79,7 @@ QString AccessRevoker::profileOf(const AccessLoss &loss) const
 
 bool AccessRevoker::isReachable(const AccessLoss &loss) const
 {
-    return m_run.emitted->settings.config.liveUpdates && !runtimeOf(loss)->sessionMechanism.isEmpty() &&
-           loss.contents.hasReconciler;
+    return aws::hasLiveUpdates(*m_run.emitted, *runtimeOf(loss)) && loss.contents.hasReconciler;
 }
 
 QString AccessRevoker::digest() const

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/config/configuration.h"
+
+namespace csis::aws {
+
+/// Live updates need both the project's setting and a runtime that reaches its instances through SSM.
+bool hasLiveUpdates(const config::Configuration &configuration, const model::AwsRuntime &runtime);
+/// An ephemeral instance never has them.
+bool hasLiveUpdates(const config::Configuration &configuration, const model::Instance &instance);
+bool everyRuntimeHasLiveUpdates(const config::Configuration &configuration);
+
+} // namespace csis::aws
