@@ -110,13 +110,19 @@ bool lacksImpliedModules(const config::Configuration &configuration)
            !QDir(configuration.root).exists(impliedModuleFolder);
 }
 
-Result<void> copyImpliedModules(const config::Configuration &configuration, bool isDryRun)
+bool hasRunBefore(const config::Configuration &configuration)
 {
     const QDir project(configuration.root);
     // `bootstrap` records the account in one file, and does not use the project's modules.
     const QStringList records =
         QDir(project.filePath(u"meta-state"_s)).entryList(QDir::AllEntries | QDir::NoDotAndDotDot);
-    if (project.exists(u"meta-state"_s) && records != QStringList{meta::file::applied})
+    return project.exists(u"meta-state"_s) && records != QStringList{meta::file::applied};
+}
+
+Result<void> copyImpliedModules(const config::Configuration &configuration, bool isDryRun)
+{
+    const QDir project(configuration.root);
+    if (hasRunBefore(configuration))
         return failureWith(
             u"modules.missing"_s,
             tr("tfmodules/ is missing, but this project has run before. Restore the directory, or use "

@@ -13,6 +13,8 @@ Result<void> replaceSingleFile(const LoadedTree &tree, const QMap<QString, QByte
 
 /// True if a single-file project lacks its copy of the modules.
 bool lacksImpliedModules(const config::Configuration &configuration);
+/// True if its meta-state has more than the record of `bootstrap`.
+bool hasRunBefore(const config::Configuration &configuration);
 /// Gives a new single-file project its copy of the modules, and a .gitignore. A project that has run before
 /// is refused, because this version's modules can differ from the ones it used.
 Result<void> copyImpliedModules(const config::Configuration &configuration, bool isDryRun);

@@ -46,9 +46,8 @@ private:
         }
         // Only a single file gets its modules from the first run. A project that has lost them restores its
         // own.
-        if (runs::lacksImpliedModules(*tree->configuration)) {
-            const Result<void> copied = runs::copyImpliedModules(*tree->configuration, false);
-            if (!copied && copied.error().id != "modules.missing"_L1)
+        if (runs::lacksImpliedModules(*tree->configuration) && !runs::hasRunBefore(*tree->configuration)) {
+            if (const Result<void> copied = runs::copyImpliedModules(*tree->configuration, false); !copied)
                 return runs::refusal(copied.error().message);
         }
         if (const Result<void> written = runs::replaceSingleFile(*tree, *replacements); !written)
