@@ -378,9 +378,9 @@ void ChangeRows::addUnlisted(ChangeRow &row, const Subject &subject) const
                 continue;
             if (loss.lossClass >= gate::LossClass::Exposure && loss.rule != "import"_L1 &&
                 loss.rule != "forget"_L1 && !isImpliedExposure(loss.rule, subject.pending))
-                add({GateText::consequence(loss), loss.lossClass == gate::LossClass::Loss
-                                                      ? ChangeLine::Weight::Loss
-                                                      : ChangeLine::Weight::Irreversible});
+                add({GateText::consequenceSentence(loss), loss.lossClass == gate::LossClass::Loss
+                                                              ? ChangeLine::Weight::Loss
+                                                              : ChangeLine::Weight::Irreversible});
         }
     }
     if (planned.destroysData && row.weight() == ChangeLine::Weight::Routine && row.verb != review::Verb::Move)

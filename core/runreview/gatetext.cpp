@@ -41,6 +41,12 @@ QString GateText::consequence(const gate::Loss &loss)
     return QCoreApplication::translate("csis::gate", qUtf8Printable(loss.text));
 }
 
+QString GateText::consequenceSentence(const gate::Loss &loss)
+{
+    const QString clause = consequence(loss);
+    return clause.left(1).toUpper() + clause.mid(1) + u'.';
+}
+
 QString GateText::part(const QString &type, const QString &address)
 {
     if (type == "aws_volume_attachment"_L1)

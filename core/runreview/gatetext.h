@@ -25,6 +25,8 @@ public:
     static QString cause(const gate::Block &block, const events::Change &change, const model::ItemRef &item);
     /// The gate's own text is always in English, because scripts read it.
     static QString consequence(const gate::Loss &loss);
+    /// The same for a line of its own, with a capital letter and a period.
+    static QString consequenceSentence(const gate::Loss &loss);
     /// What a resource is for the item that has it, as in "its schedule".
     static QString part(const QString &type, const QString &address);
 

@@ -567,6 +567,7 @@ private Q_SLOTS:
         edit(", encrypted: true", "");
 
         QCOMPARE(blocked.count("would be re-created empty"_L1), 1);
+        QVERIFY2(blocked.contains("Its data would not be encrypted."_L1), qPrintable(blocked));
         QVERIFY2(!blocked.contains("Gate blocked"_L1) && !blocked.contains("Why it is blocked"_L1),
                  qPrintable(blocked));
         QVERIFY(!offersApply);
