@@ -4,7 +4,7 @@
 
 #include "widgets/effect/effect.h"
 
-// The pending changes of a verdict, as the Effect tab, the outline and the map show them.
+// The pending changes of a verdict, as the Changes tab, the outline and the map show them.
 namespace csis::shell {
 
 /// Only the first `most` lines are made. Most keystrokes change no pending item, and then the rows of
