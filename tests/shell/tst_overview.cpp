@@ -404,6 +404,31 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!window().runsPage()->current()->state().isActive(), 30'000);
     }
 
+    void attachPromisesALiveMountOnlyWithSsm()
+    {
+        deploy("defaults: 2\nid: lab\nregion: us-east-2\nusers: [{name: owner, admin: true}]\n"
+               "storages: [{name: spare, type: efs}]\ninstances: [{name: web}]\n");
+        CSIS_ENDS_WITH(m_project->command("write-defaults"), 0);
+        const auto attach = [this] {
+            open();
+            press(window(), Qt::Key_1, Qt::ControlModifier);
+            QVERIFY(m_studio->settle());
+            choose(*m_studio, {u"storages"_s, u"spare"_s});
+            runFromPalette(*m_studio, u"Attach to an instance"_s);
+        };
+        attach();
+        const shell::EditSheet *live = sheetOf(*m_studio);
+        QVERIFY(live);
+        CSIS_SHOWS(*live, u"The next apply mounts the storage on the running instance."_s);
+        m_studio.reset();
+        m_project->edit("    session_mechanism: ssm\n", "", u"cfg/aws.yml"_s);
+        attach();
+        shell::EditSheet *withoutSsm = sheetOf(*m_studio);
+        QVERIFY(withoutSsm);
+        CSIS_SHOWS(*withoutSsm, u"it must be replaced to get the new mount"_s);
+        keepPictures(withoutSsm, u"attach-without-ssm"_s);
+    }
+
     void onlyTheAmiCanBeChosenBeforeTheApproval()
     {
         const QList<Remedy> remedies{Remedies::reboot(u"web"_s), Remedies::currentAmi(u"linux"_s)};
