@@ -426,6 +426,9 @@ private Q_SLOTS:
         shell::EditSheet *withoutSsm = sheetOf(*m_studio);
         QVERIFY(withoutSsm);
         CSIS_SHOWS(*withoutSsm, u"it must be replaced to get the new mount"_s);
+        QVERIFY(std::ranges::any_of(withoutSsm->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->text().contains(u"<br/>session_mechanism: ssm → none"_s);
+        }));
         keepPictures(withoutSsm, u"attach-without-ssm"_s);
     }
 

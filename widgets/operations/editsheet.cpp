@@ -467,7 +467,7 @@ void EditSheet::showNotes()
         if (m_made->outcome.problems.contains(QString()))
             notes.append(problemsHtml(m_made->outcome.problems.values(QString())));
         for (const QString &note : m_made->outcome.notes)
-            notes.append(forStudio(note).toHtmlEscaped());
+            notes.append(forStudio(note).toHtmlEscaped().replace(u'\n', u"<br/>"_s));
     }
     m_notes->setText(notes.join(u"<br/>"_s));
     m_notes->setVisible(!notes.isEmpty());
