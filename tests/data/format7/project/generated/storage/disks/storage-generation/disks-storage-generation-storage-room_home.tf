@@ -1,0 +1,21 @@
+# Module call for storage room-home, by cs-image-system (disks)
+# allowed groups: team (gids as declared); public_read=false; requested state: active
+module "storage_room_home" {
+  source            = "../../../../tfmodules/aws_storage_ebs"
+  providers         = { aws = aws.disks }
+  volume_type       = "gp3"
+  encrypted         = true
+  name              = "room-home"
+  size              = 20
+  availability_zone = "us-east-2a"
+  backup = {
+    "every_hours" = 24
+    "keep_days"   = 14
+    "role"        = "csis-machine-learning-course-2026-us-east-2-backups"
+  }
+  tags = { "csis_config" = "machine-learning-course-2026" }
+}
+output "storage_room_home" {
+  value       = module.storage_room_home
+  description = "Outputs of storage room-home for remote-state consumers"
+}

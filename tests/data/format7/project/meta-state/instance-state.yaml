@@ -1,0 +1,56 @@
+instances:
+  room:
+    current:
+      how: observed
+      instance_id: i-cd90fc38674c0c2bf
+      kind: durable
+      launch_params:
+        build: ami-b4fe6a8fc4948625b
+        enrollment: {}
+        ephemeral: false
+        fetches_program: true
+        group: team
+        hostname: room-001
+        identity_type: posix
+        image: linux
+        machine_type: t3.micro
+        mounts:
+        - builder: disks
+          device: /dev/xvdf
+          group: team
+          mount_point: /mnt/data
+          public_read: false
+          share_mode: '2770'
+          storage: data
+          type: ebs
+        - builder: efs
+          group: team
+          mount_point: /mnt/shared
+          public_read: false
+          share_mode: '2770'
+          storage: shared
+          type: efs
+        - builder: s3
+          group: team
+          mount_point: /mnt/files
+          public_read: false
+          share_mode: '2770'
+          storage: files
+          type: s3
+        - builder: disks
+          device: /dev/xvdg
+          group: team
+          mount_point: /home
+          public_read: false
+          share_mode: '2770'
+          storage: room-home
+          type: ebs
+        session: ssm
+        user_data_sha256: cffa41d8bf19302eaacc6420442010cd708b2daa0b32d81c3afb7319da0fa8bd
+      number: 1
+      opened_at: '2027-01-06T06:42:27+00:00'
+      opened_run: 2027_01_06t06_40_52_021672
+      provider_hostname: ip-172-31-0-5.us-east-2.compute.internal
+    generation:
+      durable: 1
+      ephemeral: 0

@@ -1,0 +1,5 @@
+id: plain
+config:
+  apply_storage: true
+  apply_instances: true
+  module_source_base: tfmodules

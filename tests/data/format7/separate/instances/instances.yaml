@@ -1,0 +1,2 @@
+instances:
+  - {name: analysis, image: workbench}

@@ -1,0 +1,3 @@
+storages:
+  - {name: results, groups: [research]}
+  - {name: archive, type: buckets, bucket_name: plain-archive, groups: [research]}
