@@ -93,7 +93,7 @@ struct ServerSettings {
     PostgreSqlSettings postgreSql;
     VaultSettings vault;
     BucketSettings bucket;
-    bool createsStore = true;          ///< whether the first start creates an empty store
+    bool createsStore = false;         ///< whether the first start creates an empty store
 };
 
 /// Reads a configuration; relative paths are taken from `folder`. Errors: "config.syntax", "config.key" (an unknown key, with

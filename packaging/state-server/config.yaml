@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Example /etc/csis-state-server/config.yaml. `csis-state-server init` writes a minimal one.
 # Relative paths start at this file's directory. Commented settings are optional.
+# Before the first start, run `csis-state-server create-store`.
 
 data: /var/lib/csis-state-server         # states, versions, locks and the key
-create_store: false                      # only `csis-state-server create-store` creates an empty store
 passwords: passwords                     # user:hash lines from `csis-state-server password USER --save`
 
 listen:

@@ -119,7 +119,7 @@ class Server:
         self.config = self.folder / "config.yaml"
         self.log = self.folder / "log"
         self.key = self.folder / "data/state.key"
-        self.settings = {"data": "data", "passwords": "users", "listen": [{"port": self.port}]}
+        self.settings = {"data": "data", "create_store": True, "passwords": "users", "listen": [{"port": self.port}]}
         users = ("cd", "operator", "workstation-a")
         (self.folder / "users").write_text("".join(f"{user}:{password_hash()}\n" for user in users))
         self.configure(**settings)

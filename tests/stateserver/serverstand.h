@@ -111,7 +111,7 @@ public:
     /// Writes the configuration; `more` are further lines, `listen` the ports.
     void configure(const QByteArray &more = {}, const QByteArray &listen = "  - {port: 0}\n")
     {
-        writeBytes(file(u"config.yaml"_s), "data: data\npasswords: users\nown_passwords: {operator: operator}\nlog: access.log\nlisten:\n" + listen + more);
+        writeBytes(file(u"config.yaml"_s), "data: data\ncreate_store: true\npasswords: users\nown_passwords: {operator: operator}\nlog: access.log\nlisten:\n" + listen + more);
     }
     /// Runs one of the program's commands.
     Printed run(const QStringList &arguments, const QByteArray &input = {}, const QMap<QString, QString> &variables = {}) const

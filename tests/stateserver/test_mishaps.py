@@ -34,6 +34,22 @@ class MissingStore(Case):
         notes.write_text("mine")
         self.assertIn("cannot be read as a backup", server.cli("backup", notes, code=1))
 
+    def test_a_new_container_without_its_disk(self):
+        server = Server(self)
+        del server.settings["create_store"]
+        self.assertIn("run 'create-store'", server.configure().cli("check", code=1))
+        self.assertIn("run 'create-store'", server.cli("serve", code=1))
+        server.cli("create-store")
+        server.start().write("team/web", state(1))
+
+        (server.kill().folder / "data").rename(server.folder / "unmounted")
+        (server.folder / "data").mkdir()
+        (server.folder / "config.yaml.in-use").unlink()
+        self.assertIn("the store is missing", server.cli("serve", code=1))
+        shutil.rmtree(server.folder / "data")
+        (server.folder / "unmounted").rename(server.folder / "data")
+        self.assertEqual(server.start().read("team/web"), state(1))
+
     def test_existing_installation(self):
         identity, recipient = self.identity()
         server = Server(self, backup_recipients=[recipient], log="access.log").start()

@@ -186,7 +186,7 @@ class StoreContract:
         server = self.server(backup_recipients=[self.identity()[1]])
         server.cli("check")
         self.assertFalse(self.has_store(server) or (server.folder / "data").exists())
-        self.assertIn("create_store is false", server.configure(create_store=False).cli("serve", code=1))
+        self.assertIn("run 'create-store'", server.configure(create_store=False).cli("serve", code=1))
         server.configure(create_store=True).start().write("team/web", state(1))
         server.cli("backup", server.folder / "states.tar")
         self.lose_store(server)

@@ -41,6 +41,7 @@ public:
     explicit Node(const QString &data)
     {
         m_settings.data = data;
+        m_settings.createsStore = true;
         m_settings.keyFile = data + u"/state.key"_s;
     }
 

@@ -29,9 +29,7 @@ QByteArray initialConfiguration(const InitOptions &options)
 {
     return "# See csis-state-server(1). Relative paths start at this file's directory.\n" +
            yaml::writeField(u"data"_s, options.data, 0) +
-           uR"(# A missing store is an error. Only `create-store` and `restore` create one.
-create_store: false
-passwords: passwords
+           uR"(passwords: passwords
 listen:
   # To serve other hosts, change the address and add `certificate` and `key`.
   - address: 127.0.0.1

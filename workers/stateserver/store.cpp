@@ -32,10 +32,9 @@ Result<void> checkOrCreate(Store &store, const statestore::ServerSettings &setti
     } else if (!id->isEmpty() || hadDirectoryStore(settings)) {
         return lostStore(settings.data);
     } else if (!settings.createsStore) {
-        return failure(
-            u"store.lost"_s,
-            u"the store is missing, and create_store is false; check that its "
-            "disk is mounted, or restore a backup. To start with an empty store, run 'create-store'"_s);
+        return failure(u"store.lost"_s,
+                       u"the store is missing; check that its disk is mounted, or restore a backup. "
+                       "For a first start with an empty store, run 'create-store'"_s);
     } else if (const QString evidence = evidenceOfVanishedData(settings); !evidence.isEmpty()) {
         return failure(u"store.lost"_s,
                        u"the store is missing, but %1 shows that there was one; check that %2 is mounted, or "
@@ -45,8 +44,8 @@ Result<void> checkOrCreate(Store &store, const statestore::ServerSettings &setti
         return failure(u"store.absent"_s,
                        u"there is no store yet; 'create-store', 'serve' or 'restore' creates it"_s);
     } else {
-        std::fputs("there is no store, so an empty one is created. Set create_store: false to prevent that "
-                   "from now on.\n",
+        std::fputs("there is no store, so an empty one is created. Remove create_store from the "
+                   "configuration to prevent that from now on.\n",
                    stderr);
     }
     return user == StoreUser::Server ? store.create() : Result<void>();
