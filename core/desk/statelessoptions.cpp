@@ -90,8 +90,6 @@ QStringList StatelessOptions::arguments(StatelessAction action) const
     if (action == ExportState)
         return list;
     add("--undeclared"_L1, undeclared);
-    if (lease)
-        list.append(u"--lease"_s);
     if (initRecords && action != Destroy)
         list.append(u"--init-records"_s);
     if (reportForeign && action != Destroy)
@@ -109,8 +107,7 @@ QVariantMap StatelessOptions::toSettings() const
             {u"profile"_s, profile},
             {u"records"_s, records},
             {u"undeclared"_s, undeclared},
-            {u"variableFiles"_s, variableFiles},
-            {u"lease"_s, lease}};
+            {u"variableFiles"_s, variableFiles}};
 }
 
 StatelessOptions StatelessOptions::fromSettings(const QVariantMap &settings)
@@ -121,7 +118,6 @@ StatelessOptions StatelessOptions::fromSettings(const QVariantMap &settings)
     options.records = settings[u"records"_s].toString();
     options.undeclared = settings[u"undeclared"_s].toString();
     options.variableFiles = settings[u"variableFiles"_s].toStringList();
-    options.lease = settings[u"lease"_s].toBool();
     return options;
 }
 

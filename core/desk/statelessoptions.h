@@ -38,7 +38,6 @@ public:
     QString undeclared;
     QStringList variables; ///< NAME=VALUE
     QStringList variableFiles;
-    bool lease = false;
     bool initRecords = false;
     bool reportForeign = true;
     QList<Decision> decisions;

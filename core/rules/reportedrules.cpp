@@ -138,6 +138,7 @@ QList<Rule> statelessRules()
         {u"stateless.duplicate-marker"_s, Severity::Error},
         {u"stateless.duplicate-slot"_s, Severity::Error},
         {u"stateless.estate"_s, Severity::Error},
+        {u"stateless.existing-state"_s, Severity::Error},
         {u"stateless.file"_s, Severity::Error},
         {u"stateless.for-each-key"_s, Severity::Error},
         {u"stateless.identity"_s, Severity::Error},

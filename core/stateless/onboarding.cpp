@@ -99,8 +99,6 @@ QByteArray settingsPatch(const EstateSettings &settings)
                       hcl::quoted(settings.estate) + '\n';
     if (!settings.records.isEmpty())
         text += "records = " + hcl::quoted(settings.records) + '\n';
-    if (settings.takesLease)
-        text += "lease = true\n";
     return patchOf(settingsFile, {}, text);
 }
 

@@ -198,7 +198,7 @@ Result<EstateSettings> readSettings(const hcl::Syntax &file)
     if (!settings.recipients.isEmpty() && !secrets::readRecipients(settings.recipients))
         reader.reject(tr("encryption.recipients must hold public age keys, which start with age1"));
     settings.keyProject = reader.text(u"encryption.project"_s);
-    settings.takesLease = reader.flag(u"lease"_s);
+    settings.requiresLease = reader.flag(u"lease"_s);
     settings.policy = readPolicy(reader);
     settings.strict = reader.flag(u"strict.discovery"_s);
     settings.attempts = reader.number(u"retry.max_attempts"_s, maxAttempts, 0);

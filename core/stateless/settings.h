@@ -13,11 +13,11 @@ inline constexpr int maxAttempts = 30;
 
 struct EstateSettings
 {
-    QString estate;         ///< empty: the one in the configuration's tags
-    QString records;        ///< location of the record store; empty: none
-    QStringList recipients; ///< the age keys that records are encrypted to
-    QString keyProject;     ///< a project whose `encryption.recipients` are added to them
-    bool takesLease = false;
+    QString estate;             ///< empty: the one in the configuration's tags
+    QString records;            ///< location of the record store; empty: none
+    QStringList recipients;     ///< the age keys that records are encrypted to
+    QString keyProject;         ///< a project whose `encryption.recipients` are added to them
+    bool requiresLease = false; ///< it is an error to have no record store
     bool strict = false;
     int attempts = 0;  ///< of each AWS request; 0: the default
     QString retryMode; ///< of the provider; empty: its default

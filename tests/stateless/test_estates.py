@@ -63,7 +63,7 @@ class SandboxRecords(EstateTest):
         self.write(PROVIDER)
         self.environment["CSIS_TARGET"] = "sandbox"
         # The lease is written before the run fails at init.
-        self.stateless("apply", "--lease", f"--records={self.folder}", "--tofu=false", code=1)
+        self.stateless("apply", f"--records={self.folder}", "--tofu=false", code=1)
         self.assertEqual(list(self.folder.rglob("lease.json")), [self.folder / ".sandbox" / self.estate / "lease.json"])
 
 
@@ -110,7 +110,7 @@ class Team(EstateTest):
         records = "--records=s3://records/team"
         kept = PROVIDER + 'resource "terraform_data" "token" {}\nresource "aws_sns_topic" "a" { name = terraform_data.token.id }\n'
         self.write(kept + 'resource "aws_iam_group" "a" { name = "staff" }\n')
-        command = self.command("apply", "--yes", "--lease", records)
+        command = self.command("apply", "--yes", records)
         options = {"cwd": self.root, "env": self.environment, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
         runs = [subprocess.Popen(command, **options) for _ in range(2)]
         printed = "".join(run.communicate()[0] for run in runs)

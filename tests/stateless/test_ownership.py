@@ -144,17 +144,30 @@ class Policies(OwnershipTest):
         self.assertEqual(self.changes("apply", "--yes"), {"module.new.aws_s3_bucket.a": "update"})
 
     def test_the_gate_blocks_an_ordinary_plan_that_strips_the_tags(self):
-        self.write(PROVIDER + TOPIC)
+        volume = 'resource "aws_ebs_volume" "ledger" {\navailability_zone = "us-east-2a"\nsize = 1\n}\n'
+        self.write(PROVIDER + TOPIC + volume)
         self.tofu_init()
         self.execute("tofu", "apply", "-auto-approve")
+        for root in (volume, volume.replace("ledger", "renamed")):
+            self.write(PROVIDER + root)
+            error = self.stateless("apply", "--yes", code=1).stderr
+            self.assertRegex(error, r"aws_ebs_volume\.ledger.*import-state \S*terraform\.tfstate")
+        self.assertEqual(len(self.aws("[one['VolumeId'] for one in client('ec2').describe_volumes()['Volumes']]")), 1)
+        self.write(PROVIDER + TOPIC + volume)
         self.stateless("import-state", "terraform.tfstate", "--yes")
         self.execute("tofu", "plan", "-out=tfplan")
         gate = (os.environ["CSIS_PROGRAM"], "gate-plan", "--planfile=tfplan", "--guards=guards.json")
         self.write('{"version": 1}', "guards.json")
         self.assertIn("(rule ownership-tags)", self.execute(*gate, code=3).stderr)
         allowed = {"address": "aws_sns_topic.news", "rule": "ownership-tags", "reason": "back to a state"}
-        self.write(json.dumps({"version": 1, "sanctions": [allowed]}), "guards.json")
+        sanctions = [allowed, allowed | {"address": "aws_ebs_volume.ledger"}]
+        self.write(json.dumps({"version": 1, "sanctions": sanctions}), "guards.json")
         self.execute(*gate)
+
+        # The imported state stays in the folder, and outlives its resources.
+        self.assert_converged()
+        self.stateless("destroy", "--yes")
+        self.assertEqual(self.changes("plan"), {"aws_ebs_volume.ledger": "create", "aws_sns_topic.news": "create"})
 
 
 class Records(EstateTest):

@@ -48,7 +48,6 @@ FolderForm::FolderForm()
     m_target->setPlaceholderText(tr("Choose a target"));
     m_profile->lineEdit()->setPlaceholderText(tr("Default credentials"));
     m_profile->setToolTip(tr("Used by provider blocks that name no profile"));
-    m_lease->setToolTip(tr("Lets only one apply run at a time. Requires a record store."));
     m_initRecords->setToolTip(tr("Records the resources that exist (--init-records), in the folder if no "
                                  "store is named. Do not use this if the "
                                  "store was lost and you have a backup."));
@@ -81,7 +80,6 @@ FolderForm::FolderForm()
         if (!path.isEmpty())
             m_records->setText(path);
     });
-    column->addWidget(m_lease);
     column->addWidget(m_initRecords);
     addField(tr("&Variables"), m_variables);
     addField(tr("Varia&ble files"), m_variableFiles, [this] {
@@ -132,7 +130,7 @@ void FolderForm::connectFields()
     connect(m_undeclared, &QComboBox::currentIndexChanged, this, &FolderForm::edited);
     for (const QPlainTextEdit *edit : {m_variables, m_variableFiles})
         connect(edit, &QPlainTextEdit::textChanged, this, &FolderForm::edited);
-    for (const QCheckBox *box : {m_lease, m_initRecords, m_reportForeign})
+    for (const QCheckBox *box : {m_initRecords, m_reportForeign})
         connect(box, &QCheckBox::toggled, this, &FolderForm::edited);
 }
 
@@ -151,7 +149,6 @@ void FolderForm::loadFolderSettings()
     m_estate->setText(stored.estate);
     m_profile->setEditText(stored.profile);
     m_records->setText(stored.records);
-    m_lease->setChecked(stored.lease);
     m_variables->clear();
     m_variableFiles->setPlainText(stored.variableFiles.join(u'\n'));
     m_undeclared->setCurrentIndex(std::max(0, m_undeclared->findData(stored.undeclared)));
@@ -169,7 +166,6 @@ desk::StatelessOptions FolderForm::options() const
     options.variables = filledLines(m_variables);
     for (const QString &line : filledLines(m_variableFiles))
         options.variableFiles.append(expandedPath(line));
-    options.lease = m_lease->isChecked();
     options.initRecords = m_initRecords->isChecked();
     options.reportForeign = m_reportForeign->isChecked();
     return options;

@@ -50,7 +50,6 @@ private:
     QComboBox *m_target = new QComboBox;
     QComboBox *m_profile = new QComboBox;
     QLineEdit *m_records = new QLineEdit;
-    QCheckBox *m_lease = new QCheckBox(tr("Take a lease while applying"));
     QCheckBox *m_initRecords = new QCheckBox(tr("First store of an existing estate"));
     QPlainTextEdit *m_variables = new QPlainTextEdit;
     QPlainTextEdit *m_variableFiles = new QPlainTextEdit;

@@ -10,6 +10,7 @@
 #include "core/stateless/storecheck.h"
 #include "core/stateless/unowned.h"
 #include "workers/process/aside.h"
+#include "workers/stateless/existingstates.h"
 #include "workers/stateless/filechecks.h"
 #include "workers/stateless/newrecordstore.h"
 #include "workers/stateless/plannedchange.h"
@@ -480,6 +481,14 @@ Result<void> EstatePlanner::converge()
 Result<void> EstatePlanner::finish(Convergence &convergence)
 {
     return checkRegionUnchanged()
+        .and_then([this]() -> Result<void> {
+            if (m_request.known || m_request.state || m_request.onlyReads || m_request.destroys)
+                return {};
+            const bool isNewEstate = m_inventory.owned.isEmpty() && !m_plan.records.exists;
+            return aside([&] {
+                return checkExistingStates(m_request, m_view, m_access.reader().access({}), isNewEstate);
+            });
+        })
         .and_then([&]() -> Result<void> {
             if (!m_request.destroys)
                 return {};

@@ -33,6 +33,7 @@ struct EstateRequest : EstateSettings
     bool destroys = false;    ///< plan the destruction of the whole estate
     bool onlyReads = false;   ///< nobody applies or approves the plan
     bool hasNewStore = false; ///< `records` is a NewRecordStore
+    bool takesLease = false;  ///< if there is a record store
     int parallelism = 10;
 
     LintOptions lintOptions() const

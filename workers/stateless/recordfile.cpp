@@ -83,9 +83,9 @@ Result<void> RecordFile::save(const Records &base, const Records &records, qint6
         if (*written)
             return {};
     }
-    return failure(
-        u"stateless.records"_s,
-        say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key()));
+    return failure(u"stateless.records"_s,
+                   say("Other runs keep changing %1 in the record store. Try again when they have finished.")
+                       .arg(key()));
 }
 
 Result<bool> RecordFile::removeIfEmpty() const

@@ -24,7 +24,7 @@ std::unexpected<Error> keepsChanging(const QString &key)
 {
     return failure(
         u"stateless.records"_s,
-        say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key));
+        say("Other runs keep changing %1 in the record store. Try again when they have finished.").arg(key));
 }
 
 class DirectoryStore : public FileStore

@@ -89,8 +89,7 @@ QStringList scopeArguments(const StatelessOptions &arguments)
         words << u"--var-file"_s << file;
     for (const QString &variable : arguments.variables)
         words << u"--var"_s << variable.section(u'=', 0, 0) + u"=VALUE"_s;
-    for (const auto &[flag, isSet] : {std::pair(u"--lease"_s, arguments.lease), {u"--cloud-control"_s, arguments.cloudControl},
-                                      {u"--allow-unrecorded"_s, arguments.allowUnrecorded}}) {
+    for (const auto &[flag, isSet] : {std::pair(u"--cloud-control"_s, arguments.cloudControl), {u"--allow-unrecorded"_s, arguments.allowUnrecorded}}) {
         if (isSet)
             words.append(flag);
     }
@@ -140,8 +139,7 @@ Result<stateless::EstateSettings> withOptions(stateless::EstateSettings settings
         return failure(u"stateless.estate"_s, tr("%1 names the estate %2. Omit --estate.").arg(stateless::settingsFile, settings.estate));
     if (!arguments.records.isEmpty())
         settings.records = stateless::RecordStore::locate(arguments.records, QDir::currentPath());
-    settings.takesLease = settings.takesLease || arguments.lease;
-    if (settings.takesLease && settings.records.isEmpty())
+    if ((settings.requiresLease || arguments.lease) && settings.records.isEmpty())
         return failure(u"stateless.usage"_s, tr("--lease requires --records, because the lease is kept in the record store"));
     if (settings.records.isEmpty() && arguments.acceptOutdated)
         return failure(u"stateless.usage"_s, tr("--accept-outdated-records requires --records"));
@@ -172,7 +170,7 @@ Result<stateless::EstateRequest> statelessRequest(const StatelessOptions &argume
     stateless::EstateRequest request;
     static_cast<stateless::EstateSettings &>(request) = *settings;
     request.root = absolutePath(root);
-    request.takesLease = request.takesLease && !arguments.dryRun && arguments.action != "plan"_L1 && arguments.action != "foreign"_L1;
+    request.takesLease = !arguments.dryRun && arguments.action != "plan"_L1 && arguments.action != "foreign"_L1;
     request.allServices = arguments.allServices;
     request.upgradesProviders = arguments.upgradeProviders;
     request.parallelism = arguments.parallelism;
@@ -341,6 +339,7 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
             return giveUp(created.error());
         request->records = *created;
         request->hasNewStore = true;
+        request->takesLease = false; // nobody else has this store, and a run that applies nothing must leave none
     }
     request->records = storeFor(global, request->records);
     request->environment = *environment;
@@ -382,8 +381,8 @@ int onboard(const StatelessOptions &arguments)
     const stateless::EstateSettings written = stateless::loadSettings(request->root).value_or(stateless::EstateSettings());
     if (!QDir(request->root).exists(stateless::settingsFile))
         patch += stateless::settingsPatch(settings);
-    else if (!stateless::estateOf(*found, written.estate) || QDir::cleanPath(written.records) != QDir::cleanPath(request->records) || written.takesLease != request->takesLease)
-        return giveUp({u"stateless.usage"_s, tr("%1 already exists. Set `estate` there, and `records` and `lease` if you use them.").arg(stateless::settingsFile)});
+    else if (!stateless::estateOf(*found, written.estate) || QDir::cleanPath(written.records) != QDir::cleanPath(request->records))
+        return giveUp({u"stateless.usage"_s, tr("%1 already exists. Set `estate` there, and `records` if you use a record store.").arg(stateless::settingsFile)});
     if (arguments.json) {
         printJson(QJsonObject{{u"estate"_s, *estate}, {u"status"_s, patch.isEmpty() ? u"already-onboarded"_s : u"edited"_s}, {u"patch"_s, QString::fromUtf8(patch)}});
     } else if (patch.isEmpty()) {
@@ -535,8 +534,7 @@ public:
             .onlyFor({"import-state"});
         options.flag("--cloud-control", m_options.cloudControl, "Also discover untested types through Cloud Control");
         options.flag("--allow-unrecorded", m_options.allowUnrecorded, "Run without a record store although plans can miss some edits and removals");
-        // A plan takes no lease, but Studio passes the same options to plan and apply.
-        options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time")
+        options.flag("--lease", m_options.lease, "Fail without a record store, whose lease lets only one apply run at a time")
             .onlyFor({"plan", "apply", "destroy", "onboard", "mv", "import-state", "export-state"});
         options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
         options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index")

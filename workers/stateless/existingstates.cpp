@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/stateless/existingstates.h"
+
+#include "core/stateless/identity.h"
+#include "core/stateless/records.h"
+#include "workers/files/largefile.h"
+#include "workers/store/say.h"
+
+#include <QDir>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateless {
+namespace {
+
+QStringList localStateFiles(const QDir &root)
+{
+    QStringList files = root.entryList({u"*.tfstate"_s}, QDir::Files);
+    const QDir workspaces(root.filePath(u"terraform.tfstate.d"_s));
+    for (const QString &name : workspaces.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        files.append(u"terraform.tfstate.d/%1/terraform.tfstate"_s.arg(name));
+    // `init` notes the settings of the backend here.
+    const QJsonValue backend =
+        QJsonDocument::fromJson(files::readLargeFile(root.filePath(u".terraform/terraform.tfstate"_s))
+                                    .value_or(QByteArray()))["backend"_L1];
+    if (backend["type"_L1] == "local"_L1)
+        files.append(backend["config"_L1]["path"_L1].toString());
+    for (QString &file : files)
+        file = root.filePath(file);
+    files.removeIf(
+        [](const QString &file) { return !QFileInfo(file).isFile() || QFileInfo(file).size() == 0; });
+    return files;
+}
+
+/// Compares the resources of a state with those that a plan creates.
+struct DuplicateSearch
+{
+    const EstateRequest &request;
+    const PlanView &view;
+    const CloudAccess &cloud;
+    bool isNewEstate = false;
+
+    // Before the first apply, the configuration may have renamed a resource of the state.
+    bool isCreated(const Address &address) const
+    {
+        return std::ranges::any_of(view.instances, [&](const PlannedInstance &one) {
+            return one.isNew() && (isNewEstate ? one.address.type == address.type : one.address == address);
+        });
+    }
+
+    // An imported state is soon out of date, so AWS decides what still exists. What AWS cannot list counts
+    // only until the estate exists, and the rest belongs to a parent that has tags.
+    QStringList duplicatesOf(const Records &records) const
+    {
+        const bool trustsState = isNewEstate && !request.isSandbox;
+        QStringList addresses;
+        QList<Seed> tagged;
+        QSet<QString> types;
+        for (const auto &[key, record] : records.asKeyValueRange()) {
+            const Seed seed = seedOfRecord(addressOfRecord(key).value_or(Address()), record);
+            if (!isCreated(seed.address))
+                continue;
+            const TypeRow *row = rowOf(seed.address.type);
+            if (row && row->isTaggable()) {
+                tagged.append(seed);
+                types.insert(row->type);
+            } else if (trustsState && (!row || row->finding == Finding::Record)) {
+                addresses.append(key);
+            }
+        }
+        const ForeignReport foreign = findForeign(cloud, request.estate, types, view);
+        for (const Seed &seed : std::as_const(tagged)) {
+            if (foreign.notSearched.contains(rowOf(seed.address.type)->family) ||
+                std::ranges::contains(foreign.resources, seed.id, &LiveObject::id))
+                addresses.append(seed.address.text());
+        }
+        return addresses;
+    }
+};
+
+} // namespace
+
+Result<void> checkExistingStates(const EstateRequest &request, const PlanView &view, const CloudAccess &cloud,
+                                 bool isNewEstate)
+{
+    const QString id = u"stateless.existing-state"_s;
+    if (std::ranges::none_of(view.instances, &PlannedInstance::isNew))
+        return {};
+    const DuplicateSearch search{request, view, cloud, isNewEstate};
+    for (const QString &file : localStateFiles(request.root)) {
+        const Result<Records> records = recordsInState(files::readLargeFile(file).value_or(QByteArray()));
+        if (!records && isNewEstate && !request.isSandbox)
+            return failure(id,
+                           say("Cannot read %1, so the plan may create its resources a second time. Save "
+                               "it with `tofu state pull`, and run `stateless import-state` on that file.")
+                               .arg(file));
+        if (const QStringList addresses = search.duplicatesOf(records.value_or(Records()));
+            !addresses.isEmpty())
+            return failure(id,
+                           say("A state has resources that are not in estate %1, and the plan would create "
+                               "them a second time: %2. To keep them, run `stateless import-state %3`. To "
+                               "create new ones, move that file out of the root module.")
+                               .arg(request.estate, addresses.join(u", "_s), file));
+    }
+    return {};
+}
+
+} // namespace csis::stateless

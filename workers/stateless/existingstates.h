@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/stateless/foreign.h"
+#include "workers/stateless/estaterequest.h"
+
+namespace csis::stateless {
+
+/// Fails if the plan would duplicate a resource that a local state of the root module lists, and that no
+/// estate owns. `isNewEstate` means that it has neither resources nor records. Errors:
+/// "stateless.existing-state".
+Result<void> checkExistingStates(const EstateRequest &request, const PlanView &view, const CloudAccess &cloud,
+                                 bool isNewEstate);
+
+} // namespace csis::stateless
