@@ -131,6 +131,20 @@ void appendEffects(const GatedRoot &root, const QList<EffectKind> &kinds, QList<
     }
 }
 
+// Other steps, which can take hours, come between an unmount and the detach.
+void appendRechecks(const GatedRoot &root, QList<SourcedStep> &steps)
+{
+    for (SourcedStep check : root.beforeApply) {
+        if (check.step.storage.isEmpty())
+            continue;
+        check.step.title += u" if it has started"_s;
+        check.step.arguments.append(u"--recheck"_s);
+        check.step.why = say("A stopped instance may have started and mounted the storage since it was checked.");
+        check.sources += root.applySources;
+        steps.append(check);
+    }
+}
+
 Step stateStep(const GatedRoot &root, const QString &title, const QStringList &arguments, const QString &why)
 {
     return systemStep(StepKind::Other, title, root.treeRoot, root.overlays, QStringList{u"state-migration"_s} + arguments, why);
@@ -228,9 +242,16 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     using enum EffectKind;
     // Checks come first and deletions last, so that a failure leaves as much as possible.
     // A run plans again after a detach, so that comes before whatever else changes an instance.
-    appendEffects(root, std::ranges::contains(root.effects, Detach, &EffectStep::kind) ? QList{CheckDetached, SecureSsh, Stop, Detach, SetTypes, ReleaseAddresses}
-                                                                                       : QList{CheckDetached, SecureSsh, SetTypes, ReleaseAddresses, Stop}, steps);
+    if (std::ranges::contains(root.effects, Detach, &EffectStep::kind)) {
+        appendEffects(root, {CheckDetached, SecureSsh, Stop}, steps);
+        appendRechecks(root, steps);
+        appendEffects(root, {Detach, SetTypes, ReleaseAddresses}, steps);
+    } else {
+        appendEffects(root, {CheckDetached, SecureSsh, SetTypes, ReleaseAddresses, Stop}, steps);
+    }
     appendEffects(root, {RootSnapshot, Snapshot, FinalSnapshot, Empty, DeleteSnapshot, DeleteLeftover}, steps);
+    if (!root.unmounted.isEmpty())
+        appendRechecks(root, steps);
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
                            say("Applies exactly the plan that passed the gate.")),
                   root.applySources + root.toolSources});

@@ -103,7 +103,8 @@ public:
         }
         if (action == "DescribeInstances"_L1)
             return u"<reservationSet><item><instancesSet>%1</instancesSet></item></reservationSet>"_s.arg(
-                items(instanceType, u"InstanceId"_s, instanceForm));
+                items(instanceType, u"InstanceId"_s,
+                      [this](const QJsonObject &one) { return listedForm(one); }));
         if (action == "DescribeVolumes"_L1)
             return u"<volumeSet>%1</volumeSet>"_s.arg(
                 items(u"aws_ebs_volume"_s, u"VolumeId"_s,
@@ -153,6 +154,16 @@ private:
                    instance[u"public_ip"].toString().isEmpty()
                        ? QString()
                        : u"<association><publicIp>{public_ip}</publicIp><ipOwnerId>amazon</ipOwnerId></association>"_s);
+    }
+
+    // See startFromOutside().
+    QString listedForm(const QJsonObject &instance)
+    {
+        const int staleReads = instance[u"stale_reads"].toInt();
+        if (staleReads == 0)
+            return instanceForm(instance);
+        m_account.set(instanceType, instance[u"id"].toString(), u"stale_reads"_s, staleReads - 1);
+        return instanceForm(instance).replace("{instance_state}"_L1, "stopped"_L1);
     }
 
     QString volumeForm(const QJsonObject &volume) const

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "tests/review/texts.h"
-#include "tests/simulation/account.h"
+#include "tests/simulation/project.h"
 
 // Questions about the simulated account, by the names in the YAML.
 namespace csis::test {
@@ -14,6 +14,29 @@ inline QString instanceId(const char *name)
         .named(QStringLiteral("aws_instance"), QString::fromUtf8(name))
         .value(u"id")
         .toString();
+}
+
+/// Starts an instance, which the next `staleReads` lists of EC2 still have as stopped.
+inline void startFromOutside(const char *name, int staleReads)
+{
+    using namespace Qt::StringLiterals;
+    SimulatedAccount().set(u"aws_instance"_s, instanceId(name), u"instance_state"_s, u"running"_s);
+    SimulatedAccount().set(u"aws_instance"_s, instanceId(name), u"stale_reads"_s, staleReads);
+}
+
+/// Calls `action` whenever the project's runs start a step whose title begins with `title`.
+inline void beforeStep(SimulatedProject &project, const char *title, const std::function<void()> &action)
+{
+    project.onEvent = [=, ids = QStringList()](const events::Event &event, runs::ProjectRun &) mutable {
+        for (const events::Step &step : event.as<events::StepsPlanned>()
+                                            ? event.as<events::StepsPlanned>()->steps
+                                            : QList<events::Step>()) {
+            if (step.title.startsWith(QLatin1StringView(title)))
+                ids.append(step.id);
+        }
+        if (const auto *started = event.as<events::StepStarted>(); started && ids.contains(started->step))
+            action();
+    };
 }
 
 inline QJsonObject volumeOf(const char *storage)

@@ -73,6 +73,40 @@ private Q_SLOTS:
             QCOMPARE(instance[u"instance_state"].toString(), u"stopped");
     }
 
+    void anInstanceThatHasJustStartedIsAskedToUnmount()
+    {
+        const SimulatedProject project(labProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        startFromOutside("gpu", 2);
+        VERIFY_HAS(
+            project.command("unmount storage --instance gpu --storage data --mount-point /mnt/data").out,
+            "unmounted /mnt/data on gpu");
+    }
+
+    void anInstanceThatStartsBeforeTheDetachIsAskedToUnmount_data()
+    {
+        QTest::addColumn<bool>("moves");
+        QTest::newRow("OpenTofu detaches it") << false;
+        QTest::newRow("a side effect detaches it") << true;
+    }
+
+    void anInstanceThatStartsBeforeTheDetachIsAskedToUnmount()
+    {
+        QFETCH(const bool, moves);
+        SimulatedProject project(labProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        CSIS_ENDS_WITH(project.command("stop gpu --yes"), 0);
+        if (moves)
+            project.edit("[shared]", "[shared, data]");
+        project.edit("[data, shared]", "[shared]");
+        beforeStep(project, "check the unmount receipts", [] { startFromOutside("gpu", 0); });
+        SimulatedAccount().refuse(u"commands to gpu"_s, u"InvalidInstanceId"_s);
+        const SimulatedRun run = project.apply();
+        QCOMPARE(holderOf("data"), instanceId("gpu"));
+        CSIS_ENDS_WITH(run, 1);
+        VERIFY_HAS(run.err, "unmount of /mnt/data on gpu failed");
+    }
+
     void aLaterPassThatDoesMoreAsksAgain()
     {
         SimulatedProject project(labProject());

@@ -88,6 +88,19 @@ private Q_SLOTS:
         QVERIFY(!admitsMember("web") && !admitsMember("gpu") && published("web").contains("\nkey owner "));
     }
 
+    void anInstanceThatHasJustStartedIsToldOfARevocation()
+    {
+        SimulatedProject project(labProject());
+        deploy(project);
+        CSIS_ENDS_WITH(project.command("stop gpu --yes"), 0);
+        project.edit("users: [member]", "users: [owner]");
+        project.onEvent = [](const events::Event &event, runs::ProjectRun &) {
+            if (event.as<events::Answer>())
+                startFromOutside("gpu", 2);
+        };
+        VERIFY_HAS(project.apply().err, "Revoked on gpu (simulated)");
+    }
+
     void theNameOfADeletedInstanceDoesNotRemoveItsUser()
     {
         const SimulatedProject project(labProject());

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/simulation/project.h"
+#include "tests/simulation/lab.h"
 #include "tests/support/program.h"
 #include "tests/support/testmain.h"
 
@@ -17,7 +17,7 @@ class TestVolumeZones : public QObject
 private Q_SLOTS:
     void aDetachedVolumeStaysInItsZone()
     {
-        const SimulatedProject project(
+        SimulatedProject project(
             "defaults: 2\nid: lab\nregion: us-east-2\n"
             "users:\n  - {name: ann, admin: true, public_keys: []}\n"
             "storages:\n  - name: data\n  - name: spare\n"
@@ -38,6 +38,11 @@ private Q_SLOTS:
         QCOMPARE(volume(u"data"_s), data);
 
         // After this, the file does not mention zone b at all.
+        CSIS_ENDS_WITH(project.command("move web --zone us-east-2a --yes"), 0);
+        beforeStep(project, "detach", [] { startFromOutside("web", 2); });
+        VERIFY_HAS(project.apply().err.simplified(), "has run since the snapshot");
+        QCOMPARE(holderOf("web-home"), instanceId("web"));
+        project.onEvent = {};
         CSIS_ENDS_WITH(project.command("move web --zone us-east-2a --yes"), 0);
         project.edit("name: data", "name: kept\n    moved_from: data");
         CSIS_ENDS_WITH(project.apply(), 0);

@@ -147,6 +147,16 @@ Result<void> stopInstances(const AwsClient &client, const QStringList &instances
     return !first && first.error().id == "instance.terminated"_L1 ? Result<void>() : first;
 }
 
+Result<bool> staysStopped(const AwsClient &client, const std::function<Result<bool>()> &isStopped)
+{
+    Result<bool> last;
+    const auto hasStarted = [&] {
+        last = isStopped();
+        return last.transform(std::logical_not());
+    };
+    return waitUntil(client, {.limit = 10s, .firstPause = 1s}, hasStarted).and_then([&] { return last; });
+}
+
 Result<bool> hasJustStarted(const AwsClient &client, const QString &instance)
 {
     return listedInstance(client, instance).transform([](const live::Element &listed) {

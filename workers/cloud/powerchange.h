@@ -53,6 +53,10 @@ private:
 /// Stops these instances together. One that is terminated counts as stopped. Returns the result of the first.
 Result<void> stopInstances(const AwsClient &client, const QStringList &instances, const Progress &progress);
 
+/// EC2 can still list an instance as stopped just after its start. This repeats `isStopped` for at least ten
+/// seconds, and returns false as soon as that does.
+Result<bool> staysStopped(const AwsClient &client, const std::function<Result<bool>()> &isStopped);
+
 /// Whether the instance started so recently that its SSM agent may not have registered yet.
 Result<bool> hasJustStarted(const AwsClient &client, const QString &instance);
 

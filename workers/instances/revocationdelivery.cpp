@@ -7,6 +7,7 @@
 #include "core/operations/verification.h"
 #include "workers/cloud/accountparameters.h"
 #include "workers/cloud/instancecommand.h"
+#include "workers/cloud/powerchange.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/runs/say.h"
@@ -90,8 +91,16 @@ RevocationResult deliverRevocation(const cloud::AwsClient &client, const lifecyc
     using enum RevocationResult::State;
     const QString &id = loss.contents.instance;
     const Result<void> published = publishWithout({client, profile, id}, loss.grants);
-    const auto found = cloud::describeInstances(client, cloud::ec2Filters({{u"instance-id"_s, id}}));
-    const QString state = found ? found->value(0)["instanceState"_L1]["name"_L1].text : u"unknown"_s;
+    QString state;
+    const auto isStopped = [&] {
+        return cloud::describeInstances(client, cloud::ec2Filters({{u"instance-id"_s, id}}))
+            .transform([&](const QList<live::Element> &found) {
+                state = found.value(0)["instanceState"_L1]["name"_L1].text;
+                return state.startsWith("stop"_L1);
+            });
+    };
+    if (!cloud::staysStopped(client, isStopped))
+        state = u"unknown"_s;
     if (state.isEmpty() || state == "terminated"_L1)
         return {Gone};
     if (!state.startsWith("stop"_L1))

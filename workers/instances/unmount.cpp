@@ -9,6 +9,7 @@
 #include "core/secrets/markers.h"
 #include "core/secrets/opener.h"
 #include "workers/cloud/instancecommand.h"
+#include "workers/cloud/powerchange.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
@@ -31,6 +32,7 @@ using operations::UnmountReceipt;
 
 constexpr qsizetype shownOutput = 500;
 const QString confirmation = u"operator-confirmation"_s;
+const QString whileStopped = u"stopped"_s;
 constexpr qint64 confirmedFor = 24 * 3600; // seconds
 
 const meta::LaunchMount *recordedMount(const meta::MetaState &meta, const QString &instance, const QString &storage)
@@ -94,6 +96,8 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     if (before && confirms(*before, receipt)) {
         return {0, {tr("unmount of %1 on %2 was confirmed by %3 at %4").arg(request.mountPoint, request.instance, before->confirmedBy, before->time)}, {}};
     }
+    if (request.recheck && before && before->ok && before->method != whileStopped)
+        return {};
     if (QFile::exists(path) && !QFile::remove(path))
         return refusal(tr("unmount: %1 cannot be removed").arg(path));
 
@@ -117,13 +121,19 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
         return refusal(tr("unmount of %1 on %2 failed: %3; if it is already unmounted, run `%4`").arg(request.mountPoint, request.instance, why, confirm));
     };
     Result<live::Machine> machine;
-    const auto isSettled = [&] {
+    const auto isStopped = [&] {
         machine = access->machine(tree->meta);
-        return machine.transform([](const live::Machine &one) { return one.state != "pending"_L1 && one.state != "stopping"_L1; });
+        return machine.transform([](const live::Machine &one) { return one.state == "stopped"_L1; });
     };
-    std::ignore = cloud::waitUntil(access->client, {.limit = std::chrono::minutes(15)}, isSettled);
-    if (!machine)
-        return failed(machine.error().message);
+    // A recheck that waited would move the detach away from the rechecks before it.
+    bool isConfirmed = request.recheck && before && before->ok;
+    const auto isSettled = [&] {
+        return (std::exchange(isConfirmed, false) ? isStopped() : cloud::staysStopped(access->client, isStopped)).transform([&](bool) {
+            return machine->state != "pending"_L1 && machine->state != "stopping"_L1;
+        });
+    };
+    if (const Result<void> settled = cloud::waitUntil(access->client, {.limit = std::chrono::minutes(15)}, isSettled); !settled)
+        return failed(settled.error().message);
     const bool isDroppedAtBoot = machine->state == "stopped"_L1 && aws::updatesMountsAtBoot(*tree->configuration, tree->meta, request.instance);
     if (machine->state != "running"_L1 && !isDroppedAtBoot)
         return failed(tr("the instance is %1").arg(machine->state));
@@ -139,7 +149,7 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     }
     if (isDroppedAtBoot) {
         receipt.ok = true;
-        receipt.method = u"stopped"_s;
+        receipt.method = whileStopped;
         return keepReceipt(path, receipt, tr("%1 is stopped, and updates its mounts when it starts").arg(request.instance));
     }
     const auto script = [&](const QDateTime &deadline) { return operations::unmountScript(opened, id, deadline); };

@@ -13,6 +13,7 @@ struct UnmountRequest {
     QString mountPoint; ///< an encrypted value is opened
     QString workdir;    ///< the root's folder: the receipt is written below it
     bool confirm = false; ///< take the caller's word that nothing is mounted
+    bool recheck = false; ///< keep a receipt unless it rests on the instance being stopped
     int timeout = 300;    ///< seconds
     std::function<void(const QString &)> progress;
 };

@@ -238,6 +238,45 @@ private:
     QMap<QString, QString> m_snapshots; ///< by storage
 };
 
+// Returns whether any volume moves.
+Result<bool> checkUnused(const cloud::AwsClient &client, const LoadedTree &tree, const QString &builder)
+{
+    auto moved = tree.configuration->storages | std::views::filter([&](const model::Storage &storage) {
+                     return storage.type == builder && aws::changesZone(storage, tree.meta);
+                 });
+    if (moved.empty())
+        return false;
+    const auto machines = client.machinesNamed({});
+    const auto snapshots = client.snapshotsNamed({});
+    if (!machines || !snapshots)
+        return std::unexpected(machines ? snapshots.error() : machines.error());
+    for (const model::Storage &storage : moved) {
+        const QString holder = lifecycle::instancesMounting(tree.meta, storage.name).value(0);
+        const auto machine =
+            std::ranges::find(*machines, meta::instanceId(tree.meta, holder), &live::Machine::id);
+        const auto snapshot = std::ranges::find(*snapshots, storage.snapshotId, &live::Resource::id);
+        const auto time = [](const QString &text) { return QDateTime::fromString(text, Qt::ISODate); };
+        if (machine == machines->end() && snapshot != snapshots->end() &&
+            snapshot->tags.contains(stoppedInstanceTag))
+            return failureWith(u"side-effect.unsafe"_s,
+                               {tr("AWS no longer lists the instance of %1, which may have run since the "
+                                   "snapshot. Move it again, so that no data stays behind.")
+                                    .arg(storage.name),
+                                {}});
+        if (machine == machines->end() ||
+            ((machine->state == "stopped"_L1 || !machine->stands()) && snapshot != snapshots->end() &&
+             time(machine->started) <= time(snapshot->settings.value(u"started"_s))))
+            continue;
+        return failureWith(
+            u"side-effect.unsafe"_s,
+            tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
+               " behind. Run `%3` again.")
+                .arg(holder, storage.name, mention(Remedies::move(holder, storage.availabilityZone))),
+            {{}, {Remedies::move(holder, storage.availabilityZone)}});
+    }
+    return true;
+}
+
 } // namespace
 
 CommandAnswer requestMove(const MoveRequest &request)
@@ -269,40 +308,8 @@ CommandAnswer requestMove(const MoveRequest &request)
 Result<void> requireUnusedSinceMove(const cloud::AwsClient &client, const LoadedTree &tree,
                                     const QString &builder)
 {
-    auto moved = tree.configuration->storages | std::views::filter([&](const model::Storage &storage) {
-                     return storage.type == builder && aws::changesZone(storage, tree.meta);
-                 });
-    if (moved.empty())
-        return {};
-    const auto machines = client.machinesNamed({});
-    const auto snapshots = client.snapshotsNamed({});
-    if (!machines || !snapshots)
-        return std::unexpected(machines ? snapshots.error() : machines.error());
-    for (const model::Storage &storage : moved) {
-        const QString holder = lifecycle::instancesMounting(tree.meta, storage.name).value(0);
-        const auto machine =
-            std::ranges::find(*machines, meta::instanceId(tree.meta, holder), &live::Machine::id);
-        const auto snapshot = std::ranges::find(*snapshots, storage.snapshotId, &live::Resource::id);
-        const auto time = [](const QString &text) { return QDateTime::fromString(text, Qt::ISODate); };
-        if (machine == machines->end() && snapshot != snapshots->end() &&
-            snapshot->tags.contains(stoppedInstanceTag))
-            return failureWith(u"side-effect.unsafe"_s,
-                               {tr("AWS no longer lists the instance of %1, which may have run since the "
-                                   "snapshot. Move it again, so that no data stays behind.")
-                                    .arg(storage.name),
-                                {}});
-        if (machine == machines->end() ||
-            ((machine->state == "stopped"_L1 || !machine->stands()) && snapshot != snapshots->end() &&
-             time(machine->started) <= time(snapshot->settings.value(u"started"_s))))
-            continue;
-        return failureWith(
-            u"side-effect.unsafe"_s,
-            tr("Instance '%1' has run since the snapshot of '%2', so the move would leave data"
-               " behind. Run `%3` again.")
-                .arg(holder, storage.name, mention(Remedies::move(holder, storage.availabilityZone))),
-            {{}, {Remedies::move(holder, storage.availabilityZone)}});
-    }
-    return {};
+    return cloud::staysStopped(client, [&] { return checkUnused(client, tree, builder); })
+        .transform([](bool) {});
 }
 
 } // namespace csis::runs

@@ -31,6 +31,7 @@ public:
         options.text("--mount-point", m_request.mountPoint, "The mount point on the instance", Required);
         options.text("--workdir", m_request.workdir, "Where to write the receipt (default: the current directory)").takesDirectory();
         options.flag("--confirm", m_request.confirm, "Confirm that nothing is mounted, without contacting the instance");
+        options.flag("--recheck", m_request.recheck, "Keep the receipt, unless it is of a stopped instance that has started since");
         options.number("--timeout", m_request.timeout, "Seconds to wait for the instance (default: 300)", 1, maxTimeout);
     }
 
