@@ -81,15 +81,8 @@ QStringList usageLines(const overview::UsageReport &usage)
                      one.cost ? cost::CostText::money(*one.cost) : unknown});
     }
     rows.append({tr("Total"), {}, overview::OverviewText::soFar(usage)});
-    QStringList lines =
-        tableLines(rows) << tr(
-            "This estimate covers instances and EBS volumes, without data transfer or discounts.");
-    if (usage.isDenied)
-        lines << tr("You may not read CloudWatch. `%1` prints the permission to ask for.")
-                     .arg(process::hints().command({u"iam-policy"_s, u"--metrics"_s}));
-    else if (!usage.problem.isEmpty())
-        lines << tr("Cannot read the running hours: %1").arg(usage.problem);
-    return lines;
+    return tableLines(rows) << tr("This estimate covers instances and storages, without backups, requests, "
+                                  "data transfer or discounts.");
 }
 
 } // namespace csis::cli

@@ -26,7 +26,7 @@ PriceController::PriceController(shell::Workspace *workspace, InvocationFactory 
         m_output.clear();
         showSpending();
         if (isCloud() && !m_workspace->root().isEmpty())
-            m_command.start(invocation({u"cost"_s, u"--json"_s}));
+            m_command.start(invocation({u"cost"_s, u"--json"_s, u"--declared"_s}));
         else
             m_command.cancel();
     };
@@ -43,7 +43,7 @@ PriceController::PriceController(shell::Workspace *workspace, InvocationFactory 
         if (isCloud())
             Q_EMIT workspace->commandAsked({tr("Update prices"),
                                             tr("Fetches on-demand prices from the AWS Price List."),
-                                            {u"cost"_s, u"--refresh"_s}});
+                                            {u"cost"_s, u"--refresh"_s, u"--declared"_s}});
         else
             workspace->showMessage(look::MessageBar::Kind::Info,
                                    tr("Prices come from AWS. Select the Cloud target to update them."));

@@ -21,6 +21,7 @@ struct CostLine
         AssumedRootVolume, ///< the size is the AMI's, which is not known yet
         Backup,
         Archive,
+        Unmeasured, ///< it is billed by a quantity that AWS did not report
     };
 
     Meter meter = Meter::Instance;

@@ -82,6 +82,7 @@ QString CostText::label(const CostLine &line)
     case Archive:
         return tr("Snapshot");
     case Plain:
+    case Unmeasured:
         break;
     }
     switch (line.meter) {
@@ -96,11 +97,11 @@ QString CostText::label(const CostLine &line)
     case Meter::Snapshot:
         return tr("Snapshot");
     case Meter::FileSystem:
-        return tr("EFS Standard storage");
+        return line.variant.isEmpty() ? tr("EFS Standard storage") : tr("EFS storage (%1)").arg(line.variant);
     case Meter::FileSystemBackup:
         return tr("Backups");
     case Meter::Bucket:
-        return tr("S3 Standard storage");
+        return line.variant.isEmpty() ? tr("S3 Standard storage") : tr("S3 storage (%1)").arg(line.variant);
     case Meter::Endpoint:
         return tr("SSM endpoints, if bootstrap creates them");
     case Meter::EndpointData:
@@ -109,6 +110,8 @@ QString CostText::label(const CostLine &line)
         return tr("Public IPv4 address");
     case Meter::FixedAddress:
         return tr("Fixed address, also while stopped");
+    case Meter::CpuCredits:
+        return tr("Surplus CPU credits, at the recent load");
     }
     return line.variant;
 }
@@ -117,6 +120,8 @@ QString CostText::charge(const CostLine &line)
 {
     if (!line.rate)
         return tr("price unknown");
+    if (line.purpose == CostLine::Purpose::Unmeasured)
+        return tr("amount unknown");
     const QString rate = u'$' + number(*line.rate, 2, 6);
     const bool isHourly = line.meter == Meter::Instance || line.meter == Meter::Endpoint ||
                           line.meter == Meter::PublicAddress || line.meter == Meter::FixedAddress;
@@ -132,6 +137,8 @@ QString CostText::charge(const CostLine &line)
         pattern = tr("%1 IOPS × %2 = %3");
     else if (line.meter == Meter::Throughput)
         pattern = tr("%1 MiB/s × %2 = %3");
+    else if (line.meter == Meter::CpuCredits)
+        pattern = tr("%1 vCPU-hours × %2 = %3");
     return pattern.arg(number(*line.quantity, 0, 1), rate, dollars(*line.quantity * *line.rate));
 }
 

@@ -8,6 +8,7 @@
 #include "core/aws/recordedsettings.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/stockimage.h"
+#include "core/aws/volumemoves.h"
 #include "core/base/settingchange.h"
 #include "core/config/runtimes.h"
 #include "core/cost/costtext.h"
@@ -47,38 +48,14 @@ CostLine runningLine(const model::Instance &instance, const QString &type)
             Purpose::Scheduled};
 }
 
-QList<CostLine> storageLines(const model::Storage &storage, const model::AwsStorageBuilder &builder,
-                             bool finalSnapshot)
-{
-    const auto *ebs = dynamic_cast<const model::EbsBuilder *>(&builder);
-    const bool isDestroyed = storage.state == "destroyed"_L1;
-    if (ebs && (storage.state == "archived"_L1 || (isDestroyed && finalSnapshot)))
-        return {{.meter = Meter::Snapshot, .purpose = Purpose::Archive}};
-    if (isDestroyed)
-        return {};
-    QList<CostLine> lines;
-    Meter backups = Meter::Snapshot;
-    if (ebs) {
-        lines = volumeLines(aws::volumeSettingsOf(*ebs, storage));
-    } else if (dynamic_cast<const model::EfsBuilder *>(&builder)) {
-        lines = {{Meter::FileSystem}};
-        backups = Meter::FileSystemBackup;
-    } else {
-        lines = {{Meter::Bucket}};
-        backups = Meter::Bucket;
-    }
-    if (storage.backup && storage.backup->enabled && storage.fileSystemId.isEmpty())
-        lines.append({.meter = backups, .purpose = Purpose::Backup});
-    return lines;
-}
-
 /// Prices the items of one configuration.
 class Estimator
 {
 public:
     Estimator(const config::Configuration &configuration, const meta::MetaState &meta,
-              const PriceBook &prices)
-        : m_configuration(configuration), m_meta(meta), m_resources(meta), m_prices(prices)
+              const PriceBook &prices, const Reported &reported)
+        : m_configuration(configuration), m_meta(meta), m_resources(meta), m_prices(prices),
+          m_reported(reported)
     {
     }
 
@@ -173,14 +150,31 @@ private:
         return m_configuration.opened ? m_configuration.opened->conceal(text) : text;
     }
 
+    // Resources::find() would decode the whole record, with its accounts.
+    int recordedNumber(const model::Item &item, const QString &key) const
+    {
+        return m_resources.record()[item.kind][item.name][u"settings"_s][key].text().toInt();
+    }
+
+    std::optional<QString> changedInAws(const model::Item &item, const QString &key) const
+    {
+        QString actual = m_reported.settings.value(item.ref()).value(key);
+        if (actual.isEmpty() ||
+            actual == aws::RecordedSettings(m_meta, item.ref(), m_resources.find(item.kind, item.name),
+                                            m_configuration.opened.get())
+                          .value(key))
+            return std::nullopt;
+        return actual;
+    }
+
     // The image's size applies only when a stock image is launched. Afterward, meta-state has the size.
     int rootVolumeSize(const model::Instance &instance, const model::AwsRuntime &runtime) const
     {
+        if (const auto size = changedInAws(instance, u"root_volume_size"_s))
+            return size->toInt();
         if (instance.rootVolumeSize)
             return *instance.rootVolumeSize;
-        // Resources::find() would decode the whole record, with its accounts.
-        const yaml::Record &settings = m_resources.record()[instance.kind][instance.name][u"settings"_s];
-        const int recorded = settings[u"root_volume_size"_s].text().toInt();
+        const int recorded = recordedNumber(instance, u"root_volume_size"_s);
         if (recorded > 0 && !m_meta.pins.pendingReplacements.contains(instance.name))
             return recorded;
         const model::Image *image = m_configuration.image(instance.image);
@@ -191,9 +185,12 @@ private:
 
     QList<CostLine> instanceLines(const model::Instance &instance, const model::AwsRuntime &runtime) const
     {
-        const QString &type =
-            instance.machineType.isEmpty() ? runtime.defaultMachineType : instance.machineType;
-        CostLine root = rootVolumeLine(rootVolumeSize(instance, runtime));
+        const QString type =
+            changedInAws(instance, u"machine_type"_s)
+                .value_or(instance.machineType.isEmpty() ? runtime.defaultMachineType : instance.machineType);
+        CostLine root =
+            rootVolumeLine(rootVolumeSize(instance, runtime),
+                           m_reported.settings.value(instance.ref()).value(u"root_volume_type"_s));
         if (instance.ephemeral)
             root.quantity.reset();
         QList<CostLine> lines{runningLine(instance, type), root};
@@ -201,6 +198,52 @@ private:
             lines.append({Meter::FixedAddress, {}, hoursPerMonth});
         else if (instance.internet)
             lines.append({Meter::PublicAddress, {}, lines.first().quantity});
+        return lines + m_reported.measured.value(instance.ref());
+    }
+
+    aws::VolumeSettings volumeOf(const model::EbsBuilder &builder, const model::Storage &storage) const
+    {
+        aws::VolumeSettings volume = aws::volumeSettingsOf(builder, storage);
+        volume.type = changedInAws(storage, u"volume_type"_s).value_or(volume.effectiveType());
+        if (const auto size = changedInAws(storage, u"size"_s))
+            volume.size = size->toInt();
+        const bool hasThatType =
+            m_reported.settings.value(storage.ref()).value(u"volume_type"_s) == volume.type;
+        // A gp3 volume keeps the speed that its entry no longer sets.
+        const bool keepsSpeed = volume.type == "gp3"_L1 && !aws::isRestoredInPlace(storage, m_meta) &&
+                                m_meta.storageState.value(storage.name).state == "active"_L1;
+        for (const auto &[key, speed] :
+             {std::pair(u"iops"_s, &volume.iops), std::pair(u"throughput"_s, &volume.throughput)}) {
+            if (const auto changed = changedInAws(storage, key); changed && hasThatType)
+                *speed = changed->toInt();
+            else if (keepsSpeed && !*speed)
+                *speed = recordedNumber(storage, key);
+        }
+        return volume;
+    }
+
+    QList<CostLine> storageLines(const model::Storage &storage, const model::AwsStorageBuilder &builder,
+                                 bool finalSnapshot) const
+    {
+        const auto *ebs = dynamic_cast<const model::EbsBuilder *>(&builder);
+        const bool isDestroyed = storage.state == "destroyed"_L1;
+        if (ebs && (storage.state == "archived"_L1 || (isDestroyed && finalSnapshot)))
+            return {{.meter = Meter::Snapshot, .purpose = Purpose::Archive}};
+        if (isDestroyed)
+            return {};
+        QList<CostLine> lines;
+        Meter backups = Meter::Snapshot;
+        if (ebs) {
+            lines = volumeLines(volumeOf(*ebs, storage));
+        } else if (dynamic_cast<const model::EfsBuilder *>(&builder)) {
+            lines = m_reported.measured.value(storage.ref(), {{Meter::FileSystem}});
+            backups = Meter::FileSystemBackup;
+        } else {
+            lines = m_reported.measured.value(storage.ref(), {{Meter::Bucket}});
+            backups = Meter::Bucket;
+        }
+        if (storage.backup && storage.backup->enabled && storage.fileSystemId.isEmpty())
+            lines.append({.meter = backups, .purpose = Purpose::Backup});
         return lines;
     }
 
@@ -218,8 +261,9 @@ private:
             line.rate = table.rate(line.meter, line.variant);
             line.variant = concealed(line.variant);
             cost.monthly += line.monthly().value_or(0);
-            cost.hasUnknown = cost.hasUnknown || !line.rate;
-            cost.hasUsage = cost.hasUsage || (line.rate && !line.quantity);
+            const bool isUnknown = !line.rate || line.purpose == Purpose::Unmeasured;
+            cost.hasUnknown = cost.hasUnknown || isUnknown;
+            cost.hasUsage = cost.hasUsage || (!isUnknown && !line.quantity);
         }
         cost.lines = std::move(lines);
         m_estimate.append(std::move(cost));
@@ -229,6 +273,7 @@ private:
     const meta::MetaState &m_meta;
     const meta::Resources m_resources;
     const PriceBook &m_prices;
+    const Reported &m_reported;
     QStringList m_regions;
     Estimate m_estimate;
 };
@@ -264,15 +309,16 @@ const ItemCost *Estimate::find(const model::ItemRef &item) const
 }
 
 Estimate estimate(const config::Configuration &configuration, const meta::MetaState &meta,
-                  const PriceBook &prices)
+                  const PriceBook &prices, const Reported &reported)
 {
-    return Estimator(configuration, meta, prices).run();
+    return Estimator(configuration, meta, prices, reported).run();
 }
 
 Estimate estimateApplied(const config::Configuration &configuration, const meta::MetaState &meta,
-                         const PriceBook &prices, const QList<model::ItemRef> &items)
+                         const PriceBook &prices, const QList<model::ItemRef> &items,
+                         const Reported &reported)
 {
-    return Estimator(configuration, meta, prices).applied(items);
+    return Estimator(configuration, meta, prices, reported).applied(items);
 }
 
 } // namespace csis::cost

@@ -20,7 +20,7 @@ struct ItemCost
     model::ItemRef item;
     QString title;           ///< the item's name as written
     double monthly = 0;      ///< US dollars, of the lines that have a quantity and a rate
-    bool hasUnknown = false; ///< a line has no rate
+    bool hasUnknown = false; ///< a line has no rate, or was not measured
     bool hasUsage = false;   ///< a line has a rate, but its quantity depends on usage
     QList<CostLine> lines;
 
@@ -50,11 +50,22 @@ struct Estimate
     friend bool operator==(const Estimate &, const Estimate &) = default;
 };
 
+/// What AWS reports about the deployed items.
+struct Reported
+{
+    /// By the YAML's keys. A value counts if it is not the one that was applied.
+    using Settings = QMap<model::ItemRef, QMap<QString, QString>>;
+
+    Settings settings = {};
+    QMap<model::ItemRef, QList<CostLine>> measured = {}; ///< stored data and CPU credits, without rates
+};
+
 Estimate estimate(const config::Configuration &configuration, const meta::MetaState &meta,
-                  const PriceBook &prices);
+                  const PriceBook &prices, const Reported &reported = {});
 
 /// What these items cost as they are deployed.
 Estimate estimateApplied(const config::Configuration &configuration, const meta::MetaState &meta,
-                         const PriceBook &prices, const QList<model::ItemRef> &items);
+                         const PriceBook &prices, const QList<model::ItemRef> &items,
+                         const Reported &reported = {});
 
 } // namespace csis::cost

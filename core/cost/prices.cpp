@@ -34,6 +34,7 @@ const QMap<Meter, QString> &meterNames()
         {Meter::EndpointData, u"endpoint_data"_s},
         {Meter::PublicAddress, u"public_address"_s},
         {Meter::FixedAddress, u"fixed_address"_s},
+        {Meter::CpuCredits, u"cpu_credits"_s},
     };
     return names;
 }

@@ -20,13 +20,14 @@ enum class Meter {
     Iops,             ///< per IOPS and month, by volume type; io2 also has "io2.tier2" and "io2.tier3"
     Throughput,       ///< per MiB/s and month, by volume type
     Snapshot,         ///< per GiB and month
-    FileSystem,       ///< per GiB and month
+    FileSystem,       ///< per GiB and month, by StorageClass::variant
     FileSystemBackup, ///< per GiB and month
-    Bucket,           ///< per GiB and month
+    Bucket,           ///< per GiB and month, by StorageClass::variant
     Endpoint,         ///< per hour
     EndpointData,     ///< per GiB
     PublicAddress,    ///< per hour
     FixedAddress,     ///< the same rate, but also while its instance is stopped
+    CpuCredits,       ///< per vCPU-hour of surplus credits, by instance family
 };
 
 /// The meter's name in price tables and in the output of `cost --json`.

@@ -30,6 +30,8 @@ std::optional<MeterVariant> ec2MeterOf(const QString &usage, const QJsonValue &a
         return MeterVariant{Meter::Iops, usage.contains(".tier"_L1) ? usage.section(u'.', 1) : volumeType};
     if (usage.startsWith("EBS:VolumeP-Throughput."_L1))
         return MeterVariant{Meter::Throughput, volumeType};
+    if (usage.startsWith("CPUCredits:"_L1))
+        return MeterVariant{Meter::CpuCredits, usage.section(u':', 1)};
     if (usage == "EBS:SnapshotUsage"_L1)
         return MeterVariant{Meter::Snapshot, {}};
     return std::nullopt;
@@ -39,9 +41,7 @@ std::optional<MeterVariant> meterOf(const QString &service, const QJsonValue &at
 {
     static const QRegularExpression regionPrefix(u"^[A-Z0-9]+-"_s);
     static const QHash<QString, Meter> meters{
-        {u"AmazonEFS TimedStorage-ByteHrs"_s, Meter::FileSystem},
         {u"AWSBackup WarmStorage-ByteHrs-EFS"_s, Meter::FileSystemBackup},
-        {u"AmazonS3 TimedStorage-ByteHrs"_s, Meter::Bucket},
         {u"AmazonVPC VpcEndpoint-Hours"_s, Meter::Endpoint},
         {u"AmazonVPC VpcEndpoint-Bytes"_s, Meter::EndpointData},
         {u"AmazonVPC PublicIPv4:InUseAddress"_s, Meter::PublicAddress},
@@ -52,7 +52,11 @@ std::optional<MeterVariant> meterOf(const QString &service, const QJsonValue &at
     const QString usage = attributes["usagetype"_L1].toString().remove(regionPrefix);
     if (service == "AmazonEC2"_L1)
         return ec2MeterOf(usage, attributes);
-    const auto meter = meters.constFind(service + u' ' + usage);
+    const QString product = service + u' ' + usage;
+    if (const auto stored = std::ranges::find(storageClasses(), product, &StorageClass::product);
+        stored != storageClasses().end())
+        return MeterVariant{stored->meter, stored->variant};
+    const auto meter = meters.constFind(product);
     return meter == meters.cend() ? std::nullopt : std::optional(MeterVariant{*meter, {}});
 }
 
@@ -71,6 +75,29 @@ std::optional<double> firstRateOf(const QJsonObject &terms)
 }
 
 } // namespace
+
+const QList<StorageClass> &storageClasses()
+{
+    using enum Meter;
+    static const QList<StorageClass> classes{
+        {FileSystem, {}, u"AmazonEFS TimedStorage-ByteHrs"_s},
+        {FileSystem, u"IA"_s, u"AmazonEFS IATimedStorage-ByteHrs"_s},
+        {FileSystem, u"Archive"_s, u"AmazonEFS ArchiveTimedStorage-ByteHrs"_s},
+        {Bucket, {}, u"AmazonS3 TimedStorage-ByteHrs"_s},
+        {Bucket, u"StandardIAStorage"_s, u"AmazonS3 TimedStorage-SIA-ByteHrs"_s},
+        {Bucket, u"OneZoneIAStorage"_s, u"AmazonS3 TimedStorage-ZIA-ByteHrs"_s},
+        {Bucket, u"ReducedRedundancyStorage"_s, u"AmazonS3 TimedStorage-RRS-ByteHrs"_s},
+        {Bucket, u"IntelligentTieringFAStorage"_s, u"AmazonS3 TimedStorage-INT-FA-ByteHrs"_s},
+        {Bucket, u"IntelligentTieringIAStorage"_s, u"AmazonS3 TimedStorage-INT-IA-ByteHrs"_s},
+        {Bucket, u"IntelligentTieringAIAStorage"_s, u"AmazonS3 TimedStorage-INT-AIA-ByteHrs"_s},
+        {Bucket, u"IntelligentTieringAAStorage"_s, u"AmazonS3 TimedStorage-INT-AA-ByteHrs"_s},
+        {Bucket, u"IntelligentTieringDAAStorage"_s, u"AmazonS3 TimedStorage-INT-DAA-ByteHrs"_s},
+        {Bucket, u"GlacierInstantRetrievalStorage"_s, u"AmazonS3 TimedStorage-GIR-ByteHrs"_s},
+        {Bucket, u"GlacierStorage"_s, u"AmazonS3 TimedStorage-GlacierByteHrs"_s},
+        {Bucket, u"DeepArchiveStorage"_s, u"AmazonS3GlacierDeepArchive TimedStorage-GDA-ByteHrs"_s},
+    };
+    return classes;
+}
 
 QByteArray ProductQuery::request(const QString &region, const QString &token) const
 {
@@ -101,9 +128,11 @@ const QList<ProductQuery> &productQueries()
         family(u"AmazonEC2"_s, u"System Operation"_s),
         family(u"AmazonEC2"_s, u"Provisioned Throughput"_s),
         family(u"AmazonEC2"_s, u"Storage Snapshot"_s),
+        {u"AmazonEC2"_s, {{u"productFamily"_s, u"CPU Credits"_s}, {u"operatingSystem"_s, u"Linux"_s}}},
         family(u"AmazonEFS"_s, u"Storage"_s),
         family(u"AWSBackup"_s, u"AWS Backup Storage"_s),
         family(u"AmazonS3"_s, u"Storage"_s),
+        {u"AmazonS3GlacierDeepArchive"_s, {}},
         family(u"AmazonVPC"_s, u"VpcEndpoint"_s),
         {u"AmazonVPC"_s, {{u"group"_s, u"VPCPublicIPv4Address"_s}}},
     };

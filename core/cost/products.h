@@ -7,6 +7,16 @@
 
 namespace csis::cost {
 
+/// A storage class of S3 or EFS.
+struct StorageClass
+{
+    Meter meter;
+    QString variant; ///< its name in CloudWatch; empty for Standard
+    QString product; ///< its service and usage type in the Price List
+};
+
+const QList<StorageClass> &storageClasses();
+
 /// One search in AWS's Price List.
 struct ProductQuery
 {

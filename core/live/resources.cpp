@@ -50,6 +50,10 @@ Result<Page<Machine>> readMachines(const QByteArray &xml)
             page.items.append({item["instanceId"_L1].text, item["imageId"_L1].text, item["instanceState"_L1]["name"_L1].text,
                                item["privateDnsName"_L1].text, item["tagSet"_L1].tags(), settingsIn(item, {{"machine_type"_L1, "instanceType"_L1}, {"address"_L1, "privateIpAddress"_L1}}),
                                item["stateReason"_L1]["code"_L1].text, item["launchTime"_L1].text, item["instanceLifecycle"_L1].text == "spot"_L1});
+            for (const Element &disk : item["blockDeviceMapping"_L1].children) {
+                if (disk["deviceName"_L1].text == item["rootDeviceName"_L1].text)
+                    page.items.last().rootVolume = disk["ebs"_L1]["volumeId"_L1].text;
+            }
         }
     }
     return page;

@@ -21,6 +21,7 @@ struct Machine {
     QString stateReason = {}; ///< EC2's code for the last change of state
     QString started = {};     ///< the time of the last start
     bool isSpot = false;
+    QString rootVolume = {}; ///< its ID
 
     QString name() const { return tags.value(QStringLiteral("Name")); }
     /// Neither gone nor on its way out.

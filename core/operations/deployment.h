@@ -92,6 +92,7 @@ struct StatusReport
     bool isShutDown = false;
     QString age = {}; ///< see DeploymentStatus
     bool needsSignIn = false;
+    cost::Reported::Settings inAws = {}; ///< of the instances and volumes; not in JSON
 };
 
 /// The result of `status --all`: what is deployed, as AWS and the backends report it.

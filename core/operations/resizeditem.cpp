@@ -5,7 +5,6 @@
 #include "core/aws/addresses.h"
 #include "core/aws/recordedsettings.h"
 #include "core/cost/costtext.h"
-#include "core/meta/reread.h"
 #include "core/meta/resources.h"
 
 using namespace Qt::StringLiterals;
@@ -68,30 +67,23 @@ ResizedItem ResizedItem::fromJson(const QJsonValue &json)
 }
 
 QList<ResizedItem> resizedItems(const config::Configuration &configuration, const meta::MetaState &meta,
-                                const QMap<model::ItemRef, QString> &inAws, const cost::PriceBook &prices)
+                                const cost::Reported::Settings &inAws, const cost::PriceBook &prices)
 {
     QList<ResizedItem> resized;
     QList<model::ItemRef> items;
-    meta::Resources resources(meta);
-    for (const auto &[item, actual] : inAws.asKeyValueRange()) {
-        meta::ResourceRecord record = resources.find(item.kind, item.name);
-        const QString applied =
-            aws::RecordedSettings(meta, item, record, configuration.opened.get()).value(sizeKeyOf(item));
+    const meta::Resources resources(meta);
+    for (const auto &[item, settings] : inAws.asKeyValueRange()) {
+        const QString actual = settings.value(sizeKeyOf(item));
+        const QString applied = aws::RecordedSettings(meta, item, resources.find(item.kind, item.name),
+                                                      configuration.opened.get())
+                                    .value(sizeKeyOf(item));
         if (applied.isEmpty() || actual.isEmpty() || applied == actual)
             continue;
         resized.append({item, applied, actual});
         items.append(item);
-        record.settings.insert(sizeKeyOf(item), actual);
-        resources.set(item.kind, item.name, record);
     }
-    if (resized.isEmpty())
-        return {};
-    const meta::MetaState asInAws =
-        meta::withFiles(meta, {{meta::file::resources, resources.encode()}},
-                        configuration.opened ? configuration.opened->texts : QMap<QString, QString>())
-            .state;
     const cost::Estimate before = cost::estimateApplied(configuration, meta, prices, items);
-    const cost::Estimate now = cost::estimateApplied(configuration, asInAws, prices, items);
+    const cost::Estimate now = cost::estimateApplied(configuration, meta, prices, items, {inAws});
     for (ResizedItem &one : resized) {
         one.appliedMonthly = monthlyOf(before, one.item);
         one.monthly = monthlyOf(now, one.item);

@@ -3,14 +3,11 @@
 #pragma once
 
 #include "core/config/configuration.h"
+#include "core/cost/estimate.h"
 #include "core/meta/records.h"
 
 #include <QCoreApplication>
 #include <QJsonObject>
-
-namespace csis::cost {
-class PriceBook;
-}
 
 namespace csis::operations {
 
@@ -36,8 +33,7 @@ public:
     bool operator==(const ResizedItem &) const = default;
 };
 
-/// `inAws` has the type of each instance and the size of each volume that AWS has reported.
 QList<ResizedItem> resizedItems(const config::Configuration &configuration, const meta::MetaState &meta,
-                                const QMap<model::ItemRef, QString> &inAws, const cost::PriceBook &prices);
+                                const cost::Reported::Settings &inAws, const cost::PriceBook &prices);
 
 } // namespace csis::operations

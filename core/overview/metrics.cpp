@@ -12,6 +12,44 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::overview {
+namespace {
+
+/// The names that CloudWatch has for a Metric.
+struct MetricSource
+{
+    QString space;
+    QString name;
+    QString dimension;
+    QString amount = {}; ///< the statistic that is HourOfUse::amount
+    QString classDimension = {};
+    QString standardClass = {};
+    int periodHours = 1;
+};
+
+MetricSource sourceOf(const Metric &metric)
+{
+    switch (metric.meter) {
+    case cost::Meter::Volume:
+        return {u"AWS/EBS"_s, u"VolumeIdleTime"_s, u"VolumeId"_s};
+    case cost::Meter::CpuCredits:
+        return {u"AWS/EC2"_s, u"CPUSurplusCreditsCharged"_s, u"InstanceId"_s, u"Sum"_s};
+    case cost::Meter::FileSystem:
+        return {u"AWS/EFS"_s, u"StorageBytes"_s, u"FileSystemId"_s,
+                u"Average"_s, u"StorageClass"_s, u"Standard"_s};
+    case cost::Meter::Bucket:
+        return {u"AWS/S3"_s,
+                u"BucketSizeBytes"_s,
+                u"BucketName"_s,
+                u"Average"_s,
+                u"StorageType"_s,
+                u"StandardStorage"_s,
+                24};
+    default:
+        return {u"AWS/EC2"_s, u"CPUUtilization"_s, u"InstanceId"_s};
+    }
+}
+
+} // namespace
 
 qint64 hourOf(const QDateTime &time)
 {
@@ -34,25 +72,36 @@ qint64 firstNeededHour(const QDateTime &now)
     return hourOf(std::min(startOfMonth(now), now.toUTC().addDays(-observedDays)));
 }
 
-live::AwsRequest metricsRequest(const QString &id, qint64 firstHour, const QDateTime &now)
+live::AwsRequest metricsRequest(const Metric &metric, qint64 firstHour, const QDateTime &now)
 {
-    const bool isVolume = id.startsWith("vol-"_L1);
-    return {u"cloudwatch"_s,
-            u"GetMetricStatistics"_s,
-            {{u"Namespace"_s, isVolume ? u"AWS/EBS"_s : u"AWS/EC2"_s},
-             {u"MetricName"_s, isVolume ? u"VolumeIdleTime"_s : u"CPUUtilization"_s},
-             {u"Dimensions.member.1.Name"_s, isVolume ? u"VolumeId"_s : u"InstanceId"_s},
-             {u"Dimensions.member.1.Value"_s, id},
-             {u"StartTime"_s, startOfHour(firstHour).toString(Qt::ISODate)},
-             {u"EndTime"_s, startOfHour(hourOf(now) + 1).toString(Qt::ISODate)},
-             {u"Period"_s, QString::number(secondsPerHour)},
-             {u"Statistics.member.1"_s, u"SampleCount"_s},
-             {u"Statistics.member.2"_s, u"Average"_s},
-             {u"Statistics.member.3"_s, u"Maximum"_s}}};
+    const MetricSource source = sourceOf(metric);
+    live::AwsRequest request{
+        u"cloudwatch"_s,
+        u"GetMetricStatistics"_s,
+        {{u"Namespace"_s, source.space},
+         {u"MetricName"_s, source.name},
+         {u"Dimensions.member.1.Name"_s, source.dimension},
+         {u"Dimensions.member.1.Value"_s, metric.id},
+         {u"StartTime"_s, startOfHour(firstHour - (firstHour % source.periodHours)).toString(Qt::ISODate)},
+         {u"EndTime"_s, startOfHour(hourOf(now) + 1).toString(Qt::ISODate)},
+         {u"Period"_s, QString::number(source.periodHours * secondsPerHour)}}};
+    int number = 0;
+    for (const QString &statistic : source.amount.isEmpty()
+                                        ? QStringList{u"SampleCount"_s, u"Average"_s, u"Maximum"_s}
+                                        : QStringList{source.amount})
+        request.parameters.append({u"Statistics.member.%1"_s.arg(++number), statistic});
+    if (!source.classDimension.isEmpty()) {
+        request.parameters.append({u"Dimensions.member.2.Name"_s, source.classDimension});
+        request.parameters.append({u"Dimensions.member.2.Value"_s, metric.storageClass.isEmpty()
+                                                                       ? source.standardClass
+                                                                       : metric.storageClass});
+    }
+    return request;
 }
 
-Result<HourlyUse> readMetrics(const QByteArray &xml)
+Result<HourlyUse> readMetrics(const Metric &metric, const QByteArray &xml)
 {
+    const QByteArray amount = sourceOf(metric).amount.toLatin1();
     const Result<live::Element> answer = live::parse(xml, "GetMetricStatisticsResponse"_L1);
     if (!answer)
         return std::unexpected(answer.error());
@@ -68,9 +117,12 @@ Result<HourlyUse> readMetrics(const QByteArray &xml)
             const double value = point[name].text.toDouble();
             return value > 0 ? std::min(std::round(value * 100) / 100, largest) : 0;
         };
-        // EC2 takes a sample each minute.
-        use.insert(hourOf(time), {int(number("SampleCount"_L1, minutesPerHour)), number("Average"_L1, 100),
-                                  number("Maximum"_L1, 100)});
+        if (!amount.isEmpty())
+            use.insert(hourOf(time),
+                       {.amount = number(QLatin1StringView(amount), std::numeric_limits<double>::max())});
+        else // EC2 takes a sample each minute
+            use.insert(hourOf(time), {int(number("SampleCount"_L1, minutesPerHour)),
+                                      number("Average"_L1, 100), number("Maximum"_L1, 100)});
     }
     return use;
 }
@@ -78,8 +130,12 @@ Result<HourlyUse> readMetrics(const QByteArray &xml)
 QJsonArray toJson(const HourlyUse &use)
 {
     QJsonArray json;
-    for (const auto &[hour, one] : use.asKeyValueRange())
-        json.append(QJsonArray{hour * secondsPerHour, one.minutes, one.cpu, one.peakCpu});
+    for (const auto &[hour, one] : use.asKeyValueRange()) {
+        QJsonArray entry{hour * secondsPerHour, one.minutes, one.cpu, one.peakCpu};
+        if (one.amount > 0)
+            entry.append(one.amount);
+        json.append(entry);
+    }
     return json;
 }
 
@@ -88,7 +144,7 @@ HourlyUse hourlyUseFromJson(const QJsonArray &json)
     HourlyUse use;
     for (const QJsonValue one : json)
         use.insert(one[0].toInteger() / secondsPerHour,
-                   {one[1].toInt(), one[2].toDouble(), one[3].toDouble()});
+                   {one[1].toInt(), one[2].toDouble(), one[3].toDouble(), one[4].toDouble()});
     return use;
 }
 

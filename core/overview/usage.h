@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/costline.h"
 #include "core/model/item.h"
 #include "core/overview/metrics.h"
 
@@ -9,7 +10,7 @@
 
 namespace csis::overview {
 
-/// How an instance or an EBS volume was used. A figure that is not known has no value, and is never 0.
+/// How an instance or a storage was used. A figure that is not known has no value, and is never 0.
 struct ItemUsage
 {
     std::optional<double> hours = {}; ///< that an instance ran this month, with those that it replaced
@@ -20,6 +21,8 @@ struct ItemUsage
     double busyHours = 0;
     double quietCost = 0;  ///< of the measured hours that were not busy
     bool isUnused = false; ///< a volume that existed throughout, and that no running instance had
+    /// A month of its stored data or CPU credits. Not in JSON, which has them in the monthly estimate.
+    QList<cost::CostLine> measured = {};
 
     bool operator==(const ItemUsage &) const = default;
 };

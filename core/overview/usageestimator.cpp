@@ -4,8 +4,10 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
+#include "core/aws/recordedsettings.h"
 #include "core/aws/removalrecords.h"
 #include "core/cost/instancetypes.h"
+#include "core/cost/products.h"
 #include "core/lifecycle/removals.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/applied.h"
@@ -51,6 +53,17 @@ void addIfKnown(std::optional<double> &sum, std::optional<double> rate, double q
     sum = sum && rate ? std::optional(*sum + (*rate * quantity)) : std::nullopt;
 }
 
+// Empty for a type without CPU credits.
+QString burstableFamilyOf(const QString &type)
+{
+    return type.size() > 1 && type[0] == u't' && type[1].isDigit() ? type.section(u'.', 0, 0) : QString();
+}
+
+bool isVolume(const meta::StorageRecord &storage)
+{
+    return storage.facts.value(u"type"_s) == "ebs"_L1;
+}
+
 } // namespace
 
 QDateTime timeOfRun(const QString &run)
@@ -86,11 +99,20 @@ QString UsageEstimator::Generation::typeAt(qint64 hour) const
     return former == formerTypes.cend() ? type : *former;
 }
 
+QString UsageEstimator::Generation::burstableFamily() const
+{
+    for (const QString &one : QStringList{type} + formerTypes.values()) {
+        if (QString family = burstableFamilyOf(one); !family.isEmpty())
+            return family;
+    }
+    return {};
+}
+
 UsageEstimator::UsageEstimator(const config::Configuration &configuration, const meta::MetaState &meta,
-                               cost::PriceBook prices, QList<operations::InstanceStatus> instances,
-                               QDateTime now, const QStringList &names)
+                               cost::PriceBook prices, const operations::StatusReport &status, QDateTime now,
+                               const QStringList &names)
     : m_configuration(configuration), m_meta(meta), m_prices(std::move(prices)),
-      m_instances(std::move(instances)), m_now(std::move(now))
+      m_instances(status.instances), m_now(std::move(now))
 {
     const auto isAsked = [&](const QString &name) { return names.isEmpty() || names.contains(name); };
     QList<model::ItemRef> items;
@@ -112,15 +134,18 @@ UsageEstimator::UsageEstimator(const config::Configuration &configuration, const
     meta::MetaState withAllVolumes = meta;
     const meta::Resources resources(meta);
     for (const auto &[name, storage] : meta.storageState.asKeyValueRange()) {
-        if (storage.facts.value(u"type"_s) != "ebs"_L1 || !isAsked(name))
+        const Lifetime lifetime = lifetimeOf(storage);
+        if (!isAsked(name) || (!lifetime.exists && lifetime.share <= 0))
             continue;
-        m_volumes.append(name);
+        m_storages.insert(name, lifetime);
+        if (!isVolume(storage))
+            continue;
         items.append({aws::storagesKind, name});
         withAllVolumes.storageState[name].state = u"active"_s;
         if (storage.state == "active"_L1 && !mounted.contains(name))
             m_unmounted.insert(name, resources.find(aws::storagesKind, name).id);
     }
-    m_applied = cost::estimateApplied(configuration, withAllVolumes, m_prices, items);
+    m_applied = cost::estimateApplied(configuration, withAllVolumes, m_prices, items, {status.inAws});
 }
 
 QList<UsageEstimator::Generation> UsageEstimator::generationsOf(const QString &name) const
@@ -164,16 +189,23 @@ QList<UsageEstimator::Generation> UsageEstimator::generationsOf(const QString &n
     return found;
 }
 
-QMap<QString, model::ItemRef> UsageEstimator::neededMetrics() const
+QMap<Metric, model::ItemRef> UsageEstimator::neededMetrics() const
 {
-    QMap<QString, model::ItemRef> needed;
+    QMap<Metric, model::ItemRef> needed;
     for (const auto &[name, generations] : m_generations.asKeyValueRange()) {
-        for (const Generation &one : generations)
-            needed.insert(one.id, {aws::instancesKind, name});
+        for (const Generation &one : generations) {
+            needed.insert({one.id}, {aws::instancesKind, name});
+            if (!one.burstableFamily().isEmpty())
+                needed.insert({one.id, cost::Meter::CpuCredits}, {aws::instancesKind, name});
+        }
     }
     for (const auto &[name, id] : m_unmounted.asKeyValueRange())
-        needed.insert(id, {aws::storagesKind, name});
-    needed.remove({});
+        needed.insert({id, cost::Meter::Volume}, {aws::storagesKind, name});
+    for (const QString &name : m_storages.keys()) {
+        for (const Metric &metric : sizeMetrics(name))
+            needed.insert(metric, {aws::storagesKind, name});
+    }
+    needed.removeIf([](const auto &entry) { return entry.key().id.isEmpty(); });
     return needed;
 }
 
@@ -187,7 +219,7 @@ const operations::InstanceStatus *UsageEstimator::liveOf(const Generation &gener
 std::optional<QMap<qint64, double>> UsageEstimator::runningHours(const Generation &generation,
                                                                  const Metrics &metrics) const
 {
-    const auto measured = metrics.constFind(generation.id);
+    const auto measured = metrics.constFind({generation.id});
     if (measured == metrics.cend())
         return std::nullopt;
     const operations::InstanceStatus *live = liveOf(generation);
@@ -243,7 +275,7 @@ ItemUsage UsageEstimator::instanceUsage(const QString &name, const Metrics &metr
                 usage.hours = usage.cost = std::nullopt;
             continue;
         }
-        const HourlyUse measured = metrics.value(generation.id);
+        const HourlyUse measured = metrics.value({generation.id});
         HourlyUse &hourly = usage.hourly ? *usage.hourly : usage.hourly.emplace();
         for (const auto &[hour, part] : running->asKeyValueRange()) {
             const QString type = generation.typeAt(hour);
@@ -265,33 +297,133 @@ ItemUsage UsageEstimator::instanceUsage(const QString &name, const Metrics &metr
                 usage.quietCost += part * rate.value_or(0);
         }
     }
+    addCpuCredits(usage, name, metrics);
     return usage;
 }
 
-std::optional<ItemUsage> UsageEstimator::volumeUsage(const QString &name, const Metrics &metrics) const
+// A credit is a minute of one vCPU. The monthly figure continues the load of the observed days.
+void UsageEstimator::addCpuCredits(ItemUsage &usage, const QString &name, const Metrics &metrics) const
 {
-    const meta::StorageRecord storage = m_meta.storageState.value(name);
-    double share = 0;
-    QDateTime since;
-    bool exists = storage.history.isEmpty() ? storage.state == "active"_L1
+    constexpr qint64 shortestObservation = 24;
+    const model::ItemRef item{aws::instancesKind, name};
+    const cost::PriceTable &table = pricesFor(m_configuration, m_meta, m_prices, item);
+    const QList<Generation> generations = m_generations.value(name);
+    const qint64 firstObserved = hourOf(m_now.toUTC().addDays(-observedDays));
+    std::optional<double> observed = 0;
+    for (const Generation &generation : generations) {
+        const QString family = generation.burstableFamily();
+        const Metric metric{generation.id, cost::Meter::CpuCredits};
+        if (!family.isEmpty() && (!metrics.contains(metric) || !runningHours(generation, metrics))) {
+            observed.reset();
+            if (!generation.closed.isValid() || generation.closed > startOfMonth(m_now))
+                usage.cost.reset();
+        }
+        const HourlyUse charged = metrics.value(metric);
+        for (const auto &[hour, use] : charged.asKeyValueRange()) {
+            if (use.amount > 0 && startOfHour(hour) >= startOfMonth(m_now))
+                addIfKnown(usage.cost, table.rate(metric.meter, family), use.amount / minutesPerHour);
+            if (hour > firstObserved)
+                addIfKnown(observed, 1, use.amount / minutesPerHour);
+        }
+    }
+    const QString family = burstableFamilyOf(generations.last().type);
+    if (family.isEmpty() || observed == 0)
+        return;
+    const QDateTime &opened = generations.first().opened;
+    const qint64 first = opened.isValid() ? std::max(firstObserved, hourOf(opened)) : firstObserved;
+    cost::CostLine &line = usage.measured.emplace_back(cost::CostLine{cost::Meter::CpuCredits, family});
+    if (observed)
+        line.quantity =
+            *observed / double(std::max(hourOf(m_now) - first, shortestObservation)) * cost::hoursPerMonth;
+    else
+        line.purpose = cost::CostLine::Purpose::Unmeasured;
+}
+
+UsageEstimator::Lifetime UsageEstimator::lifetimeOf(const meta::StorageRecord &storage) const
+{
+    Lifetime life;
+    life.exists = storage.history.isEmpty() ? storage.state == "active"_L1
                                             : storage.history.first().from == u"active"_s;
     for (const meta::StorageTransition &change : storage.history) {
-        if (exists)
-            share += shareOfMonth(since, timeOfRun(change.run));
-        since = timeOfRun(change.run);
-        exists = change.to == "active"_L1;
+        if (life.exists)
+            life.share += shareOfMonth(life.since, timeOfRun(change.run));
+        life.since = timeOfRun(change.run);
+        life.exists = change.to == "active"_L1;
     }
-    if (exists)
-        share += shareOfMonth(since, {});
-    else if (share <= 0)
-        return std::nullopt;
+    if (life.exists)
+        life.share += shareOfMonth(life.since, {});
+    return life;
+}
+
+ItemUsage UsageEstimator::volumeUsage(const QString &name, const Metrics &metrics) const
+{
+    const Lifetime life = m_storages.value(name);
     const cost::ItemCost *applied = m_applied.find({aws::storagesKind, name});
     ItemUsage usage{.cost = 0};
-    addIfKnown(usage.cost, applied ? monthlyAtRest(*applied) : std::nullopt, share);
+    addIfKnown(usage.cost, applied ? monthlyAtRest(*applied) : std::nullopt, life.share);
     const QDateTime firstObserved = m_now.addDays(-observedDays);
-    const auto attached = metrics.constFind(m_unmounted.value(name));
-    usage.isUnused = attached != metrics.cend() && since.isValid() && since < firstObserved &&
+    const auto attached = metrics.constFind({m_unmounted.value(name), cost::Meter::Volume});
+    usage.isUnused = attached != metrics.cend() && life.since.isValid() && life.since < firstObserved &&
                      attached->lowerBound(hourOf(firstObserved)) == attached->cend();
+    return usage;
+}
+
+// One for each storage class of a bucket or a file system.
+QList<Metric> UsageEstimator::sizeMetrics(const QString &name) const
+{
+    const meta::StorageRecord storage = m_meta.storageState.value(name);
+    if (isVolume(storage))
+        return {};
+    const cost::Meter meter =
+        storage.facts.value(u"type"_s) == "s3"_L1 ? cost::Meter::Bucket : cost::Meter::FileSystem;
+    const aws::RecordedSettings recorded(m_meta, {aws::storagesKind, name},
+                                         meta::Resources(m_meta).find(aws::storagesKind, name),
+                                         m_configuration.opened.get());
+    const QString id = meter == cost::Meter::Bucket ? recorded.value(u"bucket_name"_s) : recorded.record().id;
+    QList<Metric> metrics;
+    for (const cost::StorageClass &one : cost::storageClasses()) {
+        if (one.meter == meter)
+            metrics.append({id, meter, one.variant});
+    }
+    return metrics;
+}
+
+ItemUsage UsageEstimator::storedDataUsage(const QString &name, const Metrics &metrics) const
+{
+    constexpr double gibibyte = 1 << 30;
+    const model::ItemRef item{aws::storagesKind, name};
+    const cost::PriceTable &table = pricesFor(m_configuration, m_meta, m_prices, item);
+    const Lifetime life = m_storages.value(name);
+    const QDateTime end = life.exists ? m_now : life.since;
+    const QList<Metric> classes = sizeMetrics(name);
+    const cost::Meter meter = classes.first().meter;
+    ItemUsage unknown{.measured = {{.meter = meter, .purpose = cost::CostLine::Purpose::Unmeasured}}};
+    ItemUsage usage{.cost = 0};
+    bool isReported = false;
+    for (const Metric &metric : classes) {
+        const auto sizes = metrics.constFind(metric);
+        if (sizes == metrics.cend())
+            return unknown;
+        isReported |= !sizes->isEmpty();
+        // A size holds until the next report. A class that has become empty gets no more reports.
+        for (auto report = sizes->cbegin(); report != sizes->cend(); ++report) {
+            const bool isLast = std::next(report) == sizes->cend();
+            const QDateTime from = startOfHour(report.key());
+            const QDateTime next = isLast ? end : startOfHour(std::next(report).key());
+            const bool holds = hourOf(next) - report.key() <= storageReportHours;
+            const double size = report->amount / gibibyte;
+            if (const double stored = size * shareOfMonth(from, holds ? next : from.addDays(1)); stored > 0)
+                addIfKnown(usage.cost, table.rate(meter, metric.storageClass), stored);
+            if (isLast && holds && size > 0)
+                usage.measured.append({meter, metric.storageClass, size});
+        }
+    }
+    // S3 reports nothing for an empty bucket, but also nothing at first for a new one.
+    const bool isNew = life.since.isValid() && hourOf(m_now) - hourOf(life.since) <= storageReportHours;
+    if (!isReported && (meter != cost::Meter::Bucket || isNew))
+        return unknown;
+    if (usage.measured.isEmpty())
+        usage.measured = {{meter, {}, 0}};
     return usage;
 }
 
@@ -303,10 +435,10 @@ QMap<model::ItemRef, ItemUsage> UsageEstimator::estimate(const Metrics &metrics)
             !deleted.isValid() || deleted > startOfMonth(m_now))
             items.insert({aws::instancesKind, name}, instanceUsage(name, metrics));
     }
-    for (const QString &name : m_volumes) {
-        if (const std::optional<ItemUsage> usage = volumeUsage(name, metrics))
-            items.insert({aws::storagesKind, name}, *usage);
-    }
+    for (const QString &name : m_storages.keys())
+        items.insert({aws::storagesKind, name}, isVolume(m_meta.storageState.value(name))
+                                                    ? volumeUsage(name, metrics)
+                                                    : storedDataUsage(name, metrics));
     return items;
 }
 

@@ -10,21 +10,21 @@
 
 namespace csis::overview {
 
-/// Estimates what the instances and EBS volumes have cost this month: running hours times the price, and
-/// volumes by their age.
+/// Estimates what the instances and storages have cost this month: running hours and CPU credits, volumes by
+/// their age, and buckets and file systems by what they have stored.
 class UsageEstimator
 {
 public:
-    /// The metrics of each ID that CloudWatch has answered for.
-    using Metrics = QHash<QString, HourlyUse>;
+    /// Those that CloudWatch has answered for.
+    using Metrics = QMap<Metric, HourlyUse>;
 
-    /// `instances` are as EC2 reports them now. With `names`, only those items count.
+    /// `status` is what EC2 reports now. With `names`, only those items count.
     UsageEstimator(const config::Configuration &configuration, const meta::MetaState &meta,
-                   cost::PriceBook prices, QList<operations::InstanceStatus> instances, QDateTime now,
+                   cost::PriceBook prices, const operations::StatusReport &status, QDateTime now,
                    const QStringList &names = {});
 
-    /// The instances, those that they replaced, and the volumes that are not mounted, by their IDs.
-    QMap<QString, model::ItemRef> neededMetrics() const;
+    /// Of the instances, those that they replaced, the volumes that are not mounted, and the other storages.
+    QMap<Metric, model::ItemRef> neededMetrics() const;
     QMap<model::ItemRef, ItemUsage> estimate(const Metrics &metrics) const;
 
 private:
@@ -38,6 +38,16 @@ private:
         QMap<QDateTime, QString> formerTypes = {}; ///< by their ends
 
         QString typeAt(qint64 hour) const;
+        /// Empty unless one of its types has CPU credits.
+        QString burstableFamily() const;
+    };
+
+    /// When a storage existed.
+    struct Lifetime
+    {
+        double share = 0; ///< of this month
+        QDateTime since;  ///< its last change of state; invalid if none is recorded
+        bool exists = false;
     };
 
     QList<Generation> generationsOf(const QString &name) const;
@@ -45,7 +55,11 @@ private:
     std::optional<QMap<qint64, double>> runningHours(const Generation &generation,
                                                      const Metrics &metrics) const;
     ItemUsage instanceUsage(const QString &name, const Metrics &metrics) const;
-    std::optional<ItemUsage> volumeUsage(const QString &name, const Metrics &metrics) const;
+    void addCpuCredits(ItemUsage &usage, const QString &name, const Metrics &metrics) const;
+    Lifetime lifetimeOf(const meta::StorageRecord &storage) const;
+    ItemUsage volumeUsage(const QString &name, const Metrics &metrics) const;
+    QList<Metric> sizeMetrics(const QString &name) const;
+    ItemUsage storedDataUsage(const QString &name, const Metrics &metrics) const;
     double shareOfMonth(const QDateTime &from, const QDateTime &until) const;
 
     const config::Configuration &m_configuration;
@@ -54,7 +68,7 @@ private:
     QList<operations::InstanceStatus> m_instances;
     QDateTime m_now;
     QMap<QString, QList<Generation>> m_generations;
-    QStringList m_volumes;
+    QMap<QString, Lifetime> m_storages; ///< those that existed this month
     QMap<QString, QString> m_unmounted; ///< IDs by name
     cost::Estimate m_applied;
 };

@@ -49,6 +49,8 @@ Reply simulatedPriceList(const QByteArray &request)
                     listedProduct(u"IATimedStorage-ByteHrs"_s, u"0.02"_s)};
     } else if (request.contains("AmazonS3")) {
         products = {listedProduct(u"TimedStorage-ByteHrs"_s, u"0.03"_s)};
+    } else if (request.contains("CPU Credits")) {
+        products = {listedProduct(u"CPUCredits:t3"_s, u"0.07"_s)};
     } else if (request.contains("AmazonVPC")) {
         products = {listedProduct(u"VpcEndpoint-Hours"_s, u"0.02"_s),
                     listedProduct(u"VpcEndpoint-GWLBE-Hours"_s, u"9"_s)};
@@ -143,6 +145,10 @@ private Q_SLOTS:
             QVERIFY(request.contains(R"("Field":"regionCode","Type":"TERM_MATCH","Value":"us-east-2")"));
         }
 
+        const QJsonValue rates = QJsonDocument::fromJson(fileBytes(cacheFile()))["rates"_L1];
+        QCOMPARE(rates["cpu_credits"_L1]["t3"_L1].toDouble(), 0.07);
+        QCOMPARE(rates["file_system"_L1]["IA"_L1].toDouble(), 0.02);
+
         const QJsonDocument json = QJsonDocument::fromJson(cost(service, {u"--json"_s}).out.toUtf8());
         QCOMPARE(json["monthly"_L1].toDouble(), 119.8);
         QVERIFY(json["has_unknown"_L1].toBool());
@@ -158,9 +164,9 @@ private Q_SLOTS:
         QCOMPARE(cost(service).out, fetched);
         QCOMPARE(cost(service, {}, u"sandbox"_s).out,
                  QString(fetched).replace("apply`"_L1, "apply --target sandbox`"_L1));
-        QCOMPARE(service.count("AmazonS3"), 1);
+        QCOMPARE(service.count("AmazonEFS"), 1);
         CSIS_ENDS_WITH(cost(service, {u"--refresh"_s}), 0);
-        QCOMPARE(service.count("AmazonS3"), 2);
+        QCOMPARE(service.count("AmazonEFS"), 2);
 
         QVERIFY(edit(cacheFile(), QDate::currentDate().toString(Qt::ISODate).toUtf8(), "2020-01-01"));
         const Printed old = cost(StandIn(deniedPriceList));

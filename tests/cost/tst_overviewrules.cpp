@@ -74,13 +74,14 @@ private Q_SLOTS:
                                               .id = instanceId("web"),
                                               .machineType = u"t3.large"_s,
                                               .started = start.addSecs(5LL * 3600)};
-        const UsageEstimator estimator(*known.configuration, known.meta, {}, {live},
+        const UsageEstimator estimator(*known.configuration, known.meta, {}, {{live}, {}},
                                        start.addSecs(8LL * 3600), {m_web.name});
         // The hour before the month does not count, and the newest hours have no metrics yet.
         const ItemUsage usage =
             estimator
-                .estimate({{live.id,
-                            {{hourOf(start) - 1, {60}}, {hourOf(start), {30}}, {hourOf(start) + 5, {60}}}}})
+                .estimate({{{live.id},
+                            {{hourOf(start) - 1, {60}}, {hourOf(start), {30}}, {hourOf(start) + 5, {60}}}},
+                           {{live.id, cost::Meter::CpuCredits}, {}}})
                 .value(m_web);
         QCOMPARE(usage.hours, 3.5);
         const double root = 30 * 0.08 * 8 / 24 / start.date().daysInMonth();
@@ -88,7 +89,7 @@ private Q_SLOTS:
                  qRound(((0.5 * 0.0104) + (3 * 0.0832) + (3.5 * 0.005) + root) * 1e4));
 
         // It runs, so an empty answer does not mean that it has not.
-        QCOMPARE(estimator.estimate({{live.id, {}}}).value(m_web).hours, std::nullopt);
+        QCOMPARE(estimator.estimate({{{live.id}, {}}}).value(m_web).hours, std::nullopt);
         QCOMPARE(estimator.estimate({}).value(m_web).cost, std::nullopt);
     }
 

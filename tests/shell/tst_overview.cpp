@@ -46,6 +46,8 @@ class TestOverview : public QObject
         simulateLoad("web", [](int ago) { return ago % 80 == 0 ? 45 : 2; });
         simulateLoad("gpu",
                      [](int ago) { return ago % 24 < 7 && ago / 24 % 7 < 5 ? 35 + (ago * 37 % 60) : -1; });
+        simulateDaily(SimulatedAccount().all(u"aws_efs_file_system"_s).first().value(u"id").toString(),
+                      "StorageBytesStandard", "Average", 1 << 30);
         const meta::MetaState meta = m_project->validate().meta;
         simulateReport(meta, "web", {}, {{u"/"_s, {4, 20}}, {u"/home"_s, {3, 20}}});
         simulateReport(meta, "gpu", {u"member"_s}, {{u"/mnt/data"_s, {470, 500}}, {u"/home"_s, {4, 20}}},

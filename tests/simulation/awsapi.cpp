@@ -55,11 +55,13 @@ public:
         if (action == "GetRole"_L1) // somebody else has created every role
             return u"<GetRoleResult><Role><RoleName>%1</RoleName></Role></GetRoleResult>"_s.arg(
                 parameter(u"RoleName"_s).toHtmlEscaped());
-        if (action == "GetMetricStatistics"_L1) // see simulatedload.h
+        if (action == "GetMetricStatistics"_L1) { // see simulatedload.h
+            const QString series = parameter(u"MetricName"_s) + parameter(u"Dimensions.member.2.Value"_s);
             return u"<GetMetricStatisticsResult><Datapoints>%1</Datapoints></GetMetricStatisticsResult>"_s
                 .arg(m_account.find(u"metrics"_s, parameter(u"Dimensions.member.1.Value"_s))
-                         .value(u"points")
+                         .value(series)
                          .toString());
+        }
         if (action == "DescribeInstanceTypeOfferings"_L1)
             return u"<instanceTypeOfferingSet><item><location>us-east-2a</location></item><item><location>us-east-2b</location></item></instanceTypeOfferingSet>"_s;
         if (action == "StopInstances"_L1 || action == "StartInstances"_L1) {
@@ -147,6 +149,9 @@ private:
                u"instanceType>"
                "<instanceState><name>{instance_state}</name></instanceState><privateIpAddress>{private_ip}</"
                "privateIpAddress>"
+               "<rootDeviceName>/dev/xvda</rootDeviceName><blockDeviceMapping><item><deviceName>/dev/xvda</"
+               "deviceName>"
+               "<ebs><volumeId>vol-root-{id}</volumeId></ebs></item></blockDeviceMapping>"
                "<launchTime>{launch_time}</launchTime><stateReason><code>{state_reason}</code></stateReason>"
                "<networkInterfaceSet><item><networkInterfaceId>en{id}</"
                "networkInterfaceId><attachment><deviceIndex>0</deviceIndex></attachment>"

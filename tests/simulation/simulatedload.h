@@ -46,9 +46,23 @@ inline void simulateLoad(const char *instance, const std::function<int(int)> &cp
                 .arg(overview::startOfHour(overview::hourOf(now) - ago).toString(Qt::ISODate),
                      QString::number(cpu));
     }
-    SimulatedAccount().put(u"metrics"_s, instanceId(instance), {{u"points"_s, points}});
+    SimulatedAccount().set(u"metrics"_s, instanceId(instance), u"CPUUtilization"_s, points);
     SimulatedAccount().set(u"aws_instance"_s, instanceId(instance), u"launch_time"_s,
                            overview::startOfHour(overview::hourOf(now) - started).toString(Qt::ISODate));
+}
+
+/// Gives a metric this value at the last 33 midnights. `series` is its name, and its storage class if it has
+/// one.
+inline void simulateDaily(const QString &id, const char *series, const char *statistic, double value)
+{
+    using namespace Qt::StringLiterals;
+    const qint64 midnight = overview::hourOf(QDateTime::currentDateTimeUtc()) / 24 * 24;
+    QString points;
+    for (qint64 ago = 0; ago < 33; ++ago)
+        points += u"<member><Timestamp>%1</Timestamp><%2>%3</%2></member>"_s.arg(
+            overview::startOfHour(midnight - (24 * ago)).toString(Qt::ISODate), QLatin1StringView(statistic),
+            QString::number(value, 'f'));
+    SimulatedAccount().set(u"metrics"_s, id, QLatin1StringView(series), points);
 }
 
 /// What the instance answers to `status --logins`. `disks` has the used and the total GiB by mount point.

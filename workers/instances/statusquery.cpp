@@ -70,8 +70,8 @@ public:
             addVolumes();
             addUnrecorded();
         }
-        m_report.resized =
-            operations::resizedItems(*m_tree.configuration, m_tree.meta, m_sizes, cloud::cachedPrices());
+        m_report.resized = operations::resizedItems(*m_tree.configuration, m_tree.meta, m_report.inAws,
+                                                    cloud::cachedPrices());
         m_report.appliedElsewhere = m_project.missed;
         m_report.isShutDown = m_project.isShutDown;
         if (m_project.errors.isEmpty() && !m_project.isShutDown)
@@ -112,24 +112,31 @@ private:
              QDateTime::fromString(machine.started, Qt::ISODate)});
         if (m_detail.asksInstances && machine.state == "running"_L1)
             m_liveReports.prepare(*found);
-        m_sizes.insert(item, m_report.instances.last().machineType);
+        m_report.inAws.insert(item, machine.settings);
+        m_rootVolumes.insert(item, machine.rootVolume);
         m_isStopped.insert(item.name, machine.state.startsWith("stop"_L1));
     }
 
     // A failure is reported with the unrecorded resources, which are in the same list.
-    void addVolumes()
+    QMap<QString, QString> volumeSettings(const model::ItemRef &item, const QString &id) const
     {
         AwsView &aws = m_project.aws();
+        const QList<live::Resource> volumes = aws.volumes(aws.rootOf(item)).value_or(QList<live::Resource>());
+        const auto found = std::ranges::find(volumes, id, &live::Resource::id);
+        return found == volumes.end() ? QMap<QString, QString>() : found->settings;
+    }
+
+    void addVolumes()
+    {
         for (const auto &[name, storage] : m_tree.meta.storageState.asKeyValueRange()) {
             const model::ItemRef item{aws::storagesKind, name};
-            if (storage.state != "active"_L1 || storage.facts.value(u"type"_s) != "ebs"_L1)
-                continue;
-            const QList<live::Resource> volumes =
-                aws.volumes(aws.rootOf(item)).value_or(QList<live::Resource>());
-            const auto found =
-                std::ranges::find(volumes, m_resources.find(item.kind, name).id, &live::Resource::id);
-            if (found != volumes.end())
-                m_sizes.insert(item, found->settings.value(u"size"_s));
+            if (storage.state == "active"_L1 && storage.facts.value(u"type"_s) == "ebs"_L1)
+                m_report.inAws.insert(item, volumeSettings(item, m_resources.find(item.kind, name).id));
+        }
+        for (const auto &[item, id] : m_rootVolumes.asKeyValueRange()) {
+            const QMap<QString, QString> root = volumeSettings(item, id);
+            m_report.inAws[item].insert({{u"root_volume_size"_s, root.value(u"size"_s)},
+                                         {u"root_volume_type"_s, root.value(u"volume_type"_s)}});
         }
     }
 
@@ -204,7 +211,7 @@ private:
     LiveReports m_liveReports{m_project};
     operations::StatusReport m_report;
     QHash<QString, bool> m_isStopped;
-    QMap<model::ItemRef, QString> m_sizes; ///< the types of instances and the sizes of volumes
+    QMap<model::ItemRef, QString> m_rootVolumes; ///< the IDs
 };
 
 } // namespace

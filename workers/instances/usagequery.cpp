@@ -16,11 +16,16 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-Result<overview::HourlyUse> metricsOf(const cloud::AwsClient &client, const QString &id, const QDateTime &now)
+Result<overview::HourlyUse> metricsOf(const cloud::AwsClient &client, const overview::Metric &metric,
+                                      const QDateTime &now)
 {
     constexpr int secondsBetweenRequests = 15 * 60;
-    constexpr int unsettledHours = 2; // CloudWatch still adds samples to these
-    const files::UserCacheFile file(u"metrics"_s, client.region() + u' ' + id);
+    // CloudWatch still adds samples to these.
+    const int unsettledHours = metric.meter == cost::Meter::Bucket ? overview::storageReportHours : 2;
+    const files::UserCacheFile file(
+        u"metrics"_s,
+        QStringList{client.region(), metric.id, cost::meterName(metric.meter), metric.storageClass}.join(
+            u' '));
     const QJsonDocument stored = QJsonDocument::fromJson(file.read());
     const QDateTime read = QDateTime::fromString(stored["read"_L1].toString(), Qt::ISODate);
     const bool isUsable = read.isValid() && read <= now && stored["hours"_L1].isArray();
@@ -30,8 +35,8 @@ Result<overview::HourlyUse> metricsOf(const cloud::AwsClient &client, const QStr
         return use;
     const qint64 first = overview::firstNeededHour(now);
     const qint64 firstNew = isUsable ? std::max(first, overview::hourOf(read) - unsettledHours) : first;
-    return client.ask(overview::metricsRequest(id, firstNew, now))
-        .and_then(overview::readMetrics)
+    return client.ask(overview::metricsRequest(metric, firstNew, now))
+        .and_then(std::bind_front(overview::readMetrics, metric))
         .transform([&](const overview::HourlyUse &added) {
             use.insert(added);
             use.erase(use.cbegin(), std::as_const(use).lowerBound(first));
@@ -44,26 +49,25 @@ Result<overview::HourlyUse> metricsOf(const cloud::AwsClient &client, const QStr
 
 } // namespace
 
-overview::UsageReport queryUsage(const DeployedProject &project,
-                                 const QList<operations::InstanceStatus> &instances,
+overview::UsageReport queryUsage(const DeployedProject &project, const operations::StatusReport &status,
                                  const cost::PriceBook &prices, const QStringList &names)
 {
     constexpr int parallelRequests = 4;
     struct Request
     {
-        QString id;
+        overview::Metric metric;
         Result<cloud::AwsClient> client;
         std::optional<Result<overview::HourlyUse>> answer = {};
     };
 
     overview::UsageReport report{.read = QDateTime::currentDateTimeUtc()};
     const config::Configuration &configuration = *project.tree().configuration;
-    const overview::UsageEstimator estimator(configuration, project.tree().meta, prices, instances,
-                                             report.read, names);
+    const overview::UsageEstimator estimator(configuration, project.tree().meta, prices, status, report.read,
+                                             names);
     std::vector<Request> requests;
-    const QMap<QString, model::ItemRef> needed = estimator.neededMetrics();
-    for (const auto &[id, item] : needed.asKeyValueRange())
-        requests.push_back({id, project.aws().client(project.aws().rootOf(item))});
+    const QMap<overview::Metric, model::ItemRef> needed = estimator.neededMetrics();
+    for (const auto &[metric, item] : needed.asKeyValueRange())
+        requests.push_back({metric, project.aws().client(project.aws().rootOf(item))});
 
     // After one failure, the others would only fail in the same way, and perhaps as slowly.
     std::atomic<bool> hasFailed = false;
@@ -73,8 +77,9 @@ overview::UsageReport queryUsage(const DeployedProject &project,
         pool.start([&request, &hasFailed, &report] {
             if (hasFailed)
                 return;
-            request.answer = request.client.and_then(
-                [&](const cloud::AwsClient &client) { return metricsOf(client, request.id, report.read); });
+            request.answer = request.client.and_then([&](const cloud::AwsClient &client) {
+                return metricsOf(client, request.metric, report.read);
+            });
             if (request.client && !*request.answer)
                 hasFailed = true;
         });
@@ -82,9 +87,9 @@ overview::UsageReport queryUsage(const DeployedProject &project,
     pool.waitForDone();
 
     overview::UsageEstimator::Metrics metrics;
-    for (const auto &[id, client, answer] : requests) {
+    for (const auto &[metric, client, answer] : requests) {
         if (answer && *answer) {
-            metrics.insert(id, **answer);
+            metrics.insert(metric, **answer);
         } else if (answer) {
             const Error &error = answer->error();
             report.problem =

@@ -10,10 +10,8 @@
 namespace csis::runs {
 
 /// Asks CloudWatch how the named items, or all, were used. The user's cache keeps the answers, so that it
-/// asks only for the new hours of each, and at most every quarter of an hour. `instances` are as EC2 reports
-/// them.
-overview::UsageReport queryUsage(const DeployedProject &project,
-                                 const QList<operations::InstanceStatus> &instances,
+/// asks only for the new hours of each, and at most every quarter of an hour. `status` is what EC2 reports.
+overview::UsageReport queryUsage(const DeployedProject &project, const operations::StatusReport &status,
                                  const cost::PriceBook &prices, const QStringList &names);
 
 } // namespace csis::runs

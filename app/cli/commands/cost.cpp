@@ -11,6 +11,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/statusquery.h"
 #include "workers/instances/usagequery.h"
+#include "workers/process/hints.h"
 #include "workers/project/spending.h"
 
 #include <QJsonArray>
@@ -83,6 +84,46 @@ QStringList estimateLines(const cost::Estimate &estimate)
     return lines + QStringList{QString(), headings.last()} + estimate.sources;
 }
 
+/// What EC2 and CloudWatch report about the deployed items.
+struct Measurement
+{
+    operations::StatusReport status;
+    overview::UsageReport usage;
+
+    cost::Reported reported() const
+    {
+        cost::Reported all{status.inAws};
+        for (const auto &[item, one] : usage.items.asKeyValueRange()) {
+            if (!one.measured.isEmpty())
+                all.measured.insert(item, one.measured);
+        }
+        return all;
+    }
+
+    /// Whether an instance or a volume may be larger than the estimate assumes.
+    bool isIncomplete() const
+    {
+        return !status.warnings.isEmpty() ||
+               std::ranges::contains(status.instances, u"unknown"_s, &operations::InstanceStatus::state);
+    }
+
+    QStringList problems() const
+    {
+        QStringList all = status.problems + status.warnings;
+        if (!usage.problem.isEmpty() && !usage.isDenied)
+            all.append(tr("Cannot read the usage from CloudWatch: %1").arg(usage.problem));
+        return all;
+    }
+
+    overview::Summary summary(const runs::DeployedProject &project) const
+    {
+        operations::DeploymentStatus deployment;
+        deployment.instances = status.instances;
+        deployment.changes = status.changes;
+        return summaryOf(project, deployment, usage);
+    }
+};
+
 class CostCommand : public Command
 {
 public:
@@ -105,6 +146,8 @@ public:
         options.list("--instance", m_instances, "Show those only for this instance")
             .takesName({u"instances"_s})
             .needs("--so-far");
+        options.flag("--declared", m_declared, "Price the configuration without asking AWS what is deployed")
+            .excludes("--so-far");
     }
 
     int execute(const GlobalOptions &global) override
@@ -122,20 +165,25 @@ public:
                 ? cloud::PriceUpdate{cloud::cachedPrices(), {}}
                 : cloud::updatePrices(*tree->configuration, QProcessEnvironment::systemEnvironment(),
                                       m_refresh ? cloud::PriceRefresh::Always : cloud::PriceRefresh::IfOld);
-        const cost::Estimate estimate = cost::estimate(*tree->configuration, tree->meta, update.prices);
+        const runs::DeployedProject *project = m_declared ? nullptr : &deployedWithWarnings(global);
+        if (const auto failed = project ? rejection(*project) : std::nullopt)
+            return tell(global, *failed);
+        const Measurement measured = project ? measure(*project, update.prices) : Measurement();
+        cost::Estimate estimate =
+            cost::estimate(*tree->configuration, project ? project->tree().meta : tree->meta, update.prices,
+                           measured.reported());
+        estimate.hasUnknown |= measured.isIncomplete();
         const int code = m_refresh && !update.problems.isEmpty() ? 1 : 0;
         const Result<cloud::BudgetReport> budget = runs::readSpending(*tree);
         const auto [limit, spent] = budget.value_or(cloud::BudgetReport());
         const std::optional<overview::Summary> summary =
-            m_soFar ? readUsage(global, update.prices) : std::nullopt;
-        if (m_soFar && !summary)
-            return 1;
+            m_soFar ? std::optional(measured.summary(*project)) : std::nullopt;
         const QList<overview::Attention> advice =
             summary ? overview::findSavings(summary->facts, summary->rows) : QList<overview::Attention>();
         if (global.json) {
             QJsonObject json = estimateJson(estimate);
             json.insert("exit"_L1, code);
-            json.insert("problems"_L1, QJsonArray::fromStringList(update.problems));
+            json.insert("problems"_L1, QJsonArray::fromStringList(update.problems + measured.problems()));
             json.insert("account_spent"_L1, roundedOrNull(spent));
             json.insert("account_budget"_L1, budget ? limit : QJsonValue());
             if (summary) {
@@ -148,11 +196,18 @@ public:
         QStringList messages;
         for (const QString &problem : update.problems)
             messages.append(m_refresh ? problem : tr("warning: %1").arg(problem));
+        for (const QString &problem : measured.problems())
+            messages.append(tr("warning: %1").arg(problem));
         if (estimate.isOverBudget())
             messages.append(tr("warning: %1").arg(CostText::budgetWarning(estimate)));
         QStringList lines = estimateLines(estimate)
                             << CostText::spending(spent, limit) +
                                    (budget ? QString() : QString(u' ' + budget.error().message));
+        for (const operations::ResizedItem &one : measured.status.resized)
+            lines << one.text();
+        if (measured.usage.isDenied)
+            lines << tr("You may not read CloudWatch. `%1` prints the permission to ask for.")
+                         .arg(process::hints().command({u"iam-policy"_s, u"--metrics"_s}));
         if (summary)
             lines << QString() << usageLines(summary->facts.usage)
                   << attentionLines(tr("Possible savings:"), advice);
@@ -162,29 +217,28 @@ public:
     }
 
 private:
-    // Nothing after an error, which it has printed.
-    std::optional<overview::Summary> readUsage(const GlobalOptions &global, const cost::PriceBook &prices)
+    std::optional<runs::CommandAnswer> rejection(const runs::DeployedProject &project) const
     {
-        const runs::DeployedProject &project = deployedWithWarnings(global);
         std::optional<runs::CommandAnswer> failed = project.failure();
-        for (const QString &name : std::as_const(m_instances)) {
+        for (const QString &name : m_instances) {
             if (!failed && !project.aws().instance(name))
                 failed = runs::refusal(tr("cost: instance '%1' is neither declared nor deployed").arg(name));
         }
-        if (failed) {
-            tell(global, *failed);
-            return std::nullopt;
-        }
-        const operations::StatusReport report = runs::instanceStatus(project, m_instances, {.isQuick = true});
-        operations::DeploymentStatus status;
-        status.instances = report.instances;
-        status.changes = report.changes;
-        return summaryOf(project, status, runs::queryUsage(project, report.instances, prices, m_instances));
+        return failed;
+    }
+
+    Measurement measure(const runs::DeployedProject &project, const cost::PriceBook &prices) const
+    {
+        if (!m_soFar && lifecycle::deployedItems(project.tree().meta).isEmpty())
+            return {};
+        const operations::StatusReport status = runs::instanceStatus(project, m_instances, {.isQuick = true});
+        return {status, runs::queryUsage(project, status, prices, m_instances)};
     }
 
     QStringList m_instances;
     bool m_soFar = false;
     bool m_refresh = false;
+    bool m_declared = false;
 };
 
 const RegisterCommand<CostCommand> registerCost;
