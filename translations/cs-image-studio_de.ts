@@ -651,6 +651,10 @@
         <source>Use the current AMI for new instances</source>
         <translation>Das aktuelle AMI für neue Instanzen verwenden</translation>
     </message>
+    <message>
+        <source>Rebuild the state</source>
+        <translation>Zustand wiederherstellen</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws</name>
@@ -1097,10 +1101,6 @@
     <message>
         <source>--out would overwrite the approval that --approved checks. Omit --out.</source>
         <translation>--out würde die Freigabe überschreiben, die --approved prüft. Lassen Sie --out weg.</translation>
-    </message>
-    <message>
-        <source>%1 already exists. Set `estate` there, and `records` and `lease` if you use them.</source>
-        <translation>%1 existiert bereits. Setzen Sie dort `estate` und bei Bedarf `records` und `lease`.</translation>
     </message>
     <message>
         <source>Nothing was changed. In the root module&apos;s directory:
@@ -1579,10 +1579,6 @@
         <translation>Geben Sie mit --runtime %1 eine weitere Richtlinie aus für: %2</translation>
     </message>
     <message>
-        <source>To avoid that, choose another VPC with --vpc.</source>
-        <translation>Um das zu vermeiden, wählen Sie mit --vpc eine andere VPC.</translation>
-    </message>
-    <message>
         <source>Prints the entries, or the names of the files, instead of writing them.</source>
         <translation>Gibt die Einträge oder die Dateinamen aus, statt sie zu schreiben.</translation>
     </message>
@@ -1609,26 +1605,6 @@
     <message>
         <source>The project has `defaults: %1`, which is the newest.</source>
         <translation>Das Projekt hat `defaults: %1`, die neueste Version.</translation>
-    </message>
-    <message>
-        <source>csis.yaml now has `defaults: 2`. The next apply changes only tags.</source>
-        <translation>csis.yaml hat jetzt `defaults: 2`. Das nächste Anwenden ändert nur Tags.</translation>
-    </message>
-    <message>
-        <source>Unless `config` says otherwise, deleting now takes `remove` and leaves a final snapshot.</source>
-        <translation>Sofern `config` nichts anderes sagt, erfordert das Löschen jetzt `remove` und hinterlässt einen letzten Snapshot.</translation>
-    </message>
-    <message>
-        <source>Existing users and instances stay as they are. To change that, delete these lines and apply:</source>
-        <translation>Vorhandene Benutzer und Instanzen bleiben, wie sie sind. Um das zu ändern, löschen Sie diese Zeilen und wenden Sie das an:</translation>
-    </message>
-    <message>
-        <source>  `admin: true`      takes sudo away from a user</source>
-        <translation>  `admin: true`      entzieht einem Benutzer sudo</translation>
-    </message>
-    <message>
-        <source>  `internet: false`  gives an instance internet access; `bootstrap` then removes the endpoints</source>
-        <translation>  `internet: false`  gibt einer Instanz Internetzugang; `bootstrap` entfernt dann die Endpunkte</translation>
     </message>
     <message>
         <source>There is no part %1; the last is --part %2.</source>
@@ -1807,10 +1783,6 @@
         <translation>In AWS ist keine Instanz gestartet. `%1` zeigt die Instanzen der Sandbox.</translation>
     </message>
     <message>
-        <source>Idle stop and file systems also need `%1`.</source>
-        <translation>Leerlaufstopp und Dateisysteme benötigen außerdem `%1`.</translation>
-    </message>
-    <message>
         <source>The Python program&apos;s module %1 stays as it is, because upgrading it would destroy %2. If nothing uses it, delete its directory and run this command again.</source>
         <translation>Das Modul %1 des Python-Programms bleibt unverändert, weil seine Aktualisierung %2 löschen würde. Wenn nichts es verwendet, löschen Sie sein Verzeichnis und führen Sie diesen Befehl erneut aus.</translation>
     </message>
@@ -1971,14 +1943,6 @@
         <translation>--region erfordert --profile oder eine Vorlage in einer Datei wie minimal</translation>
     </message>
     <message>
-        <source>This project is in separate files, and lacks the safeguards against deletion. For one file with them, use --from minimal.</source>
-        <translation>Dieses Projekt besteht aus getrennten Dateien und hat keine Schutzvorkehrungen gegen das Löschen. Für eine Datei mit diesem Schutz verwenden Sie --from minimal.</translation>
-    </message>
-    <message>
-        <source>This project is in separate files. For one file, use --from minimal.</source>
-        <translation>Dieses Projekt besteht aus getrennten Dateien. Für eine einzige Datei verwenden Sie --from minimal.</translation>
-    </message>
-    <message>
         <source>%1 has a project already. Choose another directory.</source>
         <translation>%1 enthält bereits ein Projekt. Wählen Sie ein anderes Verzeichnis.</translation>
     </message>
@@ -2027,10 +1991,6 @@
         <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen wieder anzulegen, führen Sie `%1` aus.</translation>
     </message>
     <message>
-        <source>  `home: none`       moves its homes to a volume with backups</source>
-        <translation>  `home: none`       verschiebt ihre Home-Verzeichnisse auf ein Volume mit Backups</translation>
-    </message>
-    <message>
         <source>Possible savings:</source>
         <translation>Mögliche Einsparungen:</translation>
     </message>
@@ -2071,16 +2031,8 @@
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>This estimate covers instances and EBS volumes, without data transfer or discounts.</source>
-        <translation>Diese Schätzung umfasst Instanzen und EBS-Volumes, ohne Datenübertragung und Rabatte.</translation>
-    </message>
-    <message>
         <source>You may not read CloudWatch. `%1` prints the permission to ask for.</source>
         <translation>Sie dürfen CloudWatch nicht lesen. `%1` gibt die nötige Berechtigung aus.</translation>
-    </message>
-    <message>
-        <source>Cannot read the running hours: %1</source>
-        <translation>Die Laufzeiten lassen sich nicht lesen: %1</translation>
     </message>
     <message>
         <source>deleted</source>
@@ -2141,6 +2093,50 @@
     <message>
         <source>%1 is not a directory that you can write to. Choose another.</source>
         <translation>%1 ist kein Verzeichnis, in das Sie schreiben können. Wählen Sie ein anderes.</translation>
+    </message>
+    <message>
+        <source>Cannot read the usage from CloudWatch: %1</source>
+        <translation>Die Nutzung lässt sich nicht aus CloudWatch lesen: %1</translation>
+    </message>
+    <message>
+        <source>Choose another VPC with --vpc.</source>
+        <translation>Wählen Sie mit --vpc eine andere VPC.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Set `estate` there, and `records` if you use a record store.</source>
+        <translation>%1 existiert bereits. Setzen Sie dort `estate`, und `records`, wenn Sie eine Datensatzablage verwenden.</translation>
+    </message>
+    <message>
+        <source>csis.yaml now has `defaults: 2`. The next apply replaces nothing.</source>
+        <translation>csis.yaml hat jetzt `defaults: 2`. Das nächste Anwenden ersetzt nichts.</translation>
+    </message>
+    <message>
+        <source>Deleting now takes `remove` and leaves a final snapshot, and instances get security updates.</source>
+        <translation>Löschen erfordert jetzt `remove` und hinterlässt einen letzten Snapshot, und Instanzen erhalten Sicherheitsupdates.</translation>
+    </message>
+    <message>
+        <source>This project has `defaults: 1`, which this version no longer runs. Upgrade csis.yaml? That keeps its settings and replaces nothing.</source>
+        <translation>Dieses Projekt hat `defaults: 1`, was diese Version nicht mehr ausführt. csis.yaml aktualisieren? Die Einstellungen bleiben, und nichts wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>This estimate covers instances and storages, without backups, requests, data transfer or discounts.</source>
+        <translation>Diese Schätzung umfasst Instanzen und Speicher, ohne Sicherungen, Anfragen, Datenübertragung und Rabatte.</translation>
+    </message>
+    <message>
+        <source>Everything else stays as it is, until you delete the keys that were added:</source>
+        <translation>Alles andere bleibt, wie es ist, bis Sie die hinzugefügten Schlüssel löschen:</translation>
+    </message>
+    <message>
+        <source>  Without `admin: true`, a user has no sudo.</source>
+        <translation>  Ohne `admin: true` hat ein Benutzer kein sudo.</translation>
+    </message>
+    <message>
+        <source>  Without `internet: false`, an instance has internet access.</source>
+        <translation>  Ohne `internet: false` hat eine Instanz Internetzugang.</translation>
+    </message>
+    <message>
+        <source>  Without `home: none`, its homes move to a volume with backups.</source>
+        <translation>  Ohne `home: none` ziehen ihre Home-Verzeichnisse auf ein Volume mit Backups um.</translation>
     </message>
 </context>
 <context>
@@ -2438,10 +2434,6 @@
         <translation>Instanzen in %1 haben ohne `internet: true` keinen Internetzugang. Amazon Linux installiert Pakete über den S3-Endpunkt; andere Distributionen benötigen ein NAT-Gateway.</translation>
     </message>
     <message>
-        <source>The S3 endpoint changes the route table %1, which other instances use: %2. Their open connections to S3 will break, and bucket policies that allow their public addresses will no longer match.</source>
-        <translation>Der S3-Endpunkt ändert die Routing-Tabelle %1, die andere Instanzen nutzen: %2. Deren offene Verbindungen zu S3 brechen ab, und Bucket-Richtlinien, die ihre öffentlichen Adressen erlauben, greifen nicht mehr.</translation>
-    </message>
-    <message>
         <source>EC2 lists no primary network interface for %1</source>
         <translation>EC2 nennt keine primäre Netzwerkschnittstelle für %1</translation>
     </message>
@@ -2704,6 +2696,14 @@
     <message>
         <source>`ssh_from` needs %1 more Elastic IPs, but %2 allows %3 and has %4. Release unused ones, or request %5 for “EC2-VPC Elastic IPs” in Service Quotas and wait for the approval.</source>
         <translation>`ssh_from` braucht %1 weitere Elastic IPs, aber %2 erlaubt %3 und hat %4. Geben Sie ungenutzte frei, oder beantragen Sie in Service Quotas %5 für „EC2-VPC Elastic IPs“ und warten Sie auf die Genehmigung.</translation>
+    </message>
+    <message>
+        <source>The S3 endpoint would change the route table %1, which others use: %2. Their open connections to S3 would break, and bucket policies that allow their public addresses would no longer match.</source>
+        <translation>Der S3-Endpunkt würde die Routing-Tabelle %1 ändern, die andere nutzen: %2. Deren offene Verbindungen zu S3 würden abbrechen, und Bucket-Richtlinien, die ihre öffentlichen Adressen zulassen, würden nicht mehr greifen.</translation>
+    </message>
+    <message>
+        <source>The SSM endpoints would carry the Systems Manager traffic of all of %1, which others use: %2.</source>
+        <translation>Die SSM-Endpunkte würden den gesamten Systems-Manager-Verkehr von %1 übernehmen, die andere nutzen: %2.</translation>
     </message>
 </context>
 <context>
@@ -3017,10 +3017,6 @@
         <translation>Um ein AMI zu verwenden, deklarieren Sie ein Image mit `stock_image: {ami_id: %1}` und nennen Sie dieses Image hier.</translation>
     </message>
     <message>
-        <source>That needs separate files, which `%1` creates.</source>
-        <translation>Dafür sind getrennte Dateien nötig, die `%1` erstellt.</translation>
-    </message>
-    <message>
         <source>`home` names a storage. To set its size, add `{name: %1-home, size: %2}` to `storages`, and write `home: %1-home`.</source>
         <translation>`home` nennt einen Speicher. Um seine Größe festzulegen, ergänzen Sie `storages` um `{name: %1-home, size: %2}` und schreiben Sie `home: %1-home`.</translation>
     </message>
@@ -3035,10 +3031,6 @@
     <message>
         <source>`%1` is not needed here. Remove it.</source>
         <translation>`%1` wird hier nicht gebraucht. Entfernen Sie es.</translation>
-    </message>
-    <message>
-        <source>With `defaults: 1`, every storage is an EBS volume. Remove `type`, or upgrade the defaults.</source>
-        <translation>Mit `defaults: 1` ist jeder Speicher ein EBS-Volume. Entfernen Sie `type`, oder aktualisieren Sie die Standardwerte.</translation>
     </message>
     <message>
         <source>`type` must be ebs, efs or s3.</source>
@@ -3221,12 +3213,20 @@
         <translation>Dies lässt sich nicht für alle Einträge ändern, die es gemeinsam nutzen.</translation>
     </message>
     <message>
-        <source>Other images need separate files, which `%1` creates.</source>
-        <translation>Andere Images brauchen getrennte Dateien, die `%1` anlegt.</translation>
-    </message>
-    <message>
         <source>It can also be an AMI ID such as ami-0123456789abcdef0, or an SSM parameter such as /aws/service/debian/release/12/latest/amd64.</source>
         <translation>Möglich ist auch eine AMI-ID wie ami-0123456789abcdef0 oder ein SSM-Parameter wie /aws/service/debian/release/12/latest/amd64.</translation>
+    </message>
+    <message>
+        <source>These still have an SSH key from a template, which is only for the sandbox: %1. Replace those keys with your own, or remove them.</source>
+        <translation>Hier steht noch ein SSH-Schlüssel aus einer Vorlage, der nur für die Sandbox gedacht ist: %1. Ersetzen Sie diese Schlüssel durch eigene, oder entfernen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Anybody can decrypt what is encrypted to %1, because it is an example. Replace it with your own key under `encryption.recipients`.</source>
+        <translation>Was für %1 verschlüsselt ist, kann jeder entschlüsseln, denn das ist ein Beispiel. Ersetzen Sie es unter `encryption.recipients` durch Ihren eigenen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>This project has `defaults: 1`, which this version no longer runs. Upgrading it keeps its settings and replaces nothing.</source>
+        <translation>Dieses Projekt hat `defaults: 1`, was diese Version nicht mehr ausführt. Beim Aktualisieren bleiben die Einstellungen, und nichts wird ersetzt.</translation>
     </message>
 </context>
 <context>
@@ -3425,6 +3425,26 @@
     <message>
         <source>Fixed address, also while stopped</source>
         <translation>Feste Adresse, auch im gestoppten Zustand</translation>
+    </message>
+    <message>
+        <source>EFS storage (%1)</source>
+        <translation>EFS-Speicher (%1)</translation>
+    </message>
+    <message>
+        <source>S3 storage (%1)</source>
+        <translation>S3-Speicher (%1)</translation>
+    </message>
+    <message>
+        <source>Surplus CPU credits, at the recent load</source>
+        <translation>Zusätzliche CPU-Credits bei der jüngsten Last</translation>
+    </message>
+    <message>
+        <source>amount unknown</source>
+        <translation>Menge unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 vCPU-hours × %2 = %3</source>
+        <translation>%1 vCPU-Stunden × %2 = %3</translation>
     </message>
 </context>
 <context>
@@ -4114,6 +4134,10 @@
         <source>%1; %2 could not be restored and remains re-encrypted</source>
         <translation>%1; %2 ließ sich nicht wiederherstellen und bleibt neu verschlüsselt</translation>
     </message>
+    <message>
+        <source>A later version wrote the modules in %1. Upgrade this program.</source>
+        <translation>Eine neuere Version hat die Module in %1 geschrieben. Aktualisieren Sie dieses Programm.</translation>
+    </message>
 </context>
 <context>
     <name>csis::forms::ComboEditor</name>
@@ -4712,6 +4736,10 @@
         <source>the roles, endpoints or budget of the account were changed (%1, by %2)</source>
         <translation>die Rollen, die Endpunkte oder das Budget des Kontos wurden geändert (%1, von %2)</translation>
     </message>
+    <message>
+        <source>Two projects cannot share it, so give this one another ID. If they are the same project, get your colleagues&apos; changes.</source>
+        <translation>Zwei Projekte können das nicht teilen; geben Sie diesem daher eine andere ID. Wenn es dasselbe Projekt ist, holen Sie die Änderungen Ihres Teams.</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::InstanceUpdates</name>
@@ -5003,16 +5031,19 @@
         <translation>%1 kann seinen `type` nicht ändern, weil er leer neu angelegt würde. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
     </message>
     <message>
-        <source>%1 still exists, but this version of the defaults lacks its type. Set `defaults` back, and keep it until an apply has removed the storage.</source>
-        <translation>%1 existiert noch, aber diese Version der Standardwerte kennt seinen Typ nicht. Setzen Sie `defaults` zurück, bis der Speicher durch Anwenden entfernt ist.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%2&apos; would leave the zone without instance &apos;%1&apos;. Move the instance too.</source>
         <translation>Der Speicher „%2“ würde die Zone ohne die Instanz „%1“ verlassen. Verschieben Sie auch die Instanz.</translation>
     </message>
     <message>
         <source>Instance &apos;%1&apos; could not mount a new volume for &apos;%2&apos;. First apply with live updates while it is running, or restore the snapshot as a new storage.</source>
         <translation>Die Instanz „%1“ könnte kein neues Volume für „%2“ einhängen. Wenden Sie zuerst mit Live-Aktualisierungen an, während sie läuft, oder stellen Sie den Snapshot als neuen Speicher wieder her.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::MountText</name>
+    <message>
+        <source>Storage &apos;%1&apos; is deployed, but no longer declared. Restore its entry, or take it out of the `storages` of &apos;%2&apos;.</source>
+        <translation>Der Speicher &apos;%1&apos; ist bereitgestellt, aber nicht mehr deklariert. Stellen Sie seinen Eintrag wieder her, oder nehmen Sie ihn aus `storages` von &apos;%2&apos; heraus.</translation>
     </message>
 </context>
 <context>
@@ -5052,6 +5083,10 @@
     <message>
         <source>This project was shut down with `destroy`.</source>
         <translation>Dieses Projekt wurde mit `destroy` stillgelegt.</translation>
+    </message>
+    <message>
+        <source>The deployed resources belong to the project with `uuid: %1`. If this is that project, set the key back.</source>
+        <translation>Die bereitgestellten Ressourcen gehören zum Projekt mit `uuid: %1`. Wenn dies jenes Projekt ist, setzen Sie den Schlüssel zurück.</translation>
     </message>
 </context>
 <context>
@@ -5171,14 +5206,6 @@
         <translation>Von den Daten wird keine Kopie erstellt, daher lässt sich dies nicht rückgängig machen.</translation>
     </message>
     <message>
-        <source>With `explicit_removal`, a missing entry deletes nothing.</source>
-        <translation>Mit `explicit_removal` löscht ein fehlender Eintrag nichts.</translation>
-    </message>
-    <message>
-        <source>--undeclare names it.</source>
-        <translation>--undeclare nennt den Namen.</translation>
-    </message>
-    <message>
         <source>Nothing shows that it was removed here on purpose. Its entry may be on another branch, in a stash, or in a checkout that has not pushed it.</source>
         <translation>Nichts belegt, dass der Eintrag hier absichtlich entfernt wurde. Er kann in einem anderen Branch, in einem Stash oder in einer Arbeitskopie liegen, die ihn nicht gepusht hat.</translation>
     </message>
@@ -5205,6 +5232,14 @@
     <message>
         <source>storage &apos;%1&apos;</source>
         <translation>Speicher „%1“</translation>
+    </message>
+    <message>
+        <source>This run undeclares it.</source>
+        <translation>Dieser Lauf nimmt die Deklaration zurück.</translation>
+    </message>
+    <message>
+        <source>A missing entry deletes nothing.</source>
+        <translation>Ein fehlender Eintrag löscht nichts.</translation>
     </message>
 </context>
 <context>
@@ -6404,10 +6439,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Einstellungen</translation>
     </message>
     <message>
-        <source>Which releases may apply:</source>
-        <translation>Welche Freigaben angewendet werden dürfen:</translation>
-    </message>
-    <message>
         <source>Public keys of the local administrator of every base image.</source>
         <translation>Öffentliche Schlüssel des lokalen Verwalters jedes Basis-Images.</translation>
     </message>
@@ -6418,10 +6449,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>A release needs tests of its image.</source>
         <translation>Eine Freigabe braucht Proben ihres Images.</translation>
-    </message>
-    <message>
-        <source>Every AWS resource carries a tag with the configuration&apos;s id.</source>
-        <translation>Jede AWS-Ressource trägt einen Tag mit der id der Konfiguration.</translation>
     </message>
     <message>
         <source>Used with Okta only.</source>
@@ -7088,10 +7115,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Welche Root-Module für Instanzen angewendet werden dürfen:</translation>
     </message>
     <message>
-        <source>Root modules store their state in the declared backends and can read each other&apos;s outputs.</source>
-        <translation>Root-Module speichern ihren Zustand in den deklarierten Backends und können die Ausgaben der anderen lesen.</translation>
-    </message>
-    <message>
         <source>Location of the modules: relative to the project, absolute, or a remote source.</source>
         <translation>Ort der Module: relativ zum Projekt, absolut oder eine entfernte Quelle.</translation>
     </message>
@@ -7222,10 +7245,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>IANA time zone, such as Europe/Berlin or UTC.</source>
         <translation>IANA-Zeitzone, etwa Europe/Berlin oder UTC.</translation>
-    </message>
-    <message>
-        <source>An apply updates the accounts, mounts and file systems of running instances through SSM.</source>
-        <translation>Das Anwenden aktualisiert Konten, Einhängungen und Dateisysteme laufender Instanzen über SSM.</translation>
     </message>
     <message>
         <source>Size in GiB of the volumes that have no `size` of their own.</source>
@@ -7408,10 +7427,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>diese Version von CSIS Studio kennt `defaults: %1` nicht; die neueste ist %2. Wenn die Zahl stimmt, aktualisieren Sie CSIS Studio.</translation>
     </message>
     <message>
-        <source>The version of the implied values. It keeps them the same in every later release.</source>
-        <translation>Die Version der impliziten Werte. Durch sie bleiben diese in jeder späteren Ausgabe gleich.</translation>
-    </message>
-    <message>
         <source>Zone of the instances and volumes. Defaults to the region&apos;s zone a, or to the zone of `subnet_id`.</source>
         <translation>Zone der Instanzen und Volumes. Standard ist die Zone a der Region oder die Zone von `subnet_id`.</translation>
     </message>
@@ -7538,10 +7553,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Packages of the distribution to install. None is ever uninstalled.</source>
         <translation>Zu installierende Pakete der Distribution. Keines wird je deinstalliert.</translation>
-    </message>
-    <message>
-        <source>With security, it installs security updates after each start and daily. It never reboots for them.</source>
-        <translation>Mit security installiert sie nach jedem Start und täglich Sicherheitsupdates. Sie startet dafür nie neu.</translation>
     </message>
     <message>
         <source>It stops after this long without work, such as 45m or 2h.</source>
@@ -8471,6 +8482,38 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Lets an instance find out whether it has apt or dnf, whatever the OS builder&apos;s type is. Requires live updates.</source>
         <translation>Lässt eine Instanz selbst feststellen, ob sie apt oder dnf hat, unabhängig vom Typ des OS-Builders. Erfordert Live-Aktualisierungen.</translation>
     </message>
+    <message>
+        <source>With security, it installs security updates after each start and daily. It never reboots for them. The default is none for an instance without a stock image, live updates or a known route to its repositories.</source>
+        <translation>Mit security installiert sie nach jedem Start und täglich Sicherheitsupdates. Sie startet dafür nie neu. Ohne fertiges Image, Live-Updates oder bekannte Route zu den Paketquellen ist die Vorgabe none.</translation>
+    </message>
+    <message>
+        <source>With `bake_images`, which releases tag their AMIs:</source>
+        <translation>Welche Freigaben mit `bake_images` ihre AMIs taggen:</translation>
+    </message>
+    <message>
+        <source>Root modules store their state in the declared backends and can read each other&apos;s outputs. Without a backend, the default is false.</source>
+        <translation>Root-Module legen ihren Zustand in den deklarierten Backends ab und können gegenseitig ihre Ausgaben lesen. Ohne Backend ist die Vorgabe false.</translation>
+    </message>
+    <message>
+        <source>Every AWS resource carries a tag with the configuration&apos;s id. With the Python program&apos;s modules, the default is false.</source>
+        <translation>Jede AWS-Ressource trägt ein Tag mit der id der Konfiguration. Mit den Modulen des Python-Programms ist die Vorgabe false.</translation>
+    </message>
+    <message>
+        <source>An apply updates the accounts, mounts and file systems of running instances through SSM. With the Python program&apos;s modules, the default is false.</source>
+        <translation>Das Anwenden aktualisiert Konten, Einbindungen und Dateisysteme laufender Instanzen über SSM. Mit den Modulen des Python-Programms ist die Vorgabe false.</translation>
+    </message>
+    <message>
+        <source>Tells this project from others with the same `id`. `init` writes it. Without the key, the first apply records one in meta-state.</source>
+        <translation>Unterscheidet dieses Projekt von anderen mit derselben `id`. `init` schreibt den Wert. Ohne den Schlüssel verzeichnet das erste Anwenden einen im Meta-Zustand.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a UUID. Restore the value, or remove the key.</source>
+        <translation>„%1“ ist keine UUID. Stellen Sie den Wert wieder her, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The version of the implied values. No later release changes them in a way that replaces a resource.</source>
+        <translation>Die Version der impliziten Werte. Keine spätere Ausgabe ändert sie so, dass eine Ressource ersetzt wird.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -9108,6 +9151,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>The higher `keep_days` of storage %1 applies only to new snapshots. To keep an existing one, restore it as a new storage.</source>
         <translation>Das höhere `keep_days` von Speicher %1 gilt nur für neue Snapshots. Um einen vorhandenen zu behalten, stellen Sie ihn als neuen Speicher wieder her.</translation>
     </message>
+    <message>
+        <source>The state is being rebuilt, so this run cannot remove the %1 or a part of it. First apply its entry as it was, and then repeat the edit.</source>
+        <translation>Der Zustand wird gerade wiederhergestellt, daher kann dieser Lauf %1 oder einen Teil davon nicht entfernen. Wenden Sie zuerst den bisherigen Eintrag an, und wiederholen Sie dann die Änderung.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::ResizedItem</name>
@@ -9153,10 +9200,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
 </context>
 <context>
     <name>csis::operations::UserAddition</name>
-    <message>
-        <source>In this project, every user has sudo.</source>
-        <translation>In diesem Projekt haben alle Benutzer sudo.</translation>
-    </message>
     <message>
         <source>Row %1 has the same login name. Remove one of them.</source>
         <translation>Zeile %1 hat denselben Anmeldenamen. Entfernen Sie eine der beiden.</translation>
@@ -11230,10 +11273,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
 <context>
     <name>csis::review::ProjectComparison</name>
     <message>
-        <source>`%1` has no effect, so %2 keeps access. To end it, write `is_enabled: false` and apply.</source>
-        <translation>`%1` hat keine Wirkung, daher behält %2 den Zugang. Um ihn zu beenden, schreiben Sie `is_enabled: false` und wenden Sie an.</translation>
-    </message>
-    <message>
         <source>A file system keeps its first name in AWS, unless you write `tags: {Name: %1}`.</source>
         <translation>Ein Dateisystem behält in AWS seinen ersten Namen, außer Sie schreiben `tags: {Name: %1}`.</translation>
     </message>
@@ -11636,10 +11675,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>implizit; `write-defaults` macht es bearbeitbar</translation>
     </message>
     <message>
-        <source>Require removal requests and take final snapshots</source>
-        <translation>Löschanforderungen verlangen und letzte Snapshots erstellen</translation>
-    </message>
-    <message>
         <source>Change it back to %1</source>
         <translation>Auf %1 zurücksetzen</translation>
     </message>
@@ -11932,18 +11967,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>führen Sie `%1` aus</translation>
     </message>
     <message>
-        <source>; it hides the image&apos;s files at a mount point, does not make new files writable for the group, and sets aside the SSH keys in a kept home</source>
-        <translation>; es verdeckt die Dateien des Images an einem Einhängepunkt, macht neue Dateien nicht für die Gruppe beschreibbar und legt die SSH-Schlüssel eines behaltenen Home-Verzeichnisses beiseite</translation>
-    </message>
-    <message>
-        <source>; it also formats a new volume without sampling it for data</source>
-        <translation>; es formatiert außerdem ein neues Volume, ohne es auf Daten zu prüfen</translation>
-    </message>
-    <message>
-        <source>instance &apos;%1&apos;: its launch script has no room for the reconciler, so a basic script sets it up once%2; to get the reconciler, %3</source>
-        <translation>Instanz „%1“: Ihr Startskript hat keinen Platz für den Reconciler, daher richtet ein einfaches Skript sie einmalig ein%2; um den Reconciler zu erhalten, %3</translation>
-    </message>
-    <message>
         <source>run `%1`, so that it can be compressed</source>
         <translation>führen Sie `%1` aus, damit es komprimiert werden kann</translation>
     </message>
@@ -11996,10 +12019,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Benutzer „%1“: `admin` muss true oder false sein</translation>
     </message>
     <message>
-        <source>user &apos;%1&apos;: `admin` has no effect with `defaults: 1`, where everyone has sudo; run `%2`</source>
-        <translation>Benutzer „%1“: `admin` hat mit `defaults: 1` keine Wirkung, weil dort alle sudo haben; führen Sie `%2` aus</translation>
-    </message>
-    <message>
         <source>user &apos;%1&apos;: `admin` has no effect in a project with separate files; list administrators under a group&apos;s `admins`</source>
         <translation>Benutzer „%1“: `admin` hat in einem Projekt mit getrennten Dateien keine Wirkung; nennen Sie Administratoren unter `admins` einer Gruppe</translation>
     </message>
@@ -12018,10 +12037,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>set `image: gpu`</source>
         <translation>setzen Sie `image: gpu`</translation>
-    </message>
-    <message>
-        <source>run `%1` and set `image: gpu`</source>
-        <translation>führen Sie `%1` aus und setzen Sie `image: gpu`</translation>
     </message>
     <message>
         <source>use `stock_image: {distribution: gpu}`</source>
@@ -12304,10 +12319,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>entfernen Sie den Schlüssel, denn das EFS-Modul des Python-Programms lässt sich nicht aktualisieren, solange es verwendet wird</translation>
     </message>
     <message>
-        <source>The project&apos;s modules are from an earlier version, and create unencrypted root volumes. Upgrading them replaces nothing.</source>
-        <translation>Die Module des Projekts stammen aus einer früheren Version und erstellen unverschlüsselte Root-Volumes. Ihre Aktualisierung ersetzt nichts.</translation>
-    </message>
-    <message>
         <source>instance</source>
         <translation>Instanz</translation>
     </message>
@@ -12470,10 +12481,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>image &apos;%1&apos;: release must be {model: &lt;name&gt;}, got %2</source>
         <translation>Image „%1“: release muss {model: Name} sein, ist aber %2</translation>
-    </message>
-    <message>
-        <source>Removing an entry deletes its resource. To require a request and keep a snapshot, set `explicit_removal` and `final_snapshots` to true under `config`.</source>
-        <translation>Das Entfernen eines Eintrags löscht seine Ressource. Um eine Anforderung zu verlangen und einen Snapshot zu behalten, setzen Sie unter `config` `explicit_removal` und `final_snapshots` auf true.</translation>
     </message>
     <message>
         <source>key %1 of `%2` is cut off or damaged, so nobody can log in with it; paste the whole line of the .pub file</source>
@@ -12824,10 +12831,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Es gilt nur für S3</translation>
     </message>
     <message>
-        <source>it applies to EBS only; use `protect` or `on_remove: retain`</source>
-        <translation>Es gilt nur für EBS; verwenden Sie `protect` oder `on_remove: retain`</translation>
-    </message>
-    <message>
         <source>a bucket has no file modes</source>
         <translation>Ein Bucket hat keine Dateirechte</translation>
     </message>
@@ -13154,6 +13157,38 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>One of %1, an AMI ID, or the name of an SSM parameter that holds one.</source>
         <translation>Eines von %1, eine AMI-ID oder der Name eines SSM-Parameters, der eine enthält.</translation>
+    </message>
+    <message>
+        <source>Write `protect: true`</source>
+        <translation>`protect: true` schreiben</translation>
+    </message>
+    <message>
+        <source>The project&apos;s module %1 is an edited copy from an earlier version, and %2. Upgrade it, and then repeat your edits from the backup.</source>
+        <translation>Das Modul %1 des Projekts ist eine bearbeitete Kopie aus einer früheren Version und %2. Aktualisieren Sie es, und wiederholen Sie dann Ihre Änderungen aus der Sicherung.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s module %1 %2. Upgrading it replaces nothing.</source>
+        <translation>Das Modul %1 des Projekts %2. Beim Aktualisieren wird nichts ersetzt.</translation>
+    </message>
+    <message>
+        <source>creates unencrypted root volumes</source>
+        <translation>legt unverschlüsselte Root-Volumes an</translation>
+    </message>
+    <message>
+        <source>lets every user act as root on a file system</source>
+        <translation>lässt jeden Benutzer auf einem Dateisystem als root handeln</translation>
+    </message>
+    <message>
+        <source>`%1` has no effect, so %2 would keep access. To end it, write `is_enabled: false`. Otherwise remove the key.</source>
+        <translation>`%1` hat keine Wirkung, %2 behielte also den Zugang. Um ihn zu beenden, schreiben Sie `is_enabled: false`. Andernfalls entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Only EBS volumes get a final snapshot, so no copy of &apos;%1&apos; would remain. Write `protect: true` or `on_remove: retain` instead.</source>
+        <translation>Nur EBS-Volumes erhalten einen letzten Snapshot, von „%1“ bliebe also keine Kopie. Schreiben Sie stattdessen `protect: true` oder `on_remove: retain`.</translation>
+    </message>
+    <message>
+        <source>`%1` is empty, so it has no effect. Write a value, or remove the key.</source>
+        <translation>`%1` ist leer und hat daher keine Wirkung. Schreiben Sie einen Wert, oder entfernen Sie den Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -17279,10 +17314,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Geben Sie %1 ein, um ihn wieder zu gewähren, oder drücken Sie die Eingabetaste für weitere Möglichkeiten:</translation>
     </message>
     <message>
-        <source>The account&apos;s ID was added to csis.yaml, because the buckets are named after it.</source>
-        <translation>Die ID des Kontos wurde in csis.yaml eingetragen, weil die Buckets nach ihr benannt werden.</translation>
-    </message>
-    <message>
         <source>Its homes are on storage &apos;%1&apos;, which has an entry of its own. That stays, and is billed. To delete it too, run `%2`.</source>
         <translation>Ihre Home-Verzeichnisse liegen auf dem Speicher &apos;%1&apos;, der einen eigenen Eintrag hat. Er bleibt bestehen und wird berechnet. Um auch ihn zu löschen, führen Sie `%2` aus.</translation>
     </message>
@@ -17628,6 +17659,98 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>--from is for users. Remove storages and instances with a separate command.</source>
         <translation>--from gilt für Benutzer. Entfernen Sie Speicher und Instanzen mit einem eigenen Befehl.</translation>
     </message>
+    <message>
+        <source>The state of the %1 is lost, and neither meta-state nor its tags have the IDs of all its parts. Restore the state from a backup.</source>
+        <translation>Der Zustand von %1 ist verloren, und weder der Meta-Zustand noch die Tags nennen die IDs aller Teile. Stellen Sie den Zustand aus einer Sicherung wieder her.</translation>
+    </message>
+    <message>
+        <source>Cannot tell whether the state of %1 is lost: %2</source>
+        <translation>Es lässt sich nicht feststellen, ob der Zustand von %1 verloren ist: %2</translation>
+    </message>
+    <message>
+        <source>The state of the %1 is lost. The next apply imports it again.</source>
+        <translation>Der Zustand von %1 ist verloren. Das nächste Anwenden importiert ihn wieder.</translation>
+    </message>
+    <message>
+        <source>An instance with `internet: true` needs no endpoints.</source>
+        <translation>Eine Instanz mit `internet: true` braucht keine Endpunkte.</translation>
+    </message>
+    <message>
+        <source>If the others agree, pass --allow-change %1=%2.</source>
+        <translation>Wenn die anderen einverstanden sind, übergeben Sie --allow-change %1=%2.</translation>
+    </message>
+    <message>
+        <source>Upgraded the project&apos;s OpenTofu modules to this version&apos;s. Commit them with the project.</source>
+        <translation>Die OpenTofu-Module des Projekts wurden auf diese Version aktualisiert. Committen Sie sie mit dem Projekt.</translation>
+    </message>
+    <message>
+        <source>Use that role anyway</source>
+        <translation>Diese Rolle trotzdem verwenden</translation>
+    </message>
+    <message>
+        <source>The role %1 belongs to another project, which is called %2.</source>
+        <translation>Die Rolle %1 gehört zu einem anderen Projekt namens %2.</translation>
+    </message>
+    <message>
+        <source>Allow its builder in `config.apply_instances`, and apply again.</source>
+        <translation>Erlauben Sie ihren Builder in `config.apply_instances`, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>It is stopped, and does not fetch its accounts at boot. Start it, and apply again.</source>
+        <translation>Sie ist gestoppt und holt ihre Konten beim Start nicht ab. Starten Sie sie, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>It has not confirmed the change. Apply again, or replace it.</source>
+        <translation>Sie hat die Änderung nicht bestätigt. Wenden Sie erneut an, oder ersetzen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Set `session_mechanism: ssm` on its runtime and apply again, or replace it.</source>
+        <translation>Setzen Sie `session_mechanism: ssm` in ihrer Runtime und wenden Sie erneut an, oder ersetzen Sie sie.</translation>
+    </message>
+    <message>
+        <source>That takes live updates. Upgrade the modules, and apply again.</source>
+        <translation>Das erfordert Live-Updates. Aktualisieren Sie die Module, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>Set `config.live_updates: true` and apply again, or replace it.</source>
+        <translation>Setzen Sie `config.live_updates: true` und wenden Sie erneut an, oder ersetzen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Access to instance %1 is not revoked for %2.</source>
+        <translation>Der Zugang zur Instanz %1 ist für %2 nicht entzogen.</translation>
+    </message>
+    <message>
+        <source>The project does not allow these changes to be applied. Under `config`, write %1.</source>
+        <translation>Das Projekt erlaubt nicht, diese Änderungen anzuwenden. Schreiben Sie %1 unter `config`.</translation>
+    </message>
+    <message>
+        <source>it already has another state</source>
+        <translation>es enthält bereits einen anderen Zustand</translation>
+    </message>
+    <message>
+        <source>the copy differs from the original</source>
+        <translation>die Kopie weicht vom Original ab</translation>
+    </message>
+    <message>
+        <source>The state in %1 could not be moved to the declared backend, %2: %3. Fix that, or set `config.use_state_backends: false` to go on with that file.</source>
+        <translation>Der Zustand in %1 ließ sich nicht in das deklarierte Backend %2 verschieben: %3. Beheben Sie das, oder setzen Sie `config.use_state_backends: false`, um mit dieser Datei weiterzuarbeiten.</translation>
+    </message>
+    <message>
+        <source>it cannot be renamed</source>
+        <translation>die Datei lässt sich nicht umbenennen</translation>
+    </message>
+    <message>
+        <source>The state of %1 is now in the declared backend, %2.</source>
+        <translation>Der Zustand von %1 liegt jetzt im deklarierten Backend %2.</translation>
+    </message>
+    <message>
+        <source>This apply has added %1 to csis.yaml.</source>
+        <translation>Dieses Anwenden hat %1 zu csis.yaml hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>Recorded the request for %1 in %2.</source>
+        <translation>Die Anforderung für %1 wurde in %2 vermerkt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::KeySite</name>
@@ -17709,6 +17832,10 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>meta-state was behind the account.</source>
         <translation>Der Meta-State war älter als das Konto.</translation>
+    </message>
+    <message>
+        <source>The state at %1 belongs to another project.</source>
+        <translation>Der Zustand unter %1 gehört zu einem anderen Projekt.</translation>
     </message>
 </context>
 <context>
@@ -17821,10 +17948,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>Nobody on the list is a user of this project. Either they are removed already, or this is another list.</source>
         <translation>Niemand auf der Liste ist Benutzer dieses Projekts. Entweder sind sie schon entfernt, oder dies ist eine andere Liste.</translation>
-    </message>
-    <message>
-        <source>The list has every user of the project. Delete your own row from it.</source>
-        <translation>Die Liste enthält alle Benutzer des Projekts. Löschen Sie Ihre eigene Zeile daraus.</translation>
     </message>
     <message>
         <source>These people were removed earlier, and are skipped: %1.</source>
@@ -19023,6 +19146,14 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>Show only the permission to read running hours</source>
         <translation>Nur die Berechtigung zum Lesen der Laufzeiten zeigen</translation>
     </message>
+    <message>
+        <source>Role of another project to use anyway</source>
+        <translation>Rolle eines anderen Projekts, die trotzdem verwendet wird</translation>
+    </message>
+    <message>
+        <source>its name</source>
+        <translation>ihr Name</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::AttentionSource</name>
@@ -19207,10 +19338,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>Upgrade the implied values</source>
         <translation>Implizite Werte aktualisieren</translation>
-    </message>
-    <message>
-        <source>Moves csis.yaml to the newest implied values, which add shared folders, buckets and more images. The next apply replaces nothing.</source>
-        <translation>Stellt csis.yaml auf die neuesten impliziten Werte um, die gemeinsame Ordner, Buckets und weitere Images bieten. Das nächste Anwenden ersetzt nichts.</translation>
     </message>
     <message>
         <source>Upgrade</source>
@@ -19675,6 +19802,10 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>Writes a directory with a kit for each user who has an account on an instance. To use theirs, a user needs an AWS identity with their AWS policy.</source>
         <translation>Schreibt ein Verzeichnis mit einem Kit für jeden Benutzer, der ein Konto auf einer Instanz hat. Um es zu nutzen, braucht ein Benutzer eine AWS-Identität mit seiner AWS-Richtlinie.</translation>
+    </message>
+    <message>
+        <source>Writes into csis.yaml what its version of the defaults implied, and moves it to the current version. The next apply replaces nothing.</source>
+        <translation>Schreibt in csis.yaml, was die bisherige Version der Vorgaben impliziert hat, und stellt auf die aktuelle Version um. Das nächste Anwenden ersetzt nichts.</translation>
     </message>
 </context>
 <context>
@@ -20923,10 +21054,6 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <translation>Ein Projekt in einer Datei hat nur Benutzer, Speicher und Instanzen. Wandeln Sie es um, wenn Sie mehr brauchen.</translation>
     </message>
     <message>
-        <source>Enable shared folders and buckets…</source>
-        <translation>Gemeinsame Ordner und Buckets ermöglichen…</translation>
-    </message>
-    <message>
         <source>The next apply removes the deployed resource if the gate allows it.</source>
         <translation>Das nächste Anwenden entfernt die bereitgestellte Ressource, wenn das Gate es erlaubt.</translation>
     </message>
@@ -21949,10 +22076,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Zurück</translation>
     </message>
     <message>
-        <source>One file: an instance and a volume, with local state</source>
-        <translation>Eine Datei: eine Instanz und ein Volume, mit lokalem State</translation>
-    </message>
-    <message>
         <source>For a team: several files, with state in S3</source>
         <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
     </message>
@@ -22033,16 +22156,20 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Für ein Team mit mehreren Benutzergruppen</translation>
     </message>
     <message>
-        <source>To read: several files, without the safeguards against deletion</source>
-        <translation>Zum Nachlesen: mehrere Dateien, ohne die Schutzvorkehrungen gegen das Löschen</translation>
-    </message>
-    <message>
         <source>To read: every feature, in several files</source>
         <translation>Zum Nachlesen: alle Funktionen, in mehreren Dateien</translation>
     </message>
     <message>
         <source>This template is copied as it is, with an example account and example users.</source>
         <translation>Diese Vorlage wird unverändert kopiert, mit einem Beispielkonto und Beispielbenutzern.</translation>
+    </message>
+    <message>
+        <source>One file: an instance and a volume</source>
+        <translation>Eine Datei: eine Instanz und ein Volume</translation>
+    </message>
+    <message>
+        <source>To read: a small project in several files</source>
+        <translation>Zum Lesen: ein kleines Projekt in mehreren Dateien</translation>
     </message>
 </context>
 <context>
@@ -24126,10 +24253,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 lässt sich nicht nach %2 kopieren</translation>
     </message>
     <message>
-        <source>Other runs keep changing %1 in the record store. Use --lease for every apply.</source>
-        <translation>Andere Läufe ändern %1 in der Datensatzablage fortlaufend. Verwenden Sie bei jedem Anwenden --lease.</translation>
-    </message>
-    <message>
         <source>Cannot read %1: %2</source>
         <translation>%1 kann nicht gelesen werden: %2</translation>
     </message>
@@ -24801,6 +24924,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>The state and the record store have different values for %1. Keep those that are newer. The others are not kept in the store.</source>
         <translation>Der Zustand und die Datensatzablage haben verschiedene Werte für %1. Behalten Sie die neueren. Die anderen bleiben nicht in der Ablage.</translation>
     </message>
+    <message>
+        <source>Cannot read %1, so the plan may create its resources a second time. Save it with `tofu state pull`, and run `stateless import-state` on that file.</source>
+        <translation>%1 ist nicht lesbar, daher könnte der Plan die Ressourcen ein zweites Mal anlegen. Speichern Sie den Zustand mit `tofu state pull`, und führen Sie `stateless import-state` mit dieser Datei aus.</translation>
+    </message>
+    <message>
+        <source>A state has resources that are not in estate %1, and the plan would create them a second time: %2. To keep them, run `stateless import-state %3`. To create new ones, move that file out of the root module.</source>
+        <translation>Ein Zustand enthält Ressourcen, die nicht zum Bestand %1 gehören, und der Plan würde sie ein zweites Mal anlegen: %2. Um sie zu behalten, führen Sie `stateless import-state %3` aus. Um neue anzulegen, verschieben Sie diese Datei aus dem Root-Modul.</translation>
+    </message>
+    <message>
+        <source>Other runs keep changing %1 in the record store. Try again when they have finished.</source>
+        <translation>Andere Läufe ändern %1 in der Datensatzablage immer wieder. Versuchen Sie es erneut, wenn sie beendet sind.</translation>
+    </message>
 </context>
 <context>
     <name>csis::stateless::AdoptionTab</name>
@@ -24920,10 +25055,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Gilt für Provider-Blöcke, die kein Profil nennen</translation>
     </message>
     <message>
-        <source>Lets only one apply run at a time. Requires a record store.</source>
-        <translation>Verhindert gleichzeitiges Anwenden. Erfordert eine Datensatzablage.</translation>
-    </message>
-    <message>
         <source>NAME=VALUE, one per line</source>
         <translation>NAME=WERT, eine pro Zeile</translation>
     </message>
@@ -25002,10 +25133,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Directory or s3://BUCKET/PREFIX</source>
         <translation>Verzeichnis oder s3://BUCKET/PREFIX</translation>
-    </message>
-    <message>
-        <source>Take a lease while applying</source>
-        <translation>Beim Anwenden sperren</translation>
     </message>
     <message>
         <source>Search for resources to adopt</source>
@@ -26247,6 +26374,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Sensitive value &apos;%1&apos; of workspace &apos;%2&apos;: the key must be a name of letters, digits, &apos;_&apos; and &apos;-&apos;</source>
         <translation>Vertraulicher Wert „%1“ des Root-Moduls „%2“: Der Schlüssel muss ein Name aus Buchstaben, Ziffern, _ und - sein</translation>
+    </message>
+    <message>
+        <source>A stopped instance may have started and mounted the storage since it was checked.</source>
+        <translation>Eine gestoppte Instanz kann seit der Prüfung gestartet sein und den Speicher eingebunden haben.</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 #include "app/cli/commandline.h"
 
 #include "app/cli/commandmanual.h"
+#include "app/cli/commands/upgradedefaults.h"
 #include "app/cli/console.h"
 #include "app/cli/helptext.h"
 #include "app/cli/hintcontext.h"
@@ -159,6 +160,9 @@ public:
             return usageError(wrong);
         if (error.isEmpty())
             error = checkUsage(*declared.command, *declared.action(), declared.options, m_global, isGiven);
+        if (error.isEmpty() && (declared.action()->globals.used & Globals::Project) == Globals::Project &&
+            declared.name() != QByteArrayView("upgrade-defaults"))
+            offerDefaultsUpgrade(m_global);
         if (error.isEmpty())
             return Invocation{declared.command, m_global};
         complain(error);

@@ -8,7 +8,7 @@
 namespace csis::cli {
 namespace {
 
-constexpr std::array commandAliases{Alias{"init", "init-config"}, Alias{"drift", "state", "query"}};
+constexpr std::array commandAliases{Alias{"drift", "state", "query"}};
 
 } // namespace
 

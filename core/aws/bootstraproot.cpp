@@ -152,7 +152,7 @@ QMap<QString, model::Access> accessByRole(const config::Configuration &configura
 
 QStringList interfaceEndpointsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime)
 {
-    bool hasPublic = configuration.defaultsVersion >= 2; // as its first instance will be
+    bool hasPublic = configuration.isSingleFile; // as its first instance will be
     bool hasPrivate = configuration.settings.config.bakeImages;
     for (const model::Instance &instance : configuration.instances) {
         const model::Builder *builder = configuration.builder(config::BuilderClass::Instance, instance.type);
@@ -179,7 +179,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     needs.subnet = view.subnet;
     needs.project = configuration.settings.id;
     // The file systems of a single-file project have groups of their own.
-    needs.clientGroup = view.additionalGroups.isEmpty() && !config::isSingleFile(configuration);
+    needs.clientGroup = view.additionalGroups.isEmpty() && !configuration.isSingleFile;
     needs.interfaceEndpoints = interfaceEndpointsOf(configuration, runtime);
     needs.serviceRoles = serviceRolesOf(configuration, runtime);
     addStateBuckets(needs, configuration, runtime);
@@ -189,7 +189,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     QStringList buckets = needs.stateBuckets;
     for (const model::Storage &storage : configuration.storages)
         buckets.append(storage.bucketName);
-    needs.lacksAccountId = config::isSingleFile(configuration) && runtime.accountId.isEmpty() &&
+    needs.lacksAccountId = configuration.isSingleFile && runtime.accountId.isEmpty() &&
                            std::ranges::any_of(buckets, [](const QString &name) {
                                return name.startsWith(model::placeholderBucketPrefix);
                            });
@@ -260,6 +260,8 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
     provider.attribute("allowed_account_ids", hcl::Value::texts({inputs.account}));
     model::Tags tags = runtime.defaultTags;
     tags.insert({{projectTag, inputs.project}, {bootstrapTag, runtime.name}});
+    if (!inputs.uuid.isEmpty())
+        tags.insert(uuidTag, inputs.uuid);
     provider.block("default_tags").attribute("tags", tagsValue(tags));
     if (!runtime.ignoreTags.isEmpty()) {
         hcl::Body &ignored = provider.block("ignore_tags");

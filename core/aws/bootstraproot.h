@@ -49,6 +49,7 @@ struct BootstrapInputs
     QString account;
     QString subnet;
     QString project;
+    QString uuid;
     QString runtime;
     QStringList stateBuckets;
     QMap<QString, QStringList>
@@ -70,6 +71,8 @@ struct BootstrapInputs
     bool clientGroup = false;
     QStringList interfaceEndpoints;
     QStringList s3RouteTables;
+    QMap<QString, QString>
+        sharedNetwork;     ///< route tables and VPCs of others that it changes, each with the harm
     QStringList notes;     ///< what the user should know before approving
     QStringList unchecked; ///< what may still be missing afterward
 

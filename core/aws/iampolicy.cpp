@@ -6,6 +6,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/policydocument.h"
 #include "core/aws/serviceroles.h"
+#include "core/model/singlefile.h"
 #include "core/terraform/backends.h"
 
 #include <QJsonArray>
@@ -251,13 +252,22 @@ private:
     QJsonArray m_statements;
 };
 
+// Until the first apply, the account in the name of an implied state bucket is only known to be the caller's.
+QString bucketInPolicy(const QString &bucket, const model::AwsRuntime &runtime)
+{
+    if (!bucket.startsWith(model::placeholderBucketPrefix) || !bucket.endsWith("-state"_L1))
+        return bucket;
+    return bucket.sliced(model::placeholderBucketPrefix.size()).section(u'-', 0, -2) +
+           u"-${aws:PrincipalAccount}-%1-state"_s.arg(runtime.region);
+}
+
 void addBuilder(PolicyScope &scope, const config::Configuration &configuration, const model::Builder &builder,
                 const model::AwsRuntime &runtime)
 {
     const auto *backend = dynamic_cast<const model::S3Backend *>(
         terraform::bindWorkspace(configuration, builder, &runtime).backend);
     if (backend && configuration.settings.config.useStateBackends) {
-        scope.stateLocations.append(backend->bucket + u'/' +
+        scope.stateLocations.append(bucketInPolicy(backend->bucket, runtime) + u'/' +
                                     (backend->key == u'/' ? QString() : backend->key));
         if (!backend->dynamodbTable.isEmpty())
             scope.lockTables.append(backend->dynamodbTable);

@@ -16,6 +16,7 @@
 #include "core/base/names.h"
 #include "core/base/settingchange.h"
 #include "core/gate/guards.h"
+#include "core/meta/applied.h"
 #include "core/model/sshranges.h"
 #include "core/secrets/references.h"
 
@@ -371,6 +372,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     addUnfinishedWork(gated, scope);
     terraform::StateChanges changes;
     QMap<QString, QString> leftGroup; // importing it does nothing if the state has one
+    const bool hasLostState = meta::appliedRoots(scope.meta).value(gated.root).hasLostState;
     InstanceViews views(scope, *runtime);
     for (const model::Instance *instance : owner.instances) {
         MadeInstancePtr made = make(root.view, views.of(*instance));
@@ -382,6 +384,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
             const meta::ResourceRecord record = resources.find(instance->kind, instance->name);
             if (record.retained)
                 importInstance(changes, scope, made->view, record, u"retained instance %1 is declared again"_s.arg(instance->name));
+            else if (hasLostState && !made->view.recreated)
+                importInstance(changes, scope, made->view, record, u"the state of instance %1 was lost"_s.arg(instance->name));
             else
                 addMoves(changes, instance->name, record);
             if (!record.retained)

@@ -221,6 +221,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.mounts = mountsOf(instance, view.group);
     view.runtime = m_runtime.ref();
     view.isLive = hasLiveUpdates(m_scope.configuration, m_runtime) && !view.ephemeral;
+    view.securityUpdates = installsSecurityUpdates(m_scope.configuration, instance);
     view.publishesAccounts = view.firstBoot && (view.firstBoot->bakedAdmin.isEmpty() || m_scope.configuration.modules.publishesAccounts);
     view.profile = view.identity ? view.identity->iamRole : QString();
     if (view.profile.isEmpty() && !m_runtime.sessionMechanism.isEmpty())

@@ -25,19 +25,6 @@ public:
     {
     }
 
-    LaunchScript basic(BasicScript kind)
-    {
-        writeHead();
-        for (const ScriptPart &part : basicLaunchCommands(m_instance, kind))
-            m_text.line(part.text, part.sources);
-        add(u"export HOME=/root"_s, m_self);
-        writeFirstBoot();
-        add(u"mkdir -p /var/lib/csis\ndate -u +%FT%TZ >/var/lib/csis/launch-applied"_s, m_self);
-        LaunchScript script = finish(nullptr);
-        script.basic = kind;
-        return script;
-    }
-
     LaunchScript with(const ReconcilerProgram &program, bool hasAllAccounts = true)
     {
         const bool loads = &program == &ReconcilerProgram::loader();
@@ -166,36 +153,23 @@ systemctl restart sftd || true
 
 LaunchScript LaunchScript::of(const InstanceRootView &root, const InstanceView &instance)
 {
-    const auto fits = [&](const LaunchScript &script) {
-        return root.canCompress ? script.fits() : !script.needsCompression();
-    };
     const auto mounts = [&](const QString &type) {
         return std::ranges::contains(instance.mounts, type, &MountView::type);
     };
-    const bool loads = instance.canFetchProgram();
     const ReconcilerProgram &program =
-        loads ? ReconcilerProgram::loader()
-              : ReconcilerProgram::with(instance.firstBoot || !instance.packages.isEmpty(), mounts(u"ebs"_s),
-                                        mounts(u"efs"_s));
+        instance.canFetchProgram()
+            ? ReconcilerProgram::loader()
+            : ReconcilerProgram::with(instance.firstBoot || !instance.packages.isEmpty(), mounts(u"ebs"_s),
+                                      mounts(u"efs"_s));
     LaunchScript script = LaunchScriptWriter(root, instance).with(program);
     if (script.needsCompression() && instance.fetchesAccounts())
         script = LaunchScriptWriter(root, instance).with(program, false);
-    if (loads || fits(script))
-        return script;
-    QList<LaunchScript> choices{script};
-    for (const BasicScript kind : {BasicScript::Complete, BasicScript::Short, BasicScript::Smallest}) {
-        if (fits(choices.emplace_back(LaunchScriptWriter(root, instance).basic(kind))))
-            return choices.last();
-    }
-    // A remote module may take a compressed script after all.
-    const auto compressed = std::ranges::find_if(choices, &LaunchScript::fits);
-    return compressed == choices.end() ? choices.last() : *compressed;
+    return script;
 }
 
 qsizetype LaunchScript::size() const
 {
-    return plaintext.size() - plaintext.count("$${") - plaintext.count("%%{") +
-           (program ? program->packed.size() : 0);
+    return plaintext.size() - plaintext.count("$${") - plaintext.count("%%{") + program->packed.size();
 }
 
 qsizetype LaunchScript::compressedSize() const
@@ -204,7 +178,7 @@ qsizetype LaunchScript::compressedSize() const
     // the digest in the loader does not always compress as well as theirs.
     constexpr qsizetype margin = 192;
     // Text in the same block keeps base64 from shrinking back to its own size.
-    return qCompress(plaintext).size() + margin + (program ? program->compressedSize() * 103 / 100 : 0);
+    return qCompress(plaintext).size() + margin + (program->compressedSize() * 103 / 100);
 }
 
 } // namespace csis::aws

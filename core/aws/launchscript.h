@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/aws/basiclaunch.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/reconciler.h"
 
@@ -16,11 +15,9 @@ struct LaunchScript
 {
     /// A template of OpenTofu in which only our own variables are filled in.
     terraform::EmittedFile file;
-    QByteArray plaintext;                       ///< of the template, with the encrypted values opened
-    const ReconcilerProgram *program = nullptr; ///< null for the basic script
-    BasicScript basic = BasicScript::Complete;  ///< its form, if it is the basic script
+    QByteArray plaintext; ///< of the template, with the encrypted values opened
+    const ReconcilerProgram *program = nullptr;
 
-    /// The best one that fits, or else the smallest.
     static LaunchScript of(const InstanceRootView &root, const InstanceView &instance);
 
     /// A reference such as ${ebs["x"].volume_id} is at least as long as its ID. An enrollment token is not

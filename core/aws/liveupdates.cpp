@@ -3,6 +3,7 @@
 #include "core/aws/liveupdates.h"
 
 #include "core/aws/place.h"
+#include "core/aws/stockimage.h"
 #include "core/config/runtimes.h"
 
 #include <algorithm>
@@ -26,6 +27,21 @@ bool everyRuntimeHasLiveUpdates(const config::Configuration &configuration)
     return std::ranges::all_of(config::awsRuntimes(configuration), [&](const model::AwsRuntime *runtime) {
         return hasLiveUpdates(configuration, *runtime);
     });
+}
+
+bool installsSecurityUpdates(const config::Configuration &configuration, const model::Instance &instance)
+{
+    if (const yaml::Node written = instance.node.find(u"updates"); !written.isMissing() && !written.isNull())
+        return instance.securityUpdates;
+    const model::Image *image = configuration.image(instance.image);
+    const model::OsBuilder *os = image ? osBuilderOf(configuration, *image) : nullptr;
+    if (!os || !hasLiveUpdates(configuration, instance))
+        return false;
+    const model::Builder &builder = *configuration.builder(config::BuilderClass::Instance, instance.type);
+    const auto stock = stockImageOf(configuration, *image, runtimeOf(configuration, builder)->name);
+    // Amazon Linux has its packages in S3. Whoever installs packages has a route to the others.
+    return stock && (instance.internet || instance.docker || !instance.packages.isEmpty() ||
+                     (os->type == u"amazon" && !stock->detectsOs));
 }
 
 } // namespace csis::aws

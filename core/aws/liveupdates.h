@@ -12,4 +12,7 @@ bool hasLiveUpdates(const config::Configuration &configuration, const model::Aws
 bool hasLiveUpdates(const config::Configuration &configuration, const model::Instance &instance);
 bool everyRuntimeHasLiveUpdates(const config::Configuration &configuration);
 
+/// The value of `updates`. Its default is `security` wherever that is known to work.
+bool installsSecurityUpdates(const config::Configuration &configuration, const model::Instance &instance);
+
 } // namespace csis::aws

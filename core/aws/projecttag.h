@@ -7,6 +7,8 @@
 namespace csis::aws {
 
 inline constexpr QLatin1StringView projectTag{"csis_config"};
+/// The `uuid` of the project that has created a role or a state bucket.
+inline constexpr QLatin1StringView uuidTag{"csis_uuid"};
 
 /// An ID as the tags of instances and storages spell it.
 QString projectTagValue(const QString &id);

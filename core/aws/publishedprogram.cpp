@@ -84,8 +84,7 @@ void addProgramFiles(InstanceRoot &root)
     terraform::SourceList why = configTagSources() << root.view.runtime.key(u"default_tags"_s);
     for (const MadeInstancePtr &made : std::as_const(root.instances)) {
         const InstanceView &instance = made->view;
-        if (made->files.program)
-            programs.emplace(made->files.program, &instance);
+        programs.emplace(made->files.program, &instance);
         if (!instance.fetchesProgram || made->files.program != &ReconcilerProgram::loader())
             continue;
         programs.emplace(&ReconcilerProgram::complete(), &instance);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/recordedsettings.h"
 
-#include "core/aws/addresses.h"
 #include "core/aws/declaration.h"
 #include "core/base/settingchange.h"
 #include "core/model/sshranges.h"
@@ -12,27 +11,9 @@ using namespace Qt::StringLiterals;
 
 namespace csis::aws {
 
-RecordedSettings::RecordedSettings(const meta::MetaState &meta, const model::ItemRef &item,
-                                   meta::ResourceRecord record, const secrets::Opened *opened)
+RecordedSettings::RecordedSettings(meta::ResourceRecord record, const secrets::Opened *opened)
     : m_record(std::move(record)), m_opened(opened)
 {
-    // Up to format 4, some settings are recorded only in other places.
-    const auto fallBack = [this](const QString &key, const QString &value) {
-        if (!value.isEmpty() && stored(key).isEmpty())
-            m_record.settings.insert(key, value);
-    };
-    if (item.kind == storagesKind) {
-        const QMap<QString, QString> facts = meta.storageState.value(item.name).facts;
-        for (const QString &key : {u"size"_s, u"encrypted"_s, u"performance_mode"_s, u"bucket_name"_s})
-            fallBack(key, facts.value(key));
-        fallBack(u"share_mode"_s, m_record.shareMode);
-    } else if (const auto launch = meta.launchParams.constFind(item.name);
-               launch != meta.launchParams.cend()) {
-        fallBack(u"machine_type"_s, launch->machineType);
-        fallBack(u"ami"_s, launch->build);
-        if (!m_record.tags.isEmpty())
-            fallBack(u"internet"_s, flagValue(m_record.tags.contains(internetTag)));
-    }
 }
 
 QString RecordedSettings::decrypted(const QString &text) const

@@ -13,8 +13,7 @@ class RecordedSettings
 {
 public:
     /// `opened` decrypts the values, and may be null.
-    RecordedSettings(const meta::MetaState &meta, const model::ItemRef &item, meta::ResourceRecord record,
-                     const secrets::Opened *opened);
+    RecordedSettings(meta::ResourceRecord record, const secrets::Opened *opened);
 
     const meta::ResourceRecord &record() const { return m_record; }
     /// As it is stored, which may be encrypted. Empty if it is not known.

@@ -144,7 +144,7 @@ Value userDataArgument(const InstanceCall &c)
         variables = Value::call("merge", {Expression("{ secrets = local.sensitive }"), variables});
     const Value script = Value::call("templatefile", {path, variables});
     // Version 6 of the provider prints user data in plans, where packed text is of no use either.
-    return c.hasSecrets || c.program || c.isCompressed ? Value::call("sensitive", {script}) : script;
+    return Value::call("sensitive", {script});
 }
 
 SourceList mountKeys(const InstanceCall &c)

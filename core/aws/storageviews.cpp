@@ -8,6 +8,7 @@
 #include "core/aws/volumemoves.h"
 #include "core/base/names.h"
 #include "core/base/settingchange.h"
+#include "core/meta/applied.h"
 #include "core/terraform/modulesource.h"
 
 using namespace Qt::StringLiterals;
@@ -73,6 +74,7 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
         view.current = record->state;
         view.generation = record->generation;
         view.recorded = meta::Resources(scope.meta).find(storage.kind, storage.name);
+        view.isStateLost = record->state == "active"_L1 && meta::appliedRoots(scope.meta).value(storage.type).hasLostState;
         view.archive = view.recorded.snapshot.id.isEmpty() ? record->facts.value(u"archive"_s) : view.recorded.snapshot.name;
         if (record->state == "destroyed"_L1 && storage.state == "active"_L1)
             ++view.generation;

@@ -37,6 +37,7 @@ struct StorageView : model::StorageOptions {
     bool finalSnapshot = false;
     bool isRestoredInPlace = false;
     meta::ResourceRecord recorded;
+    bool isStateLost = false;
     QString archive; ///< Name tag of the snapshot of an archived volume, as recorded
     QList<identity::GroupIdentity> groups; ///< in declaration order; groups without identity are left out
     QStringList allowedGroups;

@@ -90,7 +90,7 @@ void addStateChanges(terraform::StateChanges &changes, const StorageRootView &ro
 
     if (!storage.declared && storage.recorded.retain)
         changes.forget(module, u"storage %1 is retained"_s.arg(storage.name), source);
-    if (!storage.recorded.retained || !isLive(root, storage))
+    if (!(storage.recorded.retained || storage.isStateLost) || !isLive(root, storage))
         return;
     QMap<QString, QString> parts;
     const StorageType &type = StorageType::of(root.capability);
@@ -98,7 +98,7 @@ void addStateChanges(terraform::StateChanges &changes, const StorageRootView &ro
         if (const QString id = type.importId(root, storage, part); !id.isEmpty() && type.declaresPart(storage, part))
             parts.insert(part, id);
     }
-    changes.import(module, parts, u"storage %1 exists already and was retained or imported"_s.arg(storage.name), source);
+    changes.import(module, parts, (storage.isStateLost ? u"the state of storage %1 was lost"_s : u"storage %1 exists already and was retained or imported"_s).arg(storage.name), source);
 }
 
 QList<terraform::Sanction> unfinishedResources(const meta::MetaState &meta, const QString &root)

@@ -115,6 +115,11 @@ Remedy Remedies::sync()
     return forTask(task::sync, Remedy::command(tr("Update meta-state"), {u"state"_s, u"sync"_s}));
 }
 
+Remedy Remedies::rebuildState()
+{
+    return Remedy::command(tr("Rebuild the state"), {u"state"_s, u"import"_s});
+}
+
 Remedy Remedies::upgradeModules()
 {
     return forTask(task::upgradeModules,

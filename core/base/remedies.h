@@ -69,6 +69,7 @@ public:
     static Remedy accountPolicy();
     static Remedy skipAccount();
     static Remedy sync();
+    static Remedy rebuildState();
     /// Only Studio offers it, so it has no command.
     static Remedy getChanges();
     static Remedy upgradeModules();

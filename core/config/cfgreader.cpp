@@ -6,6 +6,7 @@
 
 #include "core/base/names.h"
 #include "core/model/registry.h"
+#include "core/model/safeguards.h"
 #include "core/yaml/rewrite.h"
 #include "core/config/say.h"
 #include "core/config/singlefileloader.h"
@@ -19,13 +20,17 @@ using namespace Qt::StringLiterals;
 namespace csis::config {
 namespace {
 
-/// Later files replace what earlier ones say under the same key; for `config:` that is worth a warning.
-void reportReplaced(LoadState &state, const QString &key, const Location &before, const Location &now)
+/// Later files replace what earlier ones say under the same key; dropping a safeguard that way is an error.
+void reportReplaced(LoadState &state, const yaml::Entry &earlier, const yaml::Entry &later, const Location &before, const Location &now)
 {
+    const QString &key = later.key.text();
+    const bool dropsSafeguard = key == "config"_L1 && std::ranges::any_of(earlier.value.entries(), [&](const yaml::Entry &one) {
+        return model::isSafeguard(one.key.text()) && !later.value.entry(one.key.text());
+    });
     const QString message = key == "config"_L1
         ? Say::tr("`config:` appears in two files: the one in %1 replaces this one; their keys are not merged").arg(now.file)
         : Say::tr("`%1` appears in two files: the one in %2 replaces this one").arg(key, now.file);
-    state.report(u"cfg.replaced"_s, Severity::Warning, message, before, {{now, Say::tr("this one counts")}});
+    state.report(u"cfg.replaced"_s, dropsSafeguard ? Severity::Error : Severity::Warning, message, before, {{now, Say::tr("this one counts")}});
 }
 
 bool isListKey(const QString &key)
@@ -194,9 +199,10 @@ void readSettings(LoadState &state)
                 continue;
             const Location where{file, {entry.key.range().begin, entry.value.range().end}};
             if (const auto before = places.constFind(key); before != places.constEnd()) {
+                const auto earlier = std::ranges::find(entries, key, [](const yaml::Entry &own) { return own.key.text(); });
                 if (before->file != file)
-                    reportReplaced(state, key, *before, where);
-                entries.removeIf([&](const yaml::Entry &own) { return own.key.text() == key; });
+                    reportReplaced(state, *earlier, entry, *before, where);
+                entries.erase(earlier);
             }
             places.insert(key, where);
             entries.append(entry);

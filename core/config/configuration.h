@@ -58,9 +58,10 @@ struct Configuration {
     QMap<QString, QByteArray> modificationFiles;
     ModuleFeatures modules;
 
-    int defaultsVersion = 0; ///< of a single-file project; otherwise 0
+    bool isSingleFile = false;
     QStringList overlays;   ///< as given
     QStringList undeclared; ///< kind:name
+    QList<model::ItemRef> undeclaredItems; ///< by that option or by an overlay
     /// What was encrypted in the tree; null when nothing was. This configuration holds the plaintext.
     std::shared_ptr<const secrets::Opened> opened;
     /// What of it is open in `sealed` too.

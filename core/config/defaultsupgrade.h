@@ -3,11 +3,18 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/yaml/node.h"
 
 namespace csis::config {
 
-/// A valid single file with `defaults: 1`, edited for `defaults: 2`. What the new version would change about
-/// access, networking and mounts is written out with its old value. Errors: those of YAML edits.
+inline constexpr QLatin1StringView outdatedDefaultsId{"project.outdated-defaults"};
+
+/// Whether a single file has `defaults: 1`.
+bool hasOutdatedDefaults(const yaml::Node &written);
+
+/// Such a file, edited for `defaults: 2`. What that version would change is written out with its old value,
+/// except for the safeguards. The root volume's size is not, because a deployed instance keeps its own.
+/// Any other file stays as it is. Errors: those of YAML edits.
 Result<QByteArray> upgradeDefaults(const QByteArray &written);
 
 } // namespace csis::config

@@ -87,8 +87,7 @@ public:
     {
         for (const yaml::Node &storage : entries(u"storages"))
             m_storages.insert(safeName(storage.find(u"name").text()));
-        for (const yaml::Node &instance :
-             m_project.version < 2 ? QList<yaml::Node>() : entries(u"instances")) {
+        for (const yaml::Node &instance : entries(u"instances")) {
             if (needsHome(instance))
                 m_currentHomes.insert(safeName(instance.find(u"name").text()) + homeSuffix);
         }
@@ -132,7 +131,7 @@ private:
         QStringList admins;
         QStringList members;
         for (const yaml::Node &user : entries(u"users")) {
-            const bool isAdmin = m_project.version < 2 || booleanAt(user, u"admin").value_or(false);
+            const bool isAdmin = booleanAt(user, u"admin").value_or(false);
             (isAdmin ? admins : members).append(user.find(u"name").text());
         }
         const model::Access access = m_project.keys.access.value_or(model::Access());
@@ -155,7 +154,7 @@ private:
     ImpliedKeys storageKeys(const yaml::Node &storage) const
     {
         const QString name = safeName(storage.find(u"name").text());
-        const QString type = m_project.version < 2 ? QString() : safeName(storage.find(u"type").text());
+        const QString type = safeName(storage.find(u"type").text());
         ImpliedKeys keys{{u"groups"_s, u"[team]"_s}};
         const yaml::Node owner = m_writtenHomes.value(name);
         if (owner.find(u"on_remove").text() == "retain"_L1)
@@ -171,7 +170,7 @@ private:
         if (storage.find(u"on_remove").text() != "retain"_L1)
             keys.append({u"final_snapshot"_s, u"true"_s});
         // By its name, so that its backups go on when its instance is removed.
-        if (m_project.version >= 2 && name.endsWith(homeSuffix))
+        if (name.endsWith(homeSuffix))
             keys.append({u"backup"_s, u"true"_s});
         return keys;
     }
@@ -183,8 +182,6 @@ private:
                 m_zones.insert(name, zone);
         }
         ImpliedKeys keys{{u"image"_s, u"linux"_s}, {u"machine_type"_s, u"t3.micro"_s}};
-        if (m_project.version < 2)
-            return linesOf(instance, keys);
         const auto own = OwnImage::written(instance.find(u"image").text());
         const QString image = own && own->name != own->source ? own->name : armImageOf(instance);
         if (!image.isEmpty())

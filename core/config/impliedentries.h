@@ -13,8 +13,7 @@ struct ImpliedProject
 {
     yaml::Node written;
     model::SingleFileKeys keys; ///< the valid ones
-    int version = 1;
-    QString id; ///< as it appears in the names of roles and buckets; a rename keeps it
+    QString id;                 ///< as it appears in the names of roles and buckets; a rename keeps it
     VolumeZones keptZones = {};
 
     QString bucketName(const QString &suffix) const;
@@ -34,7 +33,7 @@ QString listIfSet(const QString &start, const QStringList &entries);
 /// A line of YAML for each key that `written` lacks.
 QString missingKeys(const yaml::Node &written, const ImpliedKeys &keys, const QString &indent);
 
-/// The names of the implied images from version 2 on, each with its distribution.
+/// The names of the implied images, each with its distribution.
 const QList<std::pair<QString, QString>> &impliedImageSources();
 inline constexpr QLatin1StringView armImageSuffix("-arm64");
 /// The arm64 variants of those images that the instances need.

@@ -26,7 +26,7 @@ state_backends:
     path: state
 )"_L1;
 
-// %1: storage types. %2: more OS builders. %3: more storage builders.
+// %1: more OS builders. %2: the default bucket.
 constexpr auto impliedBuilders = R"(
 executables:
   - name: tofu
@@ -55,11 +55,11 @@ os_builders:
     stock_image:
       ssm_parameter: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
     identity_types: [posix]
-    storage_types: [%1]
+    storage_types: [ebs, efs, s3]
     runtimes:
       - name: aws-amazon-linux
         image_builder: stock
-%2
+%1
 image_builders:
   - name: stock
     type: packer-ebs
@@ -84,30 +84,7 @@ storage_builders:
     variables:
       volume_type: gp3
       encrypted: true
-%3)"_L1;
-
-constexpr auto firstImpliedImages = R"(
-images:
-  - name: linux
-    source_image: amazon-linux
-    group: team
-    runtimes:
-      - image_builder: stock
-)"_L1;
-
-constexpr auto impliedOsBuilder = R"(  - name: %1-base
-    type: %1
-    family: %1
-    family_version: "%2"
-    identity_types: [posix]
-    storage_types: [ebs, efs, s3]
-    runtimes:
-      - name: aws-%1
-        image_builder: stock
-)"_L1;
-
-// It continues the builder `disks`.
-constexpr auto impliedSharedStorageBuilders = R"(    aliases: [ebs]
+    aliases: [ebs]
   - name: efs
     type: tf-aws-efs
     executable: tofu
@@ -120,7 +97,18 @@ constexpr auto impliedSharedStorageBuilders = R"(    aliases: [ebs]
     executable: tofu
     required_plugins:
       - {name: aws, source: hashicorp/aws, version: ">= 5.0, < 7.0"}
-    bucket_name: %1
+    bucket_name: %2
+)"_L1;
+
+constexpr auto impliedOsBuilder = R"(  - name: %1-base
+    type: %1
+    family: %1
+    family_version: "%2"
+    identity_types: [posix]
+    storage_types: [ebs, efs, s3]
+    runtimes:
+      - name: aws-%1
+        image_builder: stock
 )"_L1;
 
 constexpr auto impliedImage = R"(  - name: %1
@@ -144,13 +132,11 @@ constexpr auto impliedOwnImage = R"(  - name: %1
 
 QString impliedSettings(const ImpliedProject &project)
 {
-    ImpliedKeys keys{{u"apply_storage"_s, u"true"_s},      {u"apply_instances"_s, u"true"_s},
-                     {u"use_state_backends"_s, u"true"_s}, {u"module_source_base"_s, u"tfmodules"_s},
-                     {u"csis_config_tag"_s, u"true"_s},    {u"live_updates"_s, u"true"_s}};
-    if (project.version >= 2) {
-        for (const QString &key : {u"explicit_removal"_s, u"final_snapshots"_s, u"member_tags"_s})
-            keys.append({key, u"true"_s});
-    }
+    const ImpliedKeys keys{{u"apply_storage"_s, u"true"_s},      {u"apply_instances"_s, u"true"_s},
+                           {u"use_state_backends"_s, u"true"_s}, {u"module_source_base"_s, u"tfmodules"_s},
+                           {u"csis_config_tag"_s, u"true"_s},    {u"live_updates"_s, u"true"_s},
+                           {u"explicit_removal"_s, u"true"_s},   {u"final_snapshots"_s, u"true"_s},
+                           {u"member_tags"_s, u"true"_s}};
     const QString lines = missingKeys(project.written.find(u"config"), keys, u"  "_s);
     return lines.isEmpty() ? lines : u"\nconfig:\n"_s + lines;
 }
@@ -176,7 +162,7 @@ model::SingleFileKeys validKeys(const yaml::Node &written)
 ImpliedProject projectOf(const yaml::Node &written)
 {
     static const QRegularExpression notInRoleNames(u"[^a-z0-9]+"_s);
-    ImpliedProject project{written, validKeys(written), defaultsVersionOf(written), {}};
+    ImpliedProject project{written, validKeys(written), {}};
     if (project.keys.region.isEmpty())
         project.keys.region = u"us-east-1"_s;
     const QString original = written.find(u"original_id").text();
@@ -233,12 +219,9 @@ QString impliedBackend(const ImpliedProject &project)
 
 QString impliedBuildersAndImages(const ImpliedProject &project)
 {
-    if (project.version < 2)
-        return impliedBuilders.arg(u"ebs"_s, QString(), QString()) + firstImpliedImages;
-    QString text = impliedBuilders.arg(u"ebs, efs, s3"_s,
-                                       impliedOsBuilder.arg(u"ubuntu"_s, u"24.04"_s) +
+    QString text = impliedBuilders.arg(impliedOsBuilder.arg(u"ubuntu"_s, u"24.04"_s) +
                                            impliedOsBuilder.arg(u"debian"_s, u"13"_s),
-                                       impliedSharedStorageBuilders.arg(project.bucketName(u"files"_s))) +
+                                       project.bucketName(u"files"_s)) +
                    u"\nimages:\n"_s;
     if (project.keys.state == "s3"_L1) // for `use_lockfile`
         text.replace(">=1.6,"_L1, ">=1.10,"_L1);
@@ -261,11 +244,6 @@ QString impliedBuildersAndImages(const ImpliedProject &project)
 
 } // namespace
 
-int defaultsVersionOf(const yaml::Node &written)
-{
-    return validKeys(written).defaults == 1 ? 1 : model::newestDefaults;
-}
-
 QByteArray impliedText(const yaml::Node &written, const VolumeZones &deployed)
 {
     ImpliedProject project = projectOf(written);
@@ -279,8 +257,6 @@ QByteArray impliedText(const yaml::Node &written, const VolumeZones &deployed)
 QList<yaml::Node> impliedHomes(const yaml::Node &written)
 {
     const ImpliedProject project = projectOf(written);
-    if (project.version < 2)
-        return {};
     QList<yaml::Node> homes =
         yaml::read({model::impliedFile, impliedEntries(project).toUtf8()}).root.find(u"storages").items();
     const QList<yaml::Node> declared = written.find(u"storages").items();

@@ -9,9 +9,6 @@
 
 namespace csis::config {
 
-/// The version of the implied values that a single file gets. It is the newest if `defaults` is not valid.
-int defaultsVersionOf(const yaml::Node &written);
-
 /// Everything that a single-file project with this content leaves unsaid, as YAML: settings, builders, the
 /// group, the images and home volumes, and for each of its entries the keys that it lacks. `written` may be
 /// invalid.

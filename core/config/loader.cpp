@@ -7,6 +7,7 @@
 #include "core/config/emptyproject.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/loadstate.h"
+#include "core/config/projectdefaults.h"
 #include "core/config/singlefileloader.h"
 #include "core/config/syntaxerrors.h"
 #include "core/model/registry.h"
@@ -117,6 +118,7 @@ void readAll(LoadState &state)
     checkAllAliases(state);
     resolveReferences(state);
     takeBuilders(state);
+    setProjectDefaults(state.configuration);
     checkConfiguration(state);
 }
 
@@ -211,7 +213,7 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
     const auto begin = [&](LoadState &one) {
         one.configuration.root = tree.root;
         one.configuration.overlays = options.overlays;
-        one.configuration.defaultsVersion = single ? defaultsVersionOf(one.file(model::singleFile).document.root) : 0;
+        one.configuration.isSingleFile = single;
         one.configuration.undeclared = options.undeclare;
         one.configuration.opened = opened;
         one.configuration.modificationFiles = tree.modificationFiles;

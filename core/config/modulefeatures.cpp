@@ -32,7 +32,7 @@ ModuleFeatures moduleFeatures(const Files &files, const SourceTree &tree)
     if (!variables)
         return {.compresses = !base.contains(notLocal)};
     static const QRegularExpression accounts(uR"(\bvariable\s+"?accounts\b)"_s);
-    return {variables->contains("user_data_base64"), QString::fromUtf8(*variables).contains(accounts)};
+    return {variables->contains("user_data_base64"), QString::fromUtf8(*variables).contains(accounts), true};
 }
 
 } // namespace csis::config

@@ -18,6 +18,7 @@ struct ModuleFeatures
     bool compresses = true;
     /// It can put the accounts in Parameter Store. A remote module counts as one that can.
     bool publishesAccounts = true;
+    bool isRead = false; ///< it is local, and exists
 
     friend bool operator==(const ModuleFeatures &, const ModuleFeatures &) = default;
 };

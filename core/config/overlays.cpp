@@ -143,6 +143,7 @@ void apply(LoadState &state, const QString &key, QList<RawEntry> &entries, const
         return;
     }
     if (*goes) {
+        state.configuration.undeclaredItems.append({key, safeName(name)});
         if (own == entries.end()) {
             state.report(u"overlay.absent"_s, Severity::Warning,
                          Say::tr("Overlay %1: %2 '%3' is not declared, so there is nothing to undeclare").arg(file, singular, name), where);
@@ -216,6 +217,7 @@ void overlayEntries(LoadState &state, const QString &key, QList<RawEntry> &entri
     for (const auto &[kind, name] : std::as_const(state.undeclared)) {
         if (kind != key)
             continue;
+        state.configuration.undeclaredItems.append({key, safeName(name)});
         const auto own = named(entries, name);
         if (own == entries.end()) {
             state.report(u"overlay.absent"_s, Severity::Warning,

@@ -142,13 +142,10 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
         if (isNone(value))
             advice = Say::tr(" -- `none` names nothing and is not this field's default: leave the field out (or write `default`) for the "
                      "default");
-        if (kind == "images"_L1 && m_c.defaultsVersion >= 2 && advice.isEmpty())
+        if (kind == "images"_L1 && m_c.isSingleFile && advice.isEmpty())
             advice = u". "_s + Say::tr("It can also be an AMI ID such as ami-0123456789abcdef0, or an SSM parameter such as /aws/service/debian/release/12/latest/amd64.");
         else if (kind == "images"_L1 && value.startsWith("ami-"_L1))
-            advice += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value)
-                       + (m_state.isSingleFile ? u' ' + Say::tr("That needs separate files, which `%1` creates.").arg(mention(Remedies::separateFiles())) : QString());
-        else if (kind == "images"_L1 && m_state.isSingleFile && advice.isEmpty())
-            advice = u". "_s + Say::tr("Other images need separate files, which `%1` creates.").arg(mention(Remedies::separateFiles()));
+            advice += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value);
         message += advice;
         plain = Say::tr("'%1': `%2` names '%3', which is not declared (declared: %4)").arg(item.name, field, value, declared) + advice;
     }
@@ -167,8 +164,7 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
     if (isOnlyImplied(m_c, kind))
         plain = Say::tr("`%1` is not needed here. Remove it.").arg(field);
     if (m_state.isSingleFile && kind == "storage_builders"_L1)
-        plain = m_c.defaultsVersion < 2 ? Say::tr("With `defaults: 1`, every storage is an EBS volume. Remove `type`, or upgrade the defaults.")
-                                        : Say::tr("`type` must be ebs, efs or s3.");
+        plain = Say::tr("`type` must be ebs, efs or s3.");
     if (!plain.isEmpty())
         setPlainMessage(m_state.diagnostics.last(), plain);
 }

@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/base/remedies.h"
+#include "core/config/defaultsupgrade.h"
 #include "core/config/loadstate.h"
 #include "core/config/say.h"
 #include "core/model/registry.h"
@@ -112,12 +113,6 @@ void reportForeignKey(LoadState &state, const yaml::Node &written, const yaml::N
 
 } // namespace
 
-bool isSingleFile(const Configuration &configuration)
-{
-    const QList<BuilderPtr> runtimes = configuration.builders.value(BuilderClass::Runtime);
-    return !runtimes.isEmpty() && runtimes.first()->file == model::impliedFile;
-}
-
 bool isSingleFile(const SourceTree &tree, const QStringList &overlays)
 {
     return tree.files.contains(model::singleFile) && !overlays.contains(model::singleFile) &&
@@ -150,6 +145,14 @@ void checkSingleFile(LoadState &state)
         return;
     }
     const yaml::Node &written = state.file(model::singleFile).document.root;
+    if (hasOutdatedDefaults(written)) {
+        const Advice advice{Say::tr("This project has `defaults: 1`, which this version no longer runs. "
+                                    "Upgrading it keeps its settings and replaces nothing."),
+                            {Remedies::upgradeDefaults()}};
+        state.error(outdatedDefaultsId, offering(advice),
+                    {model::singleFile, written.find(u"defaults").range()});
+        state.diagnostics.last().advice = advice;
+    }
     schema::Kind own = model::singleFileKeysKind();
     for (schema::Field &field : own.fields)
         field.required = field.required && !misnamedKey(state, field.name);

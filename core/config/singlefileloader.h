@@ -9,8 +9,6 @@ namespace csis::config {
 class LoadState;
 struct RawEntry;
 
-/// True if the configuration was read from a single file.
-bool isSingleFile(const Configuration &configuration);
 /// True if the project consists of the single file. A project with configuration directories never does, so
 /// nothing that is missing from it is implied.
 bool isSingleFile(const SourceTree &tree, const QStringList &overlays);

@@ -8,16 +8,15 @@ namespace csis::config {
 
 bool isOnlyImplied(const Configuration &configuration, const QString &kind)
 {
-    if (kind == "storage_builders"_L1)
-        return configuration.defaultsVersion == 1;
-    return configuration.defaultsVersion > 0 && (kind == "groups"_L1 || kind.endsWith("_builders"_L1));
+    return configuration.isSingleFile && kind != "storage_builders"_L1 &&
+           (kind == "groups"_L1 || kind.endsWith("_builders"_L1));
 }
 
 QStringList writableNames(const Configuration &configuration, const QString &kind)
 {
     if (isOnlyImplied(configuration, kind))
         return {};
-    if (configuration.defaultsVersion == 0 || kind != "storage_builders"_L1)
+    if (!configuration.isSingleFile || kind != "storage_builders"_L1)
         return configuration.names(kind);
     QStringList types;
     for (const BuilderPtr &builder : configuration.builders.value(BuilderClass::Storage))

@@ -96,7 +96,7 @@ public:
     Estimate applied(const QList<model::ItemRef> &items)
     {
         for (const model::ItemRef &item : items) {
-            const aws::RecordedSettings recorded(m_meta, item, m_resources.find(item.kind, item.name),
+            const aws::RecordedSettings recorded(m_resources.find(item.kind, item.name),
                                                  m_configuration.opened.get());
             if (item.kind == aws::instancesKind && m_meta.launchParams.value(item.name).launched)
                 addApplied(entryOrBlank(m_configuration.instance(item.name), item, recorded.record().root),
@@ -159,10 +159,9 @@ private:
     std::optional<QString> changedInAws(const model::Item &item, const QString &key) const
     {
         QString actual = m_reported.settings.value(item.ref()).value(key);
-        if (actual.isEmpty() ||
-            actual == aws::RecordedSettings(m_meta, item.ref(), m_resources.find(item.kind, item.name),
-                                            m_configuration.opened.get())
-                          .value(key))
+        if (actual.isEmpty() || actual == aws::RecordedSettings(m_resources.find(item.kind, item.name),
+                                                                m_configuration.opened.get())
+                                              .value(key))
             return std::nullopt;
         return actual;
     }

@@ -141,9 +141,9 @@ private:
         return blocks;
     }
 
-    void lost(const QString &what)
+    void lost(const QString &what, const QList<Remedy> &remedies = {})
     {
-        m_verdict.refuse({u"lost-state"_s, u"STATE LOST: "_s + what});
+        m_verdict.refuse({u"lost-state"_s, u"STATE LOST: "_s + what, {{}, remedies}});
     }
 
     void recreated(const QString &address, const QString &what)
@@ -164,7 +164,8 @@ private:
                  .arg(mention(Remedies::resetSandbox())));
         } else if ((*state)->isAbsent()) {
             lost(u"the plan was made without a state, but meta-state records %1 object(s) of lineage %2 at serial %3; restore the"
-                   " state in the backend and plan again"_s.arg(m_guards.addresses).arg(m_guards.lineage).arg(m_guards.serial));
+                   " state in the backend and plan again"_s.arg(m_guards.addresses).arg(m_guards.lineage).arg(m_guards.serial),
+                 {Remedies::rebuildState()});
         } else if ((*state)->lineage != m_guards.lineage) {
             lost(u"the plan was made from a state of lineage %1, but meta-state records lineage %2; point the backend to this "
                    "root module's state and plan again"_s.arg((*state)->lineage, m_guards.lineage));

@@ -42,6 +42,8 @@ QByteArray encodeGuards(const Guards &guards);
 
 inline constexpr QLatin1StringView overwriteRule{"overwrite"};
 inline constexpr QLatin1StringView duplicateRule{"duplicate"};
+/// Its address is the ID of a route table or a VPC that others use.
+inline constexpr QLatin1StringView sharedNetworkRule{"shared-network"};
 /// Lifts the rule `ingress` only for traffic between the members of the security group.
 inline constexpr QLatin1StringView internalPortsRule{"internal-ports"};
 /// Whether one of `allowed` lifts the rule for this address.

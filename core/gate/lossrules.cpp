@@ -229,7 +229,7 @@ void dropCompanions(Plan &plan)
 
 QStringList sanctionableRules()
 {
-    QStringList names{u"check"_s, u"duplicate"_s, u"forget"_s, u"import"_s, internalPortsRule, u"overwrite"_s, u"ownership-tags"_s, u"recreate"_s};
+    QStringList names{u"check"_s, u"duplicate"_s, u"forget"_s, u"import"_s, internalPortsRule, u"overwrite"_s, u"ownership-tags"_s, u"recreate"_s, sharedNetworkRule};
     for (const LossRule &rule : lossRules) {
         const QString name = json::toText(rule.id);
         if (!names.contains(name))

@@ -65,9 +65,10 @@ QByteArray ReviewedPlans::encode() const
     QJsonObject expected;
     for (const auto &[root, digest] : forecasts.asKeyValueRange())
         expected.insert(root, digest);
-    return QJsonDocument(
-               QJsonObject{{u"format"_s, reviewedFormat}, {u"roots"_s, plans}, {u"forecasts"_s, expected}})
-        .toJson();
+    QJsonObject file{{u"format"_s, reviewedFormat}, {u"roots"_s, plans}, {u"forecasts"_s, expected}};
+    if (!uuid.isEmpty())
+        file.insert("uuid"_L1, uuid);
+    return QJsonDocument(file).toJson();
 }
 
 Result<ReviewedPlans> ReviewedPlans::decode(const QByteArray &bytes)
@@ -80,6 +81,7 @@ Result<ReviewedPlans> ReviewedPlans::decode(const QByteArray &bytes)
     if (document["format"_L1] != reviewedFormat)
         return invalid();
     ReviewedPlans reviewed;
+    reviewed.uuid = document["uuid"_L1].toString();
     const QJsonObject plans = document["roots"_L1].toObject();
     for (const QString &root : plans.keys()) {
         const Result<PlanTerms> terms = decodeTerms(QJsonDocument(plans[root].toObject()).toJson());

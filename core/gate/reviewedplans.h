@@ -14,6 +14,7 @@ struct ReviewedPlans
     QMap<QString, PlanTerms> roots; ///< by target, lifecycle and builder
     /// For each root module that could not be planned yet: a digest of what the review expected of it.
     QMap<QString, QString> forecasts = {};
+    QString uuid = {}; ///< the one that the plans give a project which has none yet
 
     QByteArray encode() const;
     /// Errors: "gate.approval".

@@ -67,7 +67,7 @@ private:
 
     void identities()
     {
-        add(identityReadModel(m_configuration, m_options.runId));
+        add(identityReadModel(m_configuration, m_meta, m_options.runId));
         for (const config::BuilderPtr &builder : m_configuration.builders.value(config::BuilderClass::Group)) {
             if (auto root = identityRoot(m_scope, *builder))
                 m_results.push_back(std::move(*root));

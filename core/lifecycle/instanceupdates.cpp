@@ -13,6 +13,7 @@
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/appliedsettings.h"
+#include "core/lifecycle/inheritedroster.h"
 #include "core/meta/fields.h"
 #include "core/model/instancekeys.h"
 #include "core/secrets/opener.h"
@@ -20,8 +21,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <array>
-#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -183,9 +182,7 @@ bool InstanceUpdates::inheritsAccounts(const aws::InstanceView &view) const
 {
     const meta::LaunchParameters launch = m_meta.launchParams.value(view.name);
     return view.firstBoot && !launch.group.isEmpty() && launch.group == view.firstBoot->accounts.group &&
-           std::ranges::any_of(m_meta.lineage, [&](const meta::BuildRecord &build) {
-               return build.series == launch.image && aws::isForeignBake(build);
-           });
+           hasForeignImage(m_meta, launch);
 }
 
 // Only the instance knows its accounts. The Python program's identity.yaml has the members that it last saw.
@@ -198,11 +195,9 @@ void InstanceUpdates::describeInheritance(const aws::InstanceView &view, Pending
     }
     update.changes.append(tr("start managing the accounts of %1, and set their undeclared keys aside")
                               .arg(names.join(u", "_s)));
-    const yaml::Record &group = m_meta.identity[u"groups"_s][view.group];
-    const std::array lists{group[u"members"_s].list(), group[u"admins"_s].list()};
-    for (const yaml::Record &member : std::views::join(lists)) {
-        const QString name = member.text();
-        if (names.contains(name) || update.revoked.contains(name) || aws::hasEncryptedPart(name))
+    const InheritedRoster roster = InheritedRoster::of(m_meta, view.group);
+    for (const QString &name : roster.members) {
+        if (names.contains(name) || aws::hasEncryptedPart(name))
             continue;
         update.revoked.append(name);
         update.access.append({name, AccessChange::Kind::LosesLogin});
@@ -210,6 +205,13 @@ void InstanceUpdates::describeInheritance(const aws::InstanceView &view, Pending
     if (!update.revoked.isEmpty())
         update.changes.append(
             tr("remove the access of %1 and end their sessions").arg(peopleInShort(update.revoked)));
+    for (const aws::Login &login : view.firstBoot->accounts.logins) {
+        if (login.sudo || !roster.admins.contains(login.name))
+            continue;
+        update.revoked.append(login.name);
+        update.access.append({login.name, AccessChange::Kind::LosesSudo});
+        update.changes.append(tr("remove sudo from %1").arg(login.name));
+    }
     update.changes.append(tr("remove the access of any other member of group %1").arg(view.group));
 }
 

@@ -200,7 +200,7 @@ private:
                      "empty copy. Change it back. To move it, apply it with `on_remove: retain`, remove the "
                      "entry and apply, then declare it under '%3'.")
                       .arg(describeItems({item}), record.root, builder));
-            if (m_configuration.defaultsVersion > 0)
+            if (m_configuration.isSingleFile)
                 m_review.blocks.last().reword(
                     tr("%1 cannot change its `type`, because it would be created again empty. Undo the edit, "
                        "or declare a new storage and copy the data.")
@@ -341,11 +341,6 @@ private:
                   tr("The %1 still exists, but its builder '%2' is no longer declared. Put the builder back, "
                      "and keep it until an apply has removed its resources.")
                       .arg(describeItem(item), record.root));
-            if (m_configuration.defaultsVersion > 0)
-                m_review.blocks.last().reword(
-                    tr("%1 still exists, but this version of the defaults lacks its type. Set `defaults` "
-                       "back, and keep it until an apply has removed the storage.")
-                        .arg(item.name));
             return;
         }
         const RemovalDecision decision = decideRemoval(m_configuration, m_meta, m_options, item);

@@ -8,7 +8,6 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/applied.h"
-#include "core/meta/resources.h"
 #include "core/secrets/markers.h"
 
 #include <QCoreApplication>
@@ -31,9 +30,8 @@ public:
     {
     }
 
-    void compareId(const QString &root, const QString &recorded)
+    void compareId(const QString &root, const QString &id)
     {
-        const QString id = recorded.isEmpty() ? taggedId(root) : recorded;
         if (!isKnown(id) || !isKnown(m_configuration.settings.id) ||
             aws::isProjectId(m_configuration.settings, plain(id)))
             return;
@@ -47,6 +45,20 @@ public:
                             .arg(id, m_configuration.forEmission().settings.id),
                         {gate::Remedy::command(tr("Make this copy a new project"), separate),
                          gate::Remedy::command(tr("Rename the project"), rename)}})});
+    }
+
+    void compareUuid(const QString &root, const QString &recorded)
+    {
+        const QString &declared = m_configuration.settings.uuid;
+        if (recorded.isEmpty() || declared.isEmpty() || declared == recorded)
+            return;
+        add(root,
+            {terraform::settingsRef(), u"uuid"_s, recorded,
+             gate::advisedBlock(u"project"_s,
+                                {tr("The deployed resources belong to the project with `uuid: %1`. If this "
+                                    "is that project, set the key back.")
+                                     .arg(recorded),
+                                 {Remedies::newProject()}})});
     }
 
     void compareRegion(const QString &root, const QString &region)
@@ -81,20 +93,6 @@ private:
         return !text.isEmpty() && secrets::markersIn(plain(text)).isEmpty();
     }
 
-    // Version 0.3 recorded the ID only as a tag.
-    QString taggedId(const QString &root) const
-    {
-        const meta::Resources resources(m_meta);
-        for (const auto &[kind, entries] : resources.record().map()) {
-            for (const auto &[name, entry] : entries.map()) {
-                if (m_configuration.settings.config.csisConfigTag && entry[u"root"_s].text() == root &&
-                    !entry[u"retained"_s].boolean() && entry.has(u"tags"_s))
-                    return entry[u"tags"_s][aws::projectTag].text();
-            }
-        }
-        return {};
-    }
-
     void add(const QString &root, ProjectChange change)
     {
         change.block.items = deployedItems(m_meta);
@@ -117,6 +115,7 @@ QList<ProjectChange> projectChanges(const config::Configuration &configuration, 
     const meta::AppliedRoots roots = meta::appliedRoots(meta);
     for (const auto &[name, root] : roots.asKeyValueRange()) {
         comparison.compareId(name, root.project);
+        comparison.compareUuid(name, root.uuid);
         comparison.compareRegion(name, root.region);
     }
     return comparison.changes();

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/readmodels.h"
+#include "core/lifecycle/inheritedroster.h"
 #include "core/meta/fields.h"
 
 #include <QSet>
@@ -133,7 +134,7 @@ EmittedFile storageReadModel(const QString &runId, const QList<std::pair<QString
     return text.file(u"meta-state/storage.yaml"_s);
 }
 
-EmittedFile identityReadModel(const config::Configuration &configuration, const QString &runId)
+EmittedFile identityReadModel(const config::Configuration &configuration, const meta::MetaState &meta, const QString &runId)
 {
     QList<std::pair<QString, Fragment>> groups;
     for (const model::Group &group : configuration.groups) {
@@ -141,17 +142,18 @@ EmittedFile identityReadModel(const config::Configuration &configuration, const 
         const identity::Roster roster = identity::rosterOf(group);
         const auto own = [&](const QString &key) { return SourceList{{group.ref(), key}}; };
         const SourceList type = own(u"type"_s);
-        groups.append(
-            {group.name,
-             entryFragment(group.name, own(u"name"_s),
-                           {{u"admins"_s, listOf(roster.admins), own(u"admins"_s)},
+        QList<RecordField> fields{{u"admins"_s, listOf(roster.admins), own(u"admins"_s)},
                             {u"builder"_s, group.type, type},
                             {u"gid_policy"_s, textOrNull(builder ? identity::gidPolicy(*builder) : QString()), type},
                             {u"identity_type"_s, textOrNull(builder ? identity::identityType(*builder) : QString()), type},
                             {u"is_root"_s, group.isRoot, own(u"is_root"_s)},
                             {u"managed"_s, !group.unmanaged, own(u"unmanaged"_s)},
                             {u"members"_s, listOf(roster.members),
-                             own(u"members"_s) + own(u"in_both"_s) + own(u"admins"_s)}})});
+                             own(u"members"_s) + own(u"in_both"_s) + own(u"admins"_s)}};
+        const InheritedRoster inherited = InheritedRoster::of(meta, group.name);
+        if (!inherited.isWithin(roster))
+            fields.insert(4, {u"inherited"_s, inherited.record(), own(u"members"_s) + own(u"admins"_s)});
+        groups.append({group.name, entryFragment(group.name, own(u"name"_s), fields)});
     }
     RecordText text;
     text.section(u"groups"_s, std::move(groups));

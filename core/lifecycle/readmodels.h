@@ -19,7 +19,7 @@ meta::LaunchParameters recordedParameters(const aws::InstanceView &instance, con
                                           const meta::MetaState &meta);
 
 terraform::EmittedFile storageReadModel(const QString &runId, const QList<std::pair<QString, Fragment>> &entries);
-terraform::EmittedFile identityReadModel(const config::Configuration &configuration, const QString &runId);
+terraform::EmittedFile identityReadModel(const config::Configuration &configuration, const meta::MetaState &meta, const QString &runId);
 terraform::EmittedFile stateLocations(const QString &runId, const meta::MetaState &meta, const QList<terraform::Workspace> &heads,
                                       const QStringList &migrating);
 

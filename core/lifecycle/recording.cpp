@@ -338,10 +338,14 @@ void recordState(const config::Configuration &whole, const meta::MetaState &meta
     }
     if (!run.partial || before.lineage.isEmpty()) {
         now.project = configuration.settings.id;
+        now.isProjectFromTags = false;
         now.region = runtime ? runtime->region : QString();
         now.explicitRemoval = configuration.settings.config.explicitRemoval;
         now.finalSnapshots = configuration.settings.config.finalSnapshots;
     }
+    if (!configuration.settings.uuid.isEmpty())
+        now.uuid = configuration.settings.uuid;
+    now.hasLostState &= run.partial;
     now.isShutDown = run.isShutdown || (run.partial && before.isShutDown);
     if (now == before)
         return; // nothing new: the run that left it so stays named
@@ -352,6 +356,8 @@ void recordState(const config::Configuration &whole, const meta::MetaState &meta
 
 bool neverApplied(const meta::MetaState &meta, const QString &producer)
 {
+    if (meta::appliedRoots(meta).value(producer).hasLostState)
+        return true;
     for (const meta::StorageRecord &record : meta.storageState) {
         if (record.facts.value(u"builder"_s) == producer)
             return false;

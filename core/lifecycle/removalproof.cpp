@@ -172,8 +172,8 @@ public:
     {
         const QString root = recordedRoot(meta, item);
         const meta::AppliedRoot applied = meta::appliedRoots(meta).value(root);
-        m_isFromOlderVersion =
-            applied.project.isEmpty() && !applied.unseen.contains(aws::moduleAddress(item));
+        m_isFromOlderVersion = (applied.project.isEmpty() || applied.isProjectFromTags) &&
+                               !applied.unseen.contains(aws::moduleAddress(item));
         const SharedRecords records = evidence.backends.value(root);
         const SharedRecords::Change change = records.changes.value(aws::moduleAddress(item));
         m_reusedAt = change.reusedAt;

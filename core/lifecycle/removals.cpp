@@ -24,14 +24,6 @@ struct RemovalText
     Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::RemovalText)
 };
 
-bool isUndeclaredByFlag(const config::Configuration &configuration, const model::ItemRef &item)
-{
-    return std::ranges::any_of(configuration.undeclared, [&](const QString &entry) {
-        return item.kind.startsWith(entry.section(u':', 0, 0)) &&
-               safeName(entry.section(u':', 1)) == item.name;
-    });
-}
-
 /// What is left of a deleted item.
 struct RemainingCopy
 {
@@ -107,18 +99,17 @@ RemovalDecision decideRemoval(const config::Configuration &configuration, const 
     const QString id = aws::resourceId(meta, item);
     const model::RemovalRequest *request = aws::requestFor(configuration, item.kind, id);
     const bool isMissing = !configuration.item(item);
-    const bool isUndeclared = isUndeclaredByFlag(configuration, item);
+    const bool isUndeclared = configuration.undeclaredItems.contains(item);
     if (isMissing && aws::recordAtRemoval(configuration, meta, item).retain)
         return {item, id, Keep, {}, request || isUndeclared};
     if (request && !request->keep)
         return {item, id, Destroy, RemovalText::tr("Its deletion was requested."), true};
-    // The setting outlives its key, which an older branch may lack.
+    if (isUndeclared)
+        return {item, id, Destroy, RemovalText::tr("This run undeclares it."), true};
+    // Turning the setting off takes an apply, so that one edit cannot do both.
     if (isMissing && (configuration.settings.config.explicitRemoval ||
                       meta::appliedRoots(meta).value(recordedRoot(meta, item)).explicitRemoval))
-        return {item, id, Undecided,
-                RemovalText::tr("With `explicit_removal`, a missing entry deletes nothing.")};
-    if (isUndeclared)
-        return {item, id, Destroy, RemovalText::tr("--undeclare names it."), true};
+        return {item, id, Undecided, RemovalText::tr("A missing entry deletes nothing.")};
     if (!options.proofs || options.proofs->contains(item))
         return {item, id, Destroy, options.proofs ? options.proofs->value(item) : QString()};
     return {item, id, Undecided,

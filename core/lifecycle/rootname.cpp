@@ -11,7 +11,7 @@ namespace csis::lifecycle {
 
 QString shownName(const config::Configuration &configuration, const QString &root)
 {
-    if (!config::isSingleFile(configuration))
+    if (!configuration.isSingleFile)
         return root;
     const QString &project = configuration.forEmission().settings.id;
     if (configuration.builder(config::BuilderClass::Instance, root))

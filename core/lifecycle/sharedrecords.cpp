@@ -3,7 +3,6 @@
 #include "core/lifecycle/sharedrecords.h"
 
 #include "core/aws/addresses.h"
-#include "core/aws/instanceroot.h"
 #include "core/gate/projectedstate.h"
 #include "core/gate/storedvalue.h"
 #include "core/lifecycle/accountchanges.h"
@@ -55,10 +54,10 @@ public:
     {
     }
 
-    Record build(const QStringList &earlierNames)
+    Record build()
     {
         QStringList names = namesIn(m_all, m_root);
-        names.removeIf([&](const QString &name) { return !belongs(name, earlierNames); });
+        names.removeIf([&](const QString &name) { return !belongs(name); });
         for (const RecordSection &section : itemSections(m_root)) {
             Record::Map entries;
             for (const QString &name : std::as_const(names)) {
@@ -79,16 +78,9 @@ public:
     }
 
 private:
-    // Meta-state of format 1 does not name the builder of an instance.
-    bool belongs(const QString &name, const QStringList &earlierNames) const
+    bool belongs(const QString &name) const
     {
-        if (const QString owner = recordedRoot(m_meta, {m_kind, name}); !owner.isEmpty())
-            return owner == m_root.name;
-        if (m_kind != aws::instancesKind)
-            return false;
-        if (const model::Instance *instance = m_configuration.instance(name))
-            return instance->type == m_root.name;
-        return earlierNames.contains(name) || aws::instanceOwners(m_configuration).size() == 1;
+        return rootOfItem(m_configuration, m_meta, {m_kind, name}) == m_root.name;
     }
 
     // What is only requested stays in the checkout that requests it.
@@ -272,6 +264,17 @@ QString recordedRoot(const meta::MetaState &meta, const model::ItemRef &item)
     return builder.isEmpty() ? meta::Resources(meta).find(item.kind, item.name).root : builder;
 }
 
+QString rootOfItem(const config::Configuration &configuration, const meta::MetaState &meta,
+                   const model::ItemRef &item)
+{
+    if (QString recorded = recordedRoot(meta, item); !recorded.isEmpty() || item.kind != aws::instancesKind)
+        return recorded;
+    if (const model::Instance *declared = configuration.instance(item.name))
+        return declared->type;
+    const model::Builder *builder = configuration.defaultBuilder(config::BuilderClass::Instance);
+    return builder ? builder->name : QString();
+}
+
 QStringList namesIn(const Record &files, const Root &root)
 {
     QStringList names;
@@ -302,7 +305,7 @@ std::optional<SharedRecords> nextRevision(const config::Configuration &configura
     const SharedRecords before = stored.records.value_or(SharedRecords());
     const QStringList earlierNames = namesIn(before.files, root);
     SharedRecords next = before;
-    next.files = ShareBuilder(configuration, meta, root).build(earlierNames);
+    next.files = ShareBuilder(configuration, meta, root).build();
     next.files.set(meta::file::applied,
                    withNewestAccount(next.files[meta::file::applied], before.files[meta::file::applied], meta,
                                      root.runtime));

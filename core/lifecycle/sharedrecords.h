@@ -70,6 +70,9 @@ QString itemKindOf(const Root &root);
 QList<RecordSection> itemSections(const Root &root);
 /// The root module to which meta-state assigns an item. Empty if it does not say.
 QString recordedRoot(const meta::MetaState &meta, const model::ItemRef &item);
+/// The same, but an instance of format 1, which records none, belongs to its own builder or the default one.
+QString rootOfItem(const config::Configuration &configuration, const meta::MetaState &meta,
+                   const model::ItemRef &item);
 /// The names that have an entry in any of itemSections(). `files` is shaped like SharedRecords::files.
 QStringList namesIn(const yaml::Record &files, const Root &root);
 /// All files of `meta` by name, with encrypted values as the text of their markers.

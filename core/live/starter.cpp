@@ -3,9 +3,8 @@
 #include "core/live/starter.h"
 
 #include "core/config/projectedit.h"
+#include "core/config/projectids.h"
 #include "core/model/singlefile.h"
-
-#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -17,8 +16,7 @@ constexpr auto asText = yaml::Writing::Text;
 
 QString projectId(const QString &name)
 {
-    static const QRegularExpression separators(u"[^a-z0-9]+"_s);
-    const QString id = name.toLower().left(24).split(separators, Qt::SkipEmptyParts).join(u'-');
+    const QString id = config::shortProjectId(name);
     return id.isEmpty() ? u"project"_s : id;
 }
 

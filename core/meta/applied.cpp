@@ -16,8 +16,13 @@ AppliedRoots appliedRoots(const MetaState &meta)
 
 QByteArray encodeApplied(const AppliedRoots &roots, const yaml::Record &before)
 {
+    AppliedRoots stored = roots;
+    for (AppliedRoot &root : stored) {
+        if (root.isProjectFromTags)
+            root.project.clear();
+    }
     yaml::Record record = before;
-    record.set(u"roots"_s, encode(roots));
+    record.set(u"roots"_s, encode(stored));
     return yaml::writeRecord(record);
 }
 

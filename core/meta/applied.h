@@ -21,10 +21,13 @@ struct AppliedRoot {
     qint64 revision = 0; ///< of the backend's shared records; 0 while it has none
     QMap<QString, QString> unseen; ///< what others changed that this checkout's configuration may lack, by address
     yaml::Record raw;  ///< the entry as recorded, other keys kept
-    QString project;   ///< the `id` of that apply; empty if version 0.3 or older made it
+    QString project;   ///< the `id` of that apply; empty if it is not known
     QString region;
+    QString uuid;
+    bool isProjectFromTags = false; ///< its last apply stored no `project`; this is not stored either
     bool explicitRemoval = false;
     bool finalSnapshots = false;
+    bool hasLostState = false; ///< the next apply imports what the records list
     bool isShutDown = false; ///< by `destroy`
     QMap<QString, QStringList> uids; ///< the names under which each uid was ever applied
     QMap<QString, QString> volumes;  ///< for each volume that was ever attached, the instance ID, or "" after several

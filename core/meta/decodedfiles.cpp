@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/meta/decodedfiles.h"
 
+#include "core/meta/upgrade.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::meta {
@@ -14,6 +16,7 @@ DecodedFiles::DecodedFiles(const MetaState &meta)
         for (const auto &[name, source] : all.record()[kind].map())
             resources[kind].insert(name, {source, all.find(kind, name)});
     }
+    upgrade(*this, meta);
 }
 
 } // namespace csis::meta

@@ -19,8 +19,10 @@ struct PreparedAccount
     Settings settings;
     QMap<QString, Settings> roles; ///< what each instance role may use
     QStringList unmanaged;         ///< the roles and buckets that somebody else created
-    /// These two are not among the settings, because an earlier version would take them for pending changes.
-    QString project;             ///< the ID in the resources' tag; empty if no plan has set it
+    /// These three are not among the settings, because an earlier version would take them for pending
+    /// changes.
+    QString project; ///< the ID in the resources' tag; empty if no plan has set it
+    QString uuid;
     bool lendsEndpoints = false; ///< they are kept and billed only for the instances of others
     qint64 revision = 0;         ///< counts the changes; 0 if the settings were only found in effect
     QString run;                 ///< this and the next three: of the last change

@@ -188,11 +188,12 @@ void describeDailyUse(schema::Describe<Instance> &d)
                                  .form = {Say::tr("Docker (root access)"), Section::Software}})
         .custom({.name = u"updates"_s,
                  .type = FieldType::Choice,
-                 .defaultText = noneWord,
+                 .defaultText = u"security"_s,
                  .choices = {noneWord, u"security"_s},
                  .mayBeEncrypted = false,
                  .doc = Say::tr("With security, it installs security updates after each start and daily. It "
-                                "never reboots for them."),
+                                "never reboots for them. The default is none for an instance without a stock "
+                                "image, live updates or a known route to its repositories."),
                  .shorthand = &updates,
                  .synonyms = {u"auto_update"_s, u"security_updates"_s},
                  .form = {Say::tr("Automatic updates"), Section::Software}},

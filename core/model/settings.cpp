@@ -5,6 +5,8 @@
 #include "core/model/describecommon.h"
 #include "core/schema/scalars.h"
 
+#include <QUuid>
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -47,9 +49,9 @@ void readApply(ApplyFlag &flag, const yaml::Node &node, const Field &field, sche
     flag.on = !flag.names.isEmpty();
 }
 
-void addApply(Describe<ConfigMap> &d, const QString &name, ApplyFlag ConfigMap::*member, const QString &doc)
+void addApply(Describe<ConfigMap> &d, const QString &name, ApplyFlag ConfigMap::*member, const QString &doc, const QString &defaultText = u"false"_s)
 {
-    d.custom({.name = name, .type = FieldType::TextList, .defaultText = u"false"_s, .choices = {u"true"_s, u"false"_s},
+    d.custom({.name = name, .type = FieldType::TextList, .defaultText = defaultText, .choices = {u"true"_s, u"false"_s},
               .mayBeEncrypted = false, .oneTextForList = true, .effect = Effect::Gate,
               .doc = doc + u' ' + Say::tr("true, false, or the names of builders and runtimes.")},
              [member](ConfigMap &config, const yaml::Node &node, const Field &field, schema::Binder &binder) {
@@ -115,9 +117,9 @@ const Kind &configMapKind()
         addApply(d, u"apply_identity"_s, &ConfigMap::applyIdentity, Say::tr("Which identity root modules may apply:"));
         addApply(d, u"apply_storage"_s, &ConfigMap::applyStorage, Say::tr("Which storage root modules may apply:"));
         addApply(d, u"apply_instances"_s, &ConfigMap::applyInstances, Say::tr("Which instance root modules may apply:"));
-        addApply(d, u"apply_release"_s, &ConfigMap::applyRelease, Say::tr("Which releases may apply:"));
-        d.add(&ConfigMap::useStateBackends, {.name = u"use_state_backends"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Tooling,
-                                             .doc = Say::tr("Root modules store their state in the declared backends and can read each other's outputs.")})
+        addApply(d, u"apply_release"_s, &ConfigMap::applyRelease, Say::tr("With `bake_images`, which releases tag their AMIs:"), u"true"_s);
+        d.add(&ConfigMap::useStateBackends, {.name = u"use_state_backends"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Tooling,
+                                             .doc = Say::tr("Root modules store their state in the declared backends and can read each other's outputs. Without a backend, the default is false.")})
             .add(&ConfigMap::moduleSourceBase,
                  {.name = u"module_source_base"_s, .defaultText = u"../tfmodules"_s, .effect = Effect::Tooling,
                   .doc = Say::tr("Location of the modules: relative to the project, absolute, or a remote source.")})
@@ -133,22 +135,22 @@ const Kind &configMapKind()
                  {.name = u"require_released_builds"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Gate,
                   .doc = Say::tr("Instances that are not ephemeral must use released builds.")})
             .add(&ConfigMap::csisConfigTag,
-                 {.name = u"csis_config_tag"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                  .doc = Say::tr("Every AWS resource carries a tag with the configuration's id.")})
+                 {.name = u"csis_config_tag"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
+                  .doc = Say::tr("Every AWS resource carries a tag with the configuration's id. With the Python program's modules, the default is false.")})
             .add(&ConfigMap::memberTags,
                  {.name = u"member_tags"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false,
                   .doc = Say::tr("Instances carry tags with the uids of their accounts, which `iam-policy --member` relies on.")})
             .add(&ConfigMap::liveUpdates,
-                 {.name = u"live_updates"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                  .doc = Say::tr("An apply updates the accounts, mounts and file systems of running instances through SSM.")})
+                 {.name = u"live_updates"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
+                  .doc = Say::tr("An apply updates the accounts, mounts and file systems of running instances through SSM. With the Python program's modules, the default is false.")})
             .add(&ConfigMap::bakeImages,
                  {.name = u"bake_images"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Tooling,
                   .doc = Say::tr("Enables `bake`, which builds AMIs with Packer, and the release and retention lifecycles.")})
             .add(&ConfigMap::explicitRemoval,
-                 {.name = u"explicit_removal"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
+                 {.name = u"explicit_removal"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
                   .doc = Say::tr("A missing entry deletes nothing. Use `remove` to request a deletion.")})
             .add(&ConfigMap::finalSnapshots,
-                 {.name = u"final_snapshots"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
+                 {.name = u"final_snapshots"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
                   .doc = Say::tr("The default of `final_snapshot` for volumes and instances.")})
             .add(&ConfigMap::monthlyBudget,
                  {.name = u"monthly_budget"_s, .type = FieldType::Integer, .mayBeEncrypted = false, .effect = Effect::Gate,
@@ -193,6 +195,11 @@ const Kind &globalSettingsKind()
                                               .doc = Say::tr("Earlier values of `id`, whose resources belong to this project. `project rename` adds them.")})
             .add(&GlobalSettings::originalId, {.name = u"original_id"_s, .type = FieldType::Text,
                                                .doc = Say::tr("Takes the place of `id` in the names of roles, endpoints and states. `project rename` sets it.")})
+            .add(&GlobalSettings::uuid, {.name = u"uuid"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
+                                         .doc = Say::tr("Tells this project from others with the same `id`. `init` writes it. Without the key, the first apply records one in meta-state."),
+                                         .check = [](const QString &, const QString &value) {
+                                             return QUuid::fromString(value).isNull() ? Say::tr("'%1' is not a UUID. Restore the value, or remove the key.").arg(value) : QString();
+                                         }})
             .object(&GlobalSettings::removed, {.name = u"removed"_s, .type = FieldType::ObjectList, .effect = Effect::Gate,
                                                .doc = Say::tr("The requests that `remove` records. You can delete one after it has been applied.")},
                     removalRequestKind)

@@ -40,8 +40,8 @@ struct ConfigMap {
     bool gateGuards = true;
     bool liveUpdates = false;
     bool bakeImages = false;
-    bool explicitRemoval = false;
-    bool finalSnapshots = false;
+    bool explicitRemoval = true;
+    bool finalSnapshots = true;
     std::optional<int> monthlyBudget; ///< USD
     QStringList budgetEmails;
     QStringList knownTypes;
@@ -59,6 +59,7 @@ struct GlobalSettings {
     QStringList publicSafeAllow;
     QStringList formerIds;
     QString originalId;
+    QString uuid;
     QList<RemovalRequest> removed;
     ConfigMap config;
     QString file;           ///< the file that declares `id`

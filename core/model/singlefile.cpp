@@ -56,7 +56,7 @@ schema::Expansion expandAccountId(const yaml::Node &scalar)
 
 QString checkDefaultsVersion(const QString &, const QString &value)
 {
-    if (value.toInt() >= 1 && value.toInt() <= newestDefaults)
+    if (value.toInt() >= 1 && value.toInt() <= newestDefaults) // the loader reports an outdated one
         return {};
     return Say::tr("this version of CSIS Studio does not know `defaults: %1`; its newest is %2. "
                    "If the number is correct, upgrade CSIS Studio.")
@@ -106,8 +106,8 @@ const schema::Kind &singleFileKeysKind()
                   .required = true,
                   .mayBeEncrypted = false,
                   .effect = schema::Effect::Load,
-                  .doc = Say::tr("The version of the implied values. It keeps them the same in every later "
-                                 "release."),
+                  .doc = Say::tr("The version of the implied values. No later release changes them in a way "
+                                 "that replaces a resource."),
                   .whenMissing = Say::tr("csis.yaml: `defaults` is missing. In a new project, add `defaults: "
                                          "%1`; in a deployed one, restore the number that it had.")
                                      .arg(newestDefaults),

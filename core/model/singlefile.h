@@ -12,7 +12,7 @@ inline constexpr QLatin1StringView singleFile("csis.yaml");
 /// The name under which the values that `singleFile` implies are shown. No such file exists on disk.
 inline constexpr QLatin1StringView impliedFile("csis.implied.yaml");
 
-/// The newest set of implied values. A released set never changes; other values need a new number.
+/// The version of the implied values. `upgrade-defaults` migrates a project that has an earlier one.
 inline constexpr int newestDefaults = 2;
 
 /// Starts the name of an implied bucket until `account_id` is set. AWS lets nobody create such a bucket.

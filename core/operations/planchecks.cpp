@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/policytag.h"
+#include "core/aws/pythonmodules.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/usagehistory.h"
 #include "core/aws/volumemoves.h"
@@ -13,6 +14,7 @@
 #include "core/gate/datalesstypes.h"
 #include "core/lifecycle/revocations.h"
 #include "core/lifecycle/sharedrecords.h"
+#include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "core/terraform/backendstateless.h"
 
@@ -112,6 +114,32 @@ QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::Remova
                  .arg(id, item.name),
              {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}}},
             {}, change.address));
+    }
+    return blocks;
+}
+
+QList<gate::Block> PlanChecks::unimportedBlocks() const
+{
+    if (!meta::appliedRoots(meta).value(root.name).hasLostState)
+        return {};
+    QSet<QString> planned;
+    for (const gate::ResourceChange &change : plan.resources)
+        planned.insert(aws::ownPartName(change.address));
+    QList<gate::Block> blocks;
+    for (const model::ItemRef &item : lifecycle::deployedItems(meta)) {
+        const meta::ResourceRecord record = meta::Resources(meta).find(item.kind, item.name);
+        const bool isLeft = std::ranges::any_of(record.parts.keys(), [&](const QString &part) {
+            return !part.startsWith("aws_ssm_parameter."_L1) &&
+                   !planned.contains(aws::moduleAddress(item) + u'.' + part);
+        });
+        if (record.root == root.name && isLeft && meta.storageState.value(item.name).state != "archived"_L1)
+            blocks.append(
+                {u"lost-state"_s,
+                 tr("The state is being rebuilt, so this run cannot remove the %1 or a part of it. First "
+                    "apply its entry as it was, and then repeat the edit.")
+                     .arg(lifecycle::describeItem(item)),
+                 {},
+                 {item}});
     }
     return blocks;
 }
@@ -408,7 +436,7 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
         return root.lifecycle == "instance-image"_L1 && root.mayApply;
     });
     QList<lifecycle::Block> blocks;
-    const bool isSingleFile = configuration.defaultsVersion > 0;
+    const bool isSingleFile = configuration.isSingleFile;
     const QString withoutInstances = PlanChecks::tr("Storage '%1' is still mounted on %2, but this run does "
                                                     "not apply the instances. Apply them in the same run.");
     for (const lifecycle::Root &root : roots) {

@@ -27,6 +27,8 @@ struct PlanChecks
     QList<gate::Block> policyTagBlocks() const;
     /// Blocks the deletion of a resource that has an item's address, but is not the one that was decided on.
     QList<gate::Block> otherResourceBlocks(const QList<lifecycle::RemovalDecision> &removals) const;
+    /// Blocks a plan that would rebuild a lost state without a recorded resource, which would stay behind.
+    QList<gate::Block> unimportedBlocks() const;
     /// Blocks each change of type that would start a stopped instance, as the provider does. A run
     /// avoids that change unless the instance stopped in the meantime.
     QList<gate::Block> startBlocks() const;

@@ -183,7 +183,6 @@ yaml::Record entryRecord(const config::Configuration &configuration, const meta:
     if (item.kind == aws::storagesKind) {
         const meta::StorageRecord state = meta.storageState.value(item.name);
         add(u"groups"_s, listRecord(record.groups));
-        add(u"backup"_s, record.tags.contains(u"csis_backup"_s)); // all that format 4 has of it
         add(u"share_mode"_s, record.shareMode);
         add(u"public_read"_s, meta.storage[item.kind][item.name][u"public_read"_s]);
         add(u"lifecycle"_s, meta.storage[item.kind][item.name][u"lifecycle"_s]);
@@ -198,20 +197,20 @@ yaml::Record entryRecord(const config::Configuration &configuration, const meta:
     yaml::Record mounts;
     QString home = unsetValue;
     for (const meta::LaunchMount &mount : launch.mounts) {
-        if (mount.mountPoint == model::homeMountPoint && configuration.defaultsVersion >= 2)
+        if (mount.mountPoint == model::homeMountPoint && configuration.isSingleFile)
             home = mount.storage;
         else
             mounts.append(mountRecord(mount));
     }
-    if (configuration.defaultsVersion >= 2 && home != item.name + u"-home"_s) // that one is implied
+    if (configuration.isSingleFile && home != item.name + u"-home"_s) // that one is implied
         add(u"home"_s, home);
     const auto build = aws::findBuild(meta, launch.build, launch.image, {});
-    const bool isOwnImage = configuration.defaultsVersion >= 2 && config::OwnImage::isNamed(launch.image);
+    const bool isOwnImage = configuration.isSingleFile && config::OwnImage::isNamed(launch.image);
     add(u"image"_s,
         isOwnImage && build != meta.lineage.end() ? build->raw[u"source"_s].text() : launch.image);
     add(u"userdata"_s, launch.userdata);
     add(u"storages"_s, mounts);
-    addContents(entry, configuration, {meta, item, record, nullptr});
+    addContents(entry, configuration, {record, nullptr});
     return entry;
 }
 

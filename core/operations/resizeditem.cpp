@@ -74,9 +74,9 @@ QList<ResizedItem> resizedItems(const config::Configuration &configuration, cons
     const meta::Resources resources(meta);
     for (const auto &[item, settings] : inAws.asKeyValueRange()) {
         const QString actual = settings.value(sizeKeyOf(item));
-        const QString applied = aws::RecordedSettings(meta, item, resources.find(item.kind, item.name),
-                                                      configuration.opened.get())
-                                    .value(sizeKeyOf(item));
+        const meta::ResourceRecord record = resources.find(item.kind, item.name);
+        const QString applied =
+            aws::RecordedSettings(record, configuration.opened.get()).value(sizeKeyOf(item));
         if (applied.isEmpty() || actual.isEmpty() || applied == actual)
             continue;
         resized.append({item, applied, actual});

@@ -45,8 +45,6 @@ UserAddition::UserAddition(const config::Configuration &project, const meta::Met
     m_history.add(otherTarget);
     for (const QString &name : list.restored)
         m_restored.append(safeName(name));
-    if (project.defaultsVersion == 1)
-        m_notes.append(tr("In this project, every user has sudo."));
     for (const NewUser &user : list.users)
         take(user, published);
     noteSkipped();
@@ -224,7 +222,7 @@ void UserAddition::addFingerprints(const NewUser &user)
 
 void UserAddition::addTo(config::ProjectEdit &edit, const QString &file, const QString &group) const
 {
-    const bool isOneFile = m_project.defaultsVersion > 0;
+    const bool isOneFile = m_project.isSingleFile;
     if (!group.isEmpty() && !m_project.item({u"groups"_s, group}))
         edit.fail(failure(u"edit.missing"_s, tr("There is no group named %1.").arg(group)));
     for (const NewUser &user : m_gainers) {
@@ -234,7 +232,7 @@ void UserAddition::addTo(config::ProjectEdit &edit, const QString &file, const Q
     UidChooser uids(m_project, m_meta);
     for (const NewUser &user : m_users) {
         config::NewItem item{u"users"_s, file, {}, {{u"name"_s, user.name}}};
-        if (user.isAdmin && m_project.defaultsVersion >= 2)
+        if (user.isAdmin && isOneFile)
             item.values.append({u"admin"_s, u"true"_s});
         if (!isOneFile || !user.firstName.isEmpty())
             item.values.append(
@@ -288,7 +286,7 @@ UidChooser::UidChooser(const config::Configuration &project, const meta::MetaSta
 QString UidChooser::take(const QString &name)
 {
     constexpr int lowest = 2001;
-    const bool isOneFile = m_project.defaultsVersion > 0;
+    const bool isOneFile = m_project.isSingleFile;
     const int first = isOneFile ? int(config::impliedUid(name))
                                 : config::nextNumber(m_project, u"users"_s).value_or(lowest);
     // Someone who returns keeps their uid, and so their files.

@@ -97,7 +97,7 @@ QStringList UserRemoval::emptiedLists() const
     QStringList administrators;
     for (const model::Group &group : m_project.groups) {
         administrators += group.admins;
-        if (m_project.defaultsVersion == 0 && empties(group.members))
+        if (!m_project.isSingleFile && empties(group.members))
             groups.append(group.name);
     }
     QStringList lines;
@@ -112,7 +112,7 @@ QStringList UserRemoval::emptiedLists() const
 
 QStringList UserRemoval::administratorsAmong(const config::Configuration &project, const QStringList &names)
 {
-    QStringList found = project.defaultsVersion == 1 ? QStringList() : names;
+    QStringList found = names;
     found.removeIf([&](const QString &name) {
         return std::ranges::none_of(project.groups,
                                     [&](const model::Group &group) { return group.admins.contains(name); });

@@ -23,8 +23,7 @@ public:
     /// When their access ends, where their files stay, and what is left without anyone.
     QStringList consequences() const;
 
-    /// Those of `names` that a class list or a wide selection should spare. With `defaults: 1` there are
-    /// none, because everyone has sudo.
+    /// Those of `names` that a class list or a wide selection should spare.
     static QStringList administratorsAmong(const config::Configuration &project, const QStringList &names);
 
 private:

@@ -81,7 +81,7 @@ private:
     {
         DeployedRow &row = rowOf(m_instances, {u"instances"_s, name}, u"instance"_s);
         const meta::ResourceRecord record = m_resources.find(row.item.kind, name);
-        const aws::RecordedSettings recorded(m_meta, row.item, record, nullptr);
+        const aws::RecordedSettings recorded(record, nullptr);
         model::InstanceOptions applied;
         recorded.readInto(applied);
         row.size = applied.machineType;
@@ -142,7 +142,7 @@ private:
         row.id = record.id;
         row.formerName = record.movedFrom.value(0);
         row.archived = storage.state == "archived"_L1;
-        const aws::RecordedSettings recorded(m_meta, row.item, record, nullptr);
+        const aws::RecordedSettings recorded(record, nullptr);
         row.hasBackups = recorded.value(u"backup"_s) == "true"_L1;
         row.areSettingsKnown = row.archived || !recorded.value(u"backup"_s).isEmpty();
         row.backupHours = recorded.value(u"backup.every_hours"_s).toInt();

@@ -77,14 +77,15 @@ QList<Attention> missedUpdates(const Facts &facts, const QList<DeployedRow> &row
                 ? Attention::Button{Attention::Fix::SetValue, HealthText::tr("Turn on updates"), u"updates"_s,
                                     u"security"_s}
                 : Attention::Button{Attention::Fix::UpgradeImage, HealthText::tr("Upgrade the image…")};
+        const bool isPending = aws::installsSecurityUpdates(project, *instance);
         // Whoever has written `updates: none` knows it.
-        const bool isChosen = !instance->securityUpdates && instance->node.entry(u"updates");
+        const bool isChosen = !isPending && instance->node.entry(u"updates");
         found.append({u"updates.off"_s,
                       isChosen ? Attention::Level::Info : Attention::Level::Warning,
                       row.item,
                       HealthText::tr("%1 gets no security updates, and its AMI is at least %2 months old.")
                           .arg(row.item.name, QString::number(row.imageMonths)),
-                      {editOrReview(row, edit, instance->securityUpdates)},
+                      {editOrReview(row, edit, isPending)},
                       HealthText::tr("no updates")});
     }
     return found;

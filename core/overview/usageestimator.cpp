@@ -376,8 +376,7 @@ QList<Metric> UsageEstimator::sizeMetrics(const QString &name) const
         return {};
     const cost::Meter meter =
         storage.facts.value(u"type"_s) == "s3"_L1 ? cost::Meter::Bucket : cost::Meter::FileSystem;
-    const aws::RecordedSettings recorded(m_meta, {aws::storagesKind, name},
-                                         meta::Resources(m_meta).find(aws::storagesKind, name),
+    const aws::RecordedSettings recorded(meta::Resources(m_meta).find(aws::storagesKind, name),
                                          m_configuration.opened.get());
     const QString id = meter == cost::Meter::Bucket ? recorded.value(u"bucket_name"_s) : recorded.record().id;
     QList<Metric> metrics;

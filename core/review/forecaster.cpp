@@ -114,7 +114,7 @@ events::Forecast forecastOf(const PendingChanges &pending, const config::Configu
     lifecycle::InstanceUpdates updates(configuration, meta);
     events::Forecast forecast;
     for (const events::PendingItem &found : pending.items) {
-        if (!roots.contains(found.root) && found.kind != "users"_L1)
+        if (!roots.contains(found.root))
             continue;
         events::PendingItem &item = forecast.items.emplace_back(found);
         if (item.action == events::PendingItem::Action::Create)

@@ -18,8 +18,7 @@ namespace csis::review {
 ItemComparison::ItemComparison(const config::Configuration &configuration, const meta::MetaState &meta,
                                Pending &pending)
     : m_configuration(configuration), m_pending(pending),
-      m_recorded(meta, pending.ref(), meta::Resources(meta).find(pending.kind, pending.name),
-                 configuration.opened.get()),
+      m_recorded(meta::Resources(meta).find(pending.kind, pending.name), configuration.opened.get()),
       m_hasUnknown(!m_recorded.record().unconfirmed.isEmpty()),
       m_hasAccount(meta.files.value(meta::file::applied).has(meta::accountsSection))
 {
@@ -27,7 +26,7 @@ ItemComparison::ItemComparison(const config::Configuration &configuration, const
     if (!pending.formerName.isEmpty())
         add({u"name"_s, pending.formerName, pending.name});
     // A project in one file writes the kind of storage under `type`, and never a builder's name.
-    const bool namesKind = configuration.defaultsVersion > 0 && pending.kind == aws::storagesKind;
+    const bool namesKind = configuration.isSingleFile && pending.kind == aws::storagesKind;
     if (const QString &root = m_recorded.record().root; !root.isEmpty() && root != pending.root)
         add({u"type"_s, namesKind ? meta.storageState.value(pending.name).facts.value(u"type"_s) : root,
              namesKind ? pending.type : pending.root,

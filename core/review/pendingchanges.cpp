@@ -18,7 +18,6 @@
 #include "core/lifecycle/unseen.h"
 #include "core/meta/applied.h"
 #include "core/model/singlefile.h"
-#include "core/review/accesskeys.h"
 #include "core/review/homelocations.h"
 #include "core/review/launchcomparison.h"
 #include "core/secrets/opener.h"
@@ -46,8 +45,6 @@ public:
 
     PendingChanges run()
     {
-        for (const model::User &user : m_configuration.users)
-            addUser(user);
         for (const model::Storage &storage : m_configuration.storages)
             addStorage(storage);
         for (const model::Instance &instance : m_configuration.instances)
@@ -80,27 +77,6 @@ private:
             return;
         item.location = m_configuration.locate(item.ref());
         m_changes.items.append(std::move(item));
-    }
-
-    void addUser(const model::User &user)
-    {
-        Pending item{{{}, user.kind, user.name}};
-        for (const yaml::Entry &entry : user.node.entries()) {
-            if (!triesToEndAccess(user, entry))
-                continue;
-            const QString key = entry.key.text();
-            const QString value = valueOrUnset(entry.value.text());
-            item.settings.append(
-                {.key = key,
-                 .before = unsetValue,
-                 .after = lifecycle::isPublicSetting(m_configuration, value) ? value : hiddenValue,
-                 .consequence = Consequence::Access,
-                 .obstacle = tr("`%1` has no effect, so %2 keeps access. To end it, write `is_enabled: "
-                                "false` and apply.")
-                                 .arg(key, user.name),
-                 .location = m_configuration.locate(user.ref(), key)});
-        }
-        keep(std::move(item));
     }
 
     void omitUnseen()

@@ -292,23 +292,6 @@ QString waysToShorten(const Subject &subject, const aws::InstanceView &view)
     return lacksLiveUpdates ? RuleText::tr("%1, or set `config.live_updates: true`").arg(way) : way;
 }
 
-QString basicScriptWarning(const Subject &subject, const aws::InstanceView &view, aws::BasicScript kind,
-                           bool canCompress)
-{
-    QString fix = waysToShorten(subject, view);
-    if (!canCompress)
-        fix = RuleText::tr("run `%1`").arg(mention(Remedies::upgradeModules()));
-    QString limits;
-    if (kind != aws::BasicScript::Complete)
-        limits = RuleText::tr("; it hides the image's files at a mount point, does not make new files "
-                              "writable for the group, and sets aside the SSH keys in a kept home");
-    if (kind == aws::BasicScript::Smallest && std::ranges::any_of(view.mounts, &aws::MountView::mayFormat))
-        limits += RuleText::tr("; it also formats a new volume without sampling it for data");
-    return RuleText::tr("instance '%1': its launch script has no room for the reconciler, so a basic script "
-                        "sets it up once%2; to get the reconciler, %3")
-        .arg(view.name, limits, fix);
-}
-
 void checkUserDataSize(const Subject &subject, Findings &findings)
 {
     // Generating every script would be slow, so only those that could be too large are generated.
@@ -335,12 +318,6 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
                 continue;
             const aws::InstanceView view = views.of(*instance);
             const aws::LaunchScript script = aws::LaunchScript::of(root, view);
-            if (!script.program && !view.isKept() &&
-                (canCompress ? script.fits() : !script.needsCompression()))
-                findings
-                    .add(instance->ref(), u"userdata"_s,
-                         basicScriptWarning(subject, view, script.basic, canCompress))
-                    .severity = Severity::Warning;
             if (!script.needsCompression())
                 continue;
             const qsizetype size = script.compressedSize();

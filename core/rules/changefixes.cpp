@@ -39,19 +39,25 @@ void fixBlockedChange(Mending &m)
 {
     const meta::MetaState meta = lifecycle::withDeclaredMoves(m.configuration, m.meta());
     const review::PendingChanges pending = review::pendingChanges(m.configuration, meta);
-    const review::Pending *item = pending.find({m.argument(u"kind"_s), m.argument(u"name"_s)});
-    if (!item)
-        return;
-    if (item->kind != "users"_L1) {
+    if (const review::Pending *item = pending.find({m.argument(u"kind"_s), m.argument(u"name"_s)}))
         fixMissingEntry(m, meta, *item);
+}
+
+void fixNearMiss(Mending &m)
+{
+    if (!m.item() || m.path().isEmpty())
         return;
-    }
-    m.offer(FixWords::tr("End the access with `is_enabled: false`"), [&](ProjectEdit &edit) {
-        const config::Place user = edit.entry(item->ref());
-        edit.setYaml(user / u"is_enabled", flagValue(false));
-        for (const SettingChange &change : item->settings)
-            edit.remove(user / change.key);
-    });
+    const auto offer = [&](const QString &title, const QString &key, bool value) {
+        m.offer(title, [&](ProjectEdit &edit) {
+            const config::Place entry = edit.entry(m.item()->ref());
+            edit.setYaml(entry / key, flagValue(value));
+            edit.remove(entry / m.path().last().key);
+        });
+    };
+    if (m.item()->kind == "users"_L1)
+        offer(FixWords::tr("End the access with `is_enabled: false`"), u"is_enabled"_s, false);
+    else
+        offer(FixWords::tr("Write `protect: true`"), u"protect"_s, true);
 }
 
 void fixIdleKey(Mending &m)
@@ -99,9 +105,10 @@ void fixHomeBackup(Mending &m)
 const QHash<QString, Mend> &changeFixes()
 {
     static const QHash<QString, Mend> fixes{
-        {u"change.blocked"_s, fixBlockedChange}, {u"config.unread-key"_s, fixIdleKey},
-        {u"project.empty-key"_s, fixIdleKey},    {u"project.state-bucket"_s, fixStateBucket},
-        {u"user.joined-keys"_s, fixJoinedKeys},  {u"storage.home-backup"_s, fixHomeBackup}};
+        {u"change.blocked"_s, fixBlockedChange},     {u"config.near-miss"_s, fixNearMiss},
+        {u"config.unread-key"_s, fixIdleKey},        {u"project.empty-key"_s, fixIdleKey},
+        {u"project.state-bucket"_s, fixStateBucket}, {u"user.joined-keys"_s, fixJoinedKeys},
+        {u"storage.home-backup"_s, fixHomeBackup}};
     return fixes;
 }
 

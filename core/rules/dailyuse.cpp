@@ -4,7 +4,6 @@
 #include "core/aws/efsoptions.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/liveupdates.h"
-#include "core/base/remedies.h"
 #include "core/meta/resources.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -109,28 +108,26 @@ void checkUnmanagedAccounts(const Subject &subject, Findings &findings)
 
 void checkAdminKeys(const Subject &subject, Findings &findings)
 {
-    const int version = subject.configuration.defaultsVersion;
     for (const model::User &user : subject.configuration.users) {
         const QString text = user.admin.text();
         if (user.admin.isMissing())
             continue;
-        if (version >= 2 && !schema::booleanWord(text) && text != u'0' && text != u'1')
+        if (!subject.configuration.isSingleFile) {
+            const bool keepsSudo =
+                schema::booleanWord(text) == false &&
+                std::ranges::any_of(subject.configuration.groups, [&](const model::Group &group) {
+                    return group.admins.contains(user.name);
+                });
+            findings
+                .add(user.ref(), u"admin"_s,
+                     RuleText::tr("user '%1': `admin` has no effect in a project with separate files; "
+                                  "list administrators under a group's `admins`")
+                         .arg(user.name))
+                .severity = keepsSudo ? Severity::Error : Severity::Warning;
+        } else if (!schema::booleanWord(text) && text != u'0' && text != u'1') {
             findings.add(user.ref(), u"admin"_s,
                          RuleText::tr("user '%1': `admin` must be true or false").arg(user.name));
-        if (version >= 2)
-            continue;
-        const Remedy upgrade = Remedies::upgradeDefaults();
-        Diagnostic &found = findings.add(
-            user.ref(), u"admin"_s,
-            version == 1 ? RuleText::tr("user '%1': `admin` has no effect with `defaults: 1`, where everyone "
-                                        "has sudo; run `%2`")
-                               .arg(user.name, mention(upgrade))
-                         : RuleText::tr("user '%1': `admin` has no effect in a project with separate files; "
-                                        "list administrators under a group's `admins`")
-                               .arg(user.name));
-        found.severity = Severity::Warning;
-        if (version == 1)
-            found.advice.remedies = {upgrade};
+        }
     }
 }
 
@@ -173,7 +170,7 @@ void checkShells(const Subject &subject, Findings &findings)
 // A default subnet has no NAT gateway, and only Amazon Linux gets its packages through the S3 endpoint.
 void checkRepositories(const Subject &subject, Findings &findings)
 {
-    const bool isSingleFile = subject.configuration.defaultsVersion > 0;
+    const bool isSingleFile = subject.configuration.isSingleFile;
     forEachView(
         subject,
         [&](const model::Instance &instance) {

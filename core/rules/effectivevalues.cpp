@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/efsoptions.h"
 #include "core/aws/instanceviews.h"
+#include "core/aws/liveupdates.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/stockimage.h"
 #include "core/aws/storageviews.h"
@@ -45,7 +46,7 @@ unsigned EffectiveValues::traits() const
     if (m_item.kind == aws::instancesKind)
         return m_configuration.instance(m_item.name)->ephemeral ? Traits::Ephemeral : Traits::Permanent;
     if (m_item.kind == "users"_L1)
-        return m_configuration.defaultsVersion >= 2 ? Traits::ImpliedAdmins : Traits::ListedAdmins;
+        return m_configuration.isSingleFile ? Traits::ImpliedAdmins : Traits::ListedAdmins;
     const auto *builder = dynamic_cast<const model::StorageBuilder *>(m_builder);
     if (!builder)
         return 0;
@@ -95,7 +96,7 @@ EffectiveValue EffectiveValues::of(const yaml::Path &within, const schema::Field
     // A state backend is chosen along a chain: the builder's, its runtime's, and then the default.
     if (isReference && field.defaultText == "default"_L1 && field.name != "state_configuration"_L1) {
         // `explain` keeps the name that it has always printed.
-        const bool usesAlias = m_configuration.defaultsVersion > 0 && usesAliases;
+        const bool usesAlias = m_configuration.isSingleFile && usesAliases;
         if (const model::Builder *builder = m_configuration.defaultBuilder(field.refersTo))
             return {usesAlias ? builder->aliases.value(0, builder->name) : builder->name,
                     tr("The project's default"), m_configuration.locate(builder->ref(), u"is_default"_s)};
@@ -179,6 +180,10 @@ std::optional<EffectiveValue> EffectiveValues::ofInstance(const model::Instance 
         return EffectiveValue{{}, tr("Everyone in the image's group has an account")};
     if (key == "home"_L1)
         return EffectiveValue{{}, tr("On the root volume")};
+    if (key == "updates"_L1)
+        return EffectiveValue{aws::installsSecurityUpdates(m_configuration, instance) ? u"security"_s
+                                                                                      : u"none"_s,
+                              tr("Default")};
     if (key == "idle_stop"_L1)
         return EffectiveValue{u"none"_s, tr("Default")};
     if (!m_runtime)

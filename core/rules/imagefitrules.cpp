@@ -41,18 +41,13 @@ void checkGpuDrivers(const Subject &subject, Findings &findings)
         const model::Distribution *booted = bootedDistribution(subject, view, runtime);
         if (!booted || booted->hasGpuDriver)
             return;
-        const QString fix =
-            !canBeDriven(view.machineType)       ? RuleText::tr("use an AMI that has one")
-            : configuration.defaultsVersion >= 2 ? RuleText::tr("set `image: gpu`")
-            : configuration.defaultsVersion == 1
-                ? RuleText::tr("run `%1` and set `image: gpu`").arg(mention(Remedies::upgradeDefaults()))
-                : RuleText::tr("use `stock_image: {distribution: gpu}`");
-        Diagnostic &found =
-            findings.add(view.ref(), u"machine_type"_s,
-                         RuleText::tr("instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4")
-                             .arg(view.name, view.machineType, view.image, fix));
-        if (configuration.defaultsVersion == 1)
-            found.advice.remedies = {Remedies::upgradeDefaults()};
+        const QString fix = !canBeDriven(view.machineType) ? RuleText::tr("use an AMI that has one")
+                            : configuration.isSingleFile
+                                ? RuleText::tr("set `image: gpu`")
+                                : RuleText::tr("use `stock_image: {distribution: gpu}`");
+        findings.add(view.ref(), u"machine_type"_s,
+                     RuleText::tr("instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4")
+                         .arg(view.name, view.machineType, view.image, fix));
     });
 }
 

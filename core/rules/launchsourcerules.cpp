@@ -69,7 +69,7 @@ void checkAmisExist(const Subject &subject, Findings &findings)
         if (!source.isRecorded) {
             findings.add(source.item, u"image"_s,
                          cause + u' ' +
-                             (subject.configuration.defaultsVersion > 0
+                             (subject.configuration.isSingleFile
                                   ? RuleText::tr("Correct its `image`. Each region has its own AMI IDs.")
                               : source.id.startsWith(u'/')
                                   ? RuleText::tr("Give image '%1' another `ssm_parameter`.").arg(image)

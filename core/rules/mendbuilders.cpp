@@ -62,11 +62,6 @@ void mendBackendsOff(Mending &m)
     m.setKey(FixWords::tr("Set `use_state_backends: true`"), {{u"config"_s}}, u"use_state_backends"_s, u"true"_s, yaml::Writing::Plain);
 }
 
-void fixSafeguards(Mending &m)
-{
-    m.enableSettings(FixWords::tr("Require removal requests and take final snapshots"), {u"explicit_removal"_s, u"final_snapshots"_s});
-}
-
 void fixProjectChange(Mending &m)
 {
     m.setScalar(FixWords::tr("Change it back to %1").arg(m.argument(u"applied"_s)), m.path(), m.argument(u"applied"_s));
@@ -151,7 +146,6 @@ const QHash<QString, Mend> &builderMends()
         {u"state.backends-off"_s, mendBackendsOff},
         {u"state.stranded"_s, mendBackendsOff},
         {u"state.key"_s, mendStateKey},
-        {u"project.safeguards"_s, fixSafeguards},
         {u"project.changed"_s, fixProjectChange},
         {u"backend.secret-in-clear"_s, mendSecret},
         {u"backend.plain-http"_s, mendPlainHttp},

@@ -103,14 +103,6 @@ void Mending::moveValue(const QString &title, const QString &from, const QString
     });
 }
 
-void Mending::enableSettings(const QString &title, const QStringList &keys)
-{
-    offer(title, [&](config::ProjectEdit &edit) {
-        for (const QString &key : keys)
-            edit.setYaml(edit.setting(u"config"_s) / key, u"true"_s);
-    });
-}
-
 void Mending::setScalar(const QString &title, const yaml::Path &path, const QString &value, yaml::Writing writing)
 {
     if (!path.isEmpty())

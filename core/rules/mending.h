@@ -71,8 +71,6 @@ public:
     void appendItem(const QString &title, const yaml::Path &list, const QString &lines, const QString &file = {});
     /// Moves the text of the top-level key `from` to a new key below it, and writes `value` in its place.
     void moveValue(const QString &title, const QString &from, const QString &to, const QString &value);
-    /// Adds keys under `config`, as true.
-    void enableSettings(const QString &title, const QStringList &keys);
     /// Writes `text` in the place of what stands at a node of the finding's file.
     void replace(const QString &title, const yaml::Node &node, const QString &text);
     /// Renames an item and everything that refers to it: to `wish`, or to a name like it that is free. Not where records

@@ -102,7 +102,7 @@ void mendGroupRule(Mending &m)
     const model::Image *image = m.configuration.image(instance->image);
     if (!storage || !image)
         return;
-    if (m.configuration.defaultsVersion > 0) {
+    if (m.configuration.isSingleFile) {
         m.removeKey(FixWords::tr("Remove `groups` from '%1'").arg(storage->name), m.pathOf(*storage), u"groups"_s);
     } else if (!image->group.isEmpty()) {
         if (m.configuration.group(image->group))
@@ -152,7 +152,7 @@ void mendBucket(Mending &m)
 
 void mendNobody(Mending &m)
 {
-    if (m.configuration.defaultsVersion > 0) {
+    if (m.configuration.isSingleFile) {
         m.removeKey(FixWords::tr("Remove `%1`").arg(u"groups"_s), m.itemPath(), u"groups"_s);
         return;
     }
@@ -380,7 +380,7 @@ void mendRetention(Mending &m)
 
 void mendZone(Mending &m)
 {
-    m.removeKey(m.configuration.defaultsVersion > 0 ? FixWords::tr("Use the default zone") : FixWords::tr("Use the runtime's zone"), m.itemPath(), u"availability_zone"_s);
+    m.removeKey(m.configuration.isSingleFile ? FixWords::tr("Use the default zone") : FixWords::tr("Use the runtime's zone"), m.itemPath(), u"availability_zone"_s);
 }
 
 void fixMachineType(Mending &m)

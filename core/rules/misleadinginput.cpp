@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Input that is valid, but does nothing or something other than it seems to. These are warnings, because
-// deployed projects must keep working.
+// Input that is valid, but does nothing or something other than it seems to. Unless it concerns a
+// safeguard, that is a warning.
 #include "core/aws/place.h"
 #include "core/base/plainmessage.h"
 #include "core/base/suggest.h"
@@ -9,12 +9,14 @@
 #include "core/config/projectedit.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/appliedsettings.h"
+#include "core/lifecycle/loststate.h"
 #include "core/model/registry.h"
+#include "core/model/safeguards.h"
 #include "core/model/singlefile.h"
-#include "core/review/accesskeys.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 #include "core/rules/namehints.h"
+#include "core/rules/nearmisses.h"
 #include "core/rules/unusablevalues.h"
 #include "core/secrets/markers.h"
 #include "core/terraform/sources.h"
@@ -82,8 +84,8 @@ private:
 
 yaml::Node singleFileOf(const Subject &subject)
 {
-    return subject.configuration.defaultsVersion > 0 ? subject.documents.value(model::singleFile).root
-                                                     : yaml::Node();
+    return subject.configuration.isSingleFile ? subject.documents.value(model::singleFile).root
+                                              : yaml::Node();
 }
 
 void checkUnreadKeys(const Subject &subject, Findings &findings)
@@ -93,12 +95,17 @@ void checkUnreadKeys(const Subject &subject, Findings &findings)
     const auto unread = [](const QString &key) {
         return RuleText::tr("`%1` has no effect: it is not a setting, and no template uses it").arg(key);
     };
+    const auto severityOf = [](const QString &key) {
+        return looksLikeSafeguard(key) ? Severity::Error : Severity::Warning;
+    };
     for (const yaml::Entry &entry : project.settings.configNode.entries()) {
         if (const QString key = entry.key.text();
             !model::configMapKind().field(key) && !usage.isUsed(entry)) {
             const QStringList near = model::configMapKind().keysLike(key);
-            findings.add(terraform::settingsRef(), key, unread(key) + didYouMeanText(near)).arguments = {
-                {u"suggestion"_s, near.value(0)}};
+            Diagnostic &found =
+                findings.add(terraform::settingsRef(), key, unread(key) + didYouMeanText(near));
+            found.arguments = {{u"suggestion"_s, near.value(0)}};
+            found.severity = severityOf(key);
         }
     }
     const auto checkValues = [&](const model::Item &item) {
@@ -107,7 +114,8 @@ void checkUnreadKeys(const Subject &subject, Findings &findings)
             const bool adopts = item.kind == "storages"_L1 && entry.key.text() == "file_system_id"_L1;
             if (!adopts && !(config->object && config->object()->field(entry.key.text())) &&
                 !usage.isUsed(entry))
-                findings.add(item, entry.key, u"'%1': %2"_s.arg(item.name, unread(entry.key.text())));
+                findings.add(item, entry.key, u"'%1': %2"_s.arg(item.name, unread(entry.key.text())))
+                    .severity = severityOf(entry.key.text());
         }
     };
     std::ranges::for_each(project.users, checkValues);
@@ -117,12 +125,12 @@ void checkUnreadKeys(const Subject &subject, Findings &findings)
         if (!project.builderAs<model::PosixUserBuilder>(config::BuilderClass::User, user.type))
             continue; // other identity systems have keys of their own
         for (const yaml::Entry &entry : user.node.entries()) {
-            // The loader reports a misspelled key, and the pending changes have an attempt to end access.
+            // The loader reports a misspelled key, and another rule an attempt to end access.
             const QString &key = entry.key.text();
             const QString answer = model::userKind().answerTo(key, user.name);
             if (model::userKind().field(key) ||
                 (answer.isEmpty() && !model::userKind().keysLike(key).isEmpty()) ||
-                review::triesToEndAccess(user, entry) || usage.isUsed(entry))
+                triesToEndAccess(user, entry) || usage.isUsed(entry))
                 continue;
             findings.add(user, entry.key,
                          answer.isEmpty()
@@ -137,7 +145,8 @@ void checkStateBucket(const Subject &subject, Findings &findings)
 {
     const yaml::Node written = singleFileOf(subject);
     if (const yaml::Entry *bucket = written.entry(u"state_bucket");
-        bucket && written.find(u"state").text() != "s3"_L1)
+        bucket && written.find(u"state").text() != "s3"_L1 &&
+        (written.entry(u"state") || lifecycle::needsStoredState(subject.meta)))
         findings
             .add(RuleText::tr(
                 "`state_bucket` has no effect without `state: s3`, so the state stays on this computer"))
@@ -178,6 +187,8 @@ void checkEmptyKeys(const Subject &subject, Findings &findings)
                 u"`%1` is empty, so it is %2, and not the implied %3. Write a value, or remove the key."_s
                     .arg(field->name, now, usual));
             found.where = {model::singleFile, entry.key.range()};
+            if (field->name == "home"_L1 || model::isSafeguard(field->name))
+                found.severity = Severity::Error;
             found.reword(RuleText::tr("`%1` is empty, so its default may not apply. "
                                       "Write a value, or remove the key to get %2.")
                              .arg(field->name, usual));
@@ -218,7 +229,7 @@ void checkZoneNames(const Subject &subject, Findings &findings)
         explainZoneName(found, project, item, runtime->region);
     };
     for (const model::Instance &instance : project.instances) {
-        if (project.defaultsVersion > 0 && !instance.availabilityZone.isEmpty())
+        if (project.isSingleFile && !instance.availabilityZone.isEmpty())
             check(instance, u"availability_zone"_s, instance.availabilityZone,
                   project.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance.runtime));
     }
@@ -294,6 +305,7 @@ void checkHomes(const Subject &subject, Findings &findings)
 QList<Rule> misleadingInputRules()
 {
     return {
+        {u"config.near-miss"_s, Severity::Error, checkNearMisses},
         {u"config.unread-key"_s, Severity::Warning, checkUnreadKeys},
         {u"config.surprising-value"_s, Severity::Warning, checkSurprisingValues},
         {u"config.unusable-value"_s, Severity::Warning, checkUnusableValues},

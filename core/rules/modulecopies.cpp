@@ -5,6 +5,7 @@
 #include "core/aws/pythonmodules.h"
 #include "core/aws/settingstable.h"
 #include "core/base/remedies.h"
+#include "core/config/modulereleases.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -12,6 +13,11 @@ using namespace Qt::StringLiterals;
 
 namespace csis::rules {
 namespace {
+
+QByteArray wordsOf(QByteArray module)
+{
+    return module.replace('"', ' ').replace('{', ' ').simplified();
+}
 
 /// The rows whose variable the project's copy of a module lacks. With current modules there are none, and
 /// no item is looked at.
@@ -21,7 +27,7 @@ QList<Row> unsupportedRows(const Subject &subject, const QString &module, QList<
     const auto text = subject.moduleVariables.constFind(module);
     if (text == subject.moduleVariables.cend())
         return {};
-    const QByteArray words = text->simplified().replace('"', ' ').replace('{', ' ').simplified();
+    const QByteArray words = wordsOf(*text);
     rows.removeIf([&](const Row &row) {
         return row.variable.isEmpty() || words.contains("variable " + row.variable + ' ');
     });
@@ -62,7 +68,7 @@ void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Settin
 void checkRootVolumeTags(const Subject &subject, Findings &findings)
 {
     const QByteArray module = subject.moduleVariables.value(u"aws_instance"_s);
-    if (module.isEmpty() || module.contains("aws_default_tags"))
+    if (module.isEmpty() || module.contains("aws_default_tags") || config::isReleasedModule(module))
         return;
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
@@ -73,6 +79,40 @@ void checkRootVolumeTags(const Subject &subject, Findings &findings)
                                       "do not stay on root volumes. Upgrading them replaces nothing."));
         return;
     }
+}
+
+// These fixes have no variable, but each came together with one. A run upgrades an unedited copy by itself.
+void checkSafetyFixes(const Subject &subject, Findings &findings)
+{
+    const auto lacks = [&](const QString &module, const QByteArray &variable) {
+        const QByteArray text = subject.moduleVariables.value(module);
+        return !text.isEmpty() && config::versionOfModule(text) == 0 &&
+               !wordsOf(text).contains("variable " + variable + ' ') && !config::isReleasedModule(text) &&
+               !aws::isPythonEfsModule(text);
+    };
+    const auto report = [&](const QString &module, const QString &fault) {
+        // Upgrading the Python program's modules changes deployed resources, so that is the user's decision.
+        const bool isOurs = subject.moduleVariables.value(module).contains("CSIS Studio contributors");
+        const QString sentence =
+            isOurs
+                ? RuleText::tr("The project's module %1 is an edited copy from an earlier version, and %2. "
+                               "Upgrade it, and then repeat your edits from the backup.")
+                : RuleText::tr("The project's module %1 %2. Upgrading it replaces nothing.");
+        findings
+            .advise(terraform::settingsRef(), u"module_source_base"_s,
+                    {sentence.arg(module, fault), {Remedies::upgradeModules()}})
+            .severity = isOurs ? Severity::Error : Severity::Warning;
+    };
+    const auto isEfs = [&](const model::Storage &storage) {
+        return subject.configuration.builderAs<model::EfsBuilder>(config::BuilderClass::Storage,
+                                                                  storage.type) != nullptr;
+    };
+    if (const QString module = u"aws_instance"_s;
+        !subject.configuration.instances.isEmpty() && lacks(module, "root_volume_size"))
+        report(module, RuleText::tr("creates unencrypted root volumes"));
+    if (const QString module = u"aws_storage_efs"_s;
+        std::ranges::any_of(subject.configuration.storages, isEfs) && lacks(module, "require_access_points"))
+        report(module, RuleText::tr("lets every user act as root on a file system"));
 }
 
 void checkModuleCopies(const Subject &subject, Findings &findings)
@@ -102,14 +142,10 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
         }
     }
     checkRootVolumeTags(subject, findings);
+    checkSafetyFixes(subject, findings);
     const auto rows = unsupportedRows(subject, u"aws_instance"_s, aws::instanceSettings());
     if (rows.isEmpty() || subject.configuration.instances.isEmpty())
         return;
-    // Encryption has no variable. The module got it together with this one.
-    if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
-        warnOfOldModules(findings, terraform::settingsRef(), u"module_source_base"_s,
-                         RuleText::tr("The project's modules are from an earlier version, and create "
-                                      "unencrypted root volumes. Upgrading them replaces nothing."));
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
         if (!runtime)

@@ -61,7 +61,7 @@ void explainZoneName(Diagnostic &problem, const config::Configuration &project, 
             ? RuleText::tr("'%1' is not a zone of %2. Write a name such as %2a or %2b.")
                   .arg(zone.text(), region)
             : RuleText::tr("'%1' is not a zone of %2. Write %3.").arg(zone.text(), region, region + letter));
-    if (!letter.isEmpty() && project.defaultsVersion > 0)
+    if (!letter.isEmpty() && project.isSingleFile)
         problem.fixes.append(schema::replaceFix(RuleText::tr("Write %1").arg(region + letter),
                                                 item.placeOf(zone).file, zone.range(), region + letter));
 }

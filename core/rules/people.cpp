@@ -92,7 +92,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
         if (person.*number) {
             byNumber[*(person.*number)].append(&person);
         } else if (!unread) { // else the loader has said what is wrong with it
-            findings.add(person.ref(), subject.configuration.defaultsVersion > 0 ? key : QString(),
+            findings.add(person.ref(), subject.configuration.isSingleFile ? key : QString(),
                          RuleText::tr("%1 %2: no side supplies its id (the configuration); declare one (`%3:`)").arg(kind, person.name, key));
             findings.explainForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         }

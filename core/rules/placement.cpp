@@ -56,7 +56,7 @@ void explainConflict(Diagnostic &problem, const config::Configuration &project, 
         explainZoneName(problem, project, item, runtime->region);
         return;
     }
-    if (!runtime || project.defaultsVersion == 0)
+    if (!runtime || !project.isSingleFile)
         return;
     const QString usual = runtimePlacement(*runtime, false).zone;
     const QString zone = own.isEmpty() ? usual : own;
@@ -129,7 +129,7 @@ void judgeZones(const Subject &subject, Findings &findings)
         const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, instance.runtime);
         explainConflict(found, configuration, instance, runtime, claims);
         for (const Claim &claim : std::as_const(claims)) {
-            const bool isImplied = configuration.defaultsVersion > 0 && runtime && claim.item == runtime->ref();
+            const bool isImplied = configuration.isSingleFile && runtime && claim.item == runtime->ref();
             if (!claim.zone.isEmpty() && claim.item != instance.ref() && !isImplied)
                 found.related.append(findings.claimant(claim.item, claim.key, RuleText::tr("%1 is in '%2'").arg(claim.who, claim.zone)));
         }

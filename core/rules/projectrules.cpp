@@ -1,11 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Settings that decide which resources are the project's, and how they are deleted.
+// Settings that decide which resources are the project's.
 #include "core/lifecycle/projectchanges.h"
-#include "core/meta/applied.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
-#include "core/terraform/gated.h"
 
 using namespace Qt::StringLiterals;
 
@@ -22,24 +20,12 @@ void checkProjectChanges(const Subject &subject, Findings &findings)
     }
 }
 
-void checkSafeguards(const Subject &subject, Findings &findings)
-{
-    const yaml::Node &settings = subject.configuration.settings.configNode;
-    if (subject.meta.files.contains(meta::file::applied) && !settings.entry(u"explicit_removal") &&
-        !settings.entry(u"final_snapshots"))
-        findings.add(
-            terraform::settingsRef(), u"id"_s,
-            RuleText::tr("Removing an entry deletes its resource. To require a request and keep a snapshot, "
-                         "set `explicit_removal` and `final_snapshots` to true under `config`."));
-}
-
 } // namespace
 
 QList<Rule> projectRules()
 {
     return {
         {u"project.changed"_s, Severity::Error, checkProjectChanges},
-        {u"project.safeguards"_s, Severity::Info, checkSafeguards},
     };
 }
 

@@ -57,7 +57,7 @@ void Findings::explainForSingleFile(const QString &sentence)
 
 void Findings::rewordForSingleFile(const QString &sentence)
 {
-    if (m_subject.configuration.defaultsVersion > 0)
+    if (m_subject.configuration.isSingleFile)
         m_out.last().reword(sentence);
 }
 

@@ -105,7 +105,7 @@ public:
                 !model::singleFileLists().contains(field.refersTo)) {
                 field.type = schema::FieldType::Choice;
                 field.choices = m_configuration->names(field.refersTo);
-                if (field.refersTo == "images"_L1 && m_configuration->defaultsVersion >= 2) {
+                if (field.refersTo == "images"_L1) {
                     field.type = schema::FieldType::Text;
                     field.doc =
                         RuleText::tr("One of %1, an AMI ID, or the name of an SSM parameter that holds one.")

@@ -16,6 +16,7 @@ QList<Rule> singleFileRules()
 {
     return {
         {u"project.implied"_s, Severity::Error},
+        {u"project.outdated-defaults"_s, Severity::Error},
         {u"project.two-layouts"_s, Severity::Error},
         {u"runtime.default-subnet"_s, Severity::Error},
     };

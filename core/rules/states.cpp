@@ -192,7 +192,7 @@ QList<Move> movesOf(const Subject &subject)
     QList<Move> moves;
     const yaml::Record &recorded = subject.meta.stateLocations[u"workspaces"_s];
     // A first review records the locations and pins the images, even if it is then declined. It may have been for the wrong account.
-    const bool isNew = config::isSingleFile(subject.configuration) && subject.meta.files.value(meta::file::applied).map().empty() &&
+    const bool isNew = subject.configuration.isSingleFile && subject.meta.files.value(meta::file::applied).map().empty() &&
                        subject.meta.storageState.isEmpty() && subject.meta.instanceState.isEmpty();
     if (recorded.map().empty() || isNew)
         return moves;
@@ -201,7 +201,7 @@ QList<Move> movesOf(const Subject &subject)
         QString from = recorded[workspace.name()][u"location"_s].text();
         if (const auto &opened = subject.configuration.opened)
             from = opened->clear(from);
-        if (from.isEmpty() || subject.migrating.contains(workspace.name()))
+        if (from.isEmpty() || subject.migrating.contains(workspace.name()) || meta::appliedRoots(subject.meta).value(workspace.name()).hasLostState)
             continue;
         const auto location = workspace.declaredLocation();
         const QString to = workspace.usesBackend() && location ? location->value_or(QString()) : QString();
@@ -353,7 +353,7 @@ void judgeBackendsOff(const Subject &subject, Findings &findings)
                 "turns off; set use_state_backends: true (with a declared state backend) or remove what it reads")
                     .arg(builder->name, names.join(u", "_s)));
             findings.explainForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
-            if (subject.configuration.defaultsVersion > 0)
+            if (subject.configuration.isSingleFile)
                 continue;
             for (auto it = reads.producers.begin(); it != reads.producers.end(); ++it) {
                 const terraform::Source &first = it->first();

@@ -5,6 +5,7 @@
 #include "core/aws/firstboot.h"
 #include "core/aws/place.h"
 #include "core/base/remedies.h"
+#include "core/config/examplekeys.h"
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/lifecycle/bakeplan.h"
@@ -189,9 +190,7 @@ private:
     // Projects copied from the examples contain these keys. They must not open a real instance.
     void rejectExampleKeys(const model::ItemRef &item, const QString &key, const QStringList &keys)
     {
-        static const QRegularExpression example(
-            u"IEz5j7pF8Dx5H3Y0ILQG|ICrQrVOb0ZfQf2QKe|IOJEDNPbbg.ABJfW0Cmj"_s);
-        if (!m_exampleAccount && !keys.filter(example).isEmpty())
+        if (!m_exampleAccount && config::hasExampleKey(keys))
             report(item, key,
                    RuleText::tr("`%1` contains a key from the examples, which first boot would authorize; "
                                 "replace it with your own")

@@ -182,7 +182,7 @@ void judgeUseless(const Subject &subject, Findings &findings)
     for (const model::Storage &storage : subject.configuration.storages) {
         const model::StorageTraits *traits = subject.facts->of(storage).traits;
         if (traits && storage.groups.isEmpty() && !storage.publicRead && storage.state == "active"_L1 && !hasUnreadGroups(storage)) {
-            findings.add(storage.ref(), subject.configuration.defaultsVersion > 0 ? u"groups"_s : QString(),
+            findings.add(storage.ref(), subject.configuration.isSingleFile ? u"groups"_s : QString(),
                          RuleText::tr("storage '%1' allows no group and is not public_read, so no instance may attach it; name groups "
                          "under `groups:`").arg(storage.name));
             findings.rewordForSingleFile(RuleText::tr("With no `groups`, no instance can attach it. Remove the key."));
@@ -196,7 +196,7 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
     for (const Facts::Owner &owner : subject.facts->owners()) {
         const auto *builder = dynamic_cast<const model::EfsBuilder *>(owner.builder);
         const auto hasOwnTarget = [](const model::Storage *storage) { return aws::efsOptionsOf(*storage, false).admitsAttachedOnly; };
-        if (!builder || told.contains(builder->name) || (subject.configuration.defaultsVersion > 0 && owner.storages.empty())
+        if (!builder || told.contains(builder->name) || (subject.configuration.isSingleFile && owner.storages.empty())
             || (!owner.storages.empty() && std::ranges::all_of(owner.storages, hasOwnTarget)))
             continue;
         const auto *runtime = subject.configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, builder->runtime);
@@ -210,7 +210,7 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
         if (privateSubnet && !runtime->networking->additionalSecurityGroups.isEmpty())
             continue;
         told.insert(builder->name);
-        const bool isImplied = subject.configuration.defaultsVersion > 0;
+        const bool isImplied = subject.configuration.isSingleFile;
         findings.add(isImplied ? (*std::ranges::find_if_not(owner.storages, hasOwnTarget))->ref() : builder->ref(),
                      isImplied ? u"mount_targets"_s : QString(),
                      RuleText::tr("storage builder '%1': its file systems get no mount target, so nothing can mount them; runtime '%2' "

@@ -135,9 +135,11 @@ private:
                            tr("An ephemeral instance is meant to be destroyed in the same run. Remove "
                               "`protect` or `ephemeral`."));
         if (isEmptyText(instance.node.find(u"home")))
-            m_findings.add(instance.ref(), u"home"_s,
-                           tr("`home` is empty, so a replacement loses the home directories. Remove the key, "
-                              "or write `none` if you want that."));
+            m_findings
+                .add(instance.ref(), u"home"_s,
+                     tr("`home` is empty, so a replacement loses the home directories. Remove the key, "
+                        "or write `none` if you want that."))
+                .severity = Severity::Error;
         if (const model::Storage *home = m_project.storage(instance.home); home && home->type == "s3"_L1)
             m_findings.add(home->ref(), u"type"_s,
                            tr("A bucket cannot hold the home directories of '%1'. Use `ebs` or `efs`.")
@@ -214,7 +216,7 @@ void checkProjectId(const Subject &subject, Findings &findings)
 
 void checkUnusableValues(const Subject &subject, Findings &findings)
 {
-    if (subject.configuration.defaultsVersion > 0)
+    if (subject.configuration.isSingleFile)
         ValueChecker(subject, findings).check();
 }
 

@@ -113,7 +113,8 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
                                       u"snapshot_id", u"replaces_volume"})
             warn(key, onlyEbs);
         warnIfSet(findings, storage, storage.node.find(u"backup"), u"every_hours", onlyEbs);
-        warn(u"final_snapshot", RuleText::tr("it applies to EBS only; use `protect` or `on_remove: retain`"));
+        if (storage.finalSnapshot == false)
+            warn(u"final_snapshot", onlyEbs);
     }
     if (type == "s3"_L1) {
         warn(u"share_mode", RuleText::tr("a bucket has no file modes"));

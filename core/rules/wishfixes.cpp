@@ -16,7 +16,7 @@ void offerReadAccess(Mending &mending)
     const auto *storage = mending.itemAs<model::Storage>();
     // With separate files, `access` belongs to a group. Deleting a deployed storage is no quick fix.
     if (!storage || mending.path().size() != 3 || mending.path().last().key != "read_only"_L1 ||
-        mending.configuration.defaultsVersion < 2 || !recordsNaming(mending.meta(), storage->ref()).isEmpty())
+        !mending.configuration.isSingleFile || !recordsNaming(mending.meta(), storage->ref()).isEmpty())
         return;
     const yaml::Node entry = yaml::at(mending.root(), mending.itemPath());
     const QString bucket = entry.find(entry.entry(u"bucket") ? u"bucket" : u"bucket_name").text();

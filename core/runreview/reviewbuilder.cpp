@@ -237,7 +237,7 @@ void ReviewBuilder::setPlanDetails(const QString &root, const PlanDetails &detai
 
 void ReviewBuilder::addNames(const config::Configuration &configuration, const meta::MetaState &state)
 {
-    m_isSingleFile = config::isSingleFile(configuration);
+    m_isSingleFile = configuration.isSingleFile;
     for (const QString &name : state.storageState.keys())
         m_gates.addName(u"storages"_s, name);
     for (const QString &name : state.launchParams.keys() + state.instanceState.keys())

@@ -4,6 +4,9 @@
 
 #include "core/secrets/say.h"
 
+#include <QScopeGuard>
+#include <QStringTokenizer>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::secrets {
@@ -11,26 +14,25 @@ namespace {
 
 constexpr QByteArrayView keyStart("AGE-SECRET-KEY-1");
 
-// The key of an identity file: its first line that is one.
-Result<age::Identity> fromFile(const Files &files, const QString &path)
+// An identity file has one key on each line that is no comment.
+Result<void> appendFromFile(const Files &files, const QString &path, std::vector<age::Identity> &identities)
 {
     auto bytes = files.read(path);
     if (!bytes)
         return failure(u"secrets.identity"_s, bytes.error().message);
-    auto identity = [&]() -> Result<age::Identity> {
-        for (qsizetype at = 0; at < bytes->size();) {
-            const qsizetype end = bytes->indexOf('\n', at);
-            const QByteArrayView line = QByteArrayView(*bytes).sliced(at, (end < 0 ? bytes->size() : end) - at).trimmed();
-            if (line.startsWith(keyStart))
-                return age::Identity::parse(line);
-            at = end < 0 ? bytes->size() : end + 1;
-        }
+    const auto wipeBytes = qScopeGuard([&] { wipe(*bytes); });
+    const size_t before = identities.size();
+    for (const QLatin1StringView line : qTokenize(QLatin1StringView(*bytes), u'\n')) {
+        if (!QByteArrayView(line.trimmed()).startsWith(keyStart))
+            continue;
+        auto identity = age::Identity::parse(line.trimmed());
+        if (!identity)
+            return failure(u"secrets.identity"_s, u"%1: %2"_s.arg(path, identity.error().message));
+        identities.push_back(std::move(*identity));
+    }
+    if (identities.size() == before)
         return failure(u"secrets.identity"_s, Say::tr("%1: no AGE-SECRET-KEY-1 line").arg(path));
-    }();
-    wipe(*bytes);
-    if (!identity && identity.error().id != "secrets.identity"_L1)
-        return failure(u"secrets.identity"_s, u"%1: %2"_s.arg(path, identity.error().message));
-    return identity;
+    return {};
 }
 
 } // namespace
@@ -73,10 +75,8 @@ Result<std::vector<age::Identity>> readIdentities(const Environment &environment
                        Say::tr("CSIS_CONFIG_IDENTITY='%1': not an AGE-SECRET-KEY-1 string, an identity file or a directory").arg(value));
     }
     for (const QString &one : std::as_const(paths)) {
-        auto identity = fromFile(files, one);
-        if (!identity)
-            return std::unexpected(identity.error());
-        identities.push_back(std::move(*identity));
+        if (const Result<void> read = appendFromFile(files, one, identities); !read)
+            return std::unexpected(read.error());
     }
     return identities;
 }

@@ -10,5 +10,4 @@ storages:
     size: 20
 instances:
   - name: web
-    updates: security
     storages: [{name: data, mount_point: /data}]

@@ -34,7 +34,7 @@ def decisions(policies, checks):
     for policy in policies:
         size = len(json.dumps(policy, separators=(",", ":")))
         assert size <= LARGEST_POLICY, f"a policy has {size} characters"
-    defaults = {"aws:RequestedRegion": "us-east-2", "aws:userid": CALLER}
+    defaults = {"aws:RequestedRegion": "us-east-2", "aws:userid": CALLER, "aws:PrincipalAccount": "123456789012"}
     question = {"policies": policies, "checks": [(one.action, one.resource, defaults | dict(one.context)) for one in checks]}
     answers = json.loads(subprocess.check_output(node_command("evaluate_policies.js"), input=json.dumps(question), text=True))
     errors = [answer for answer in answers if answer not in ("Allowed", "ImplicitlyDenied", "ExplicitlyDenied")]

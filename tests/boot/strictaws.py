@@ -45,6 +45,7 @@ INSTANCE_ACTIONS = {
 # The operations whose IAM action has another name, and the actions that AWS checks besides an operation's own.
 PERMISSIONS = {
     "sts:GetCallerIdentity": [],
+    "monitoring:GetMetricStatistics": ["cloudwatch:GetMetricStatistics"],
     "s3:HeadBucket": ["s3:ListBucket"],
     "s3:HeadObject": ["s3:GetObject"],
     "s3:ListObjectsV2": ["s3:ListBucket"],

@@ -19,7 +19,7 @@ import time
 import unittest
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from scenario import Scenario
+from scenario import Scenario, replace_example_keys
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 PROGRAM = os.environ["CSIS_PROGRAM"]
@@ -47,6 +47,7 @@ PUBLIC_IMAGES = {
     "ubuntu": "canonical/ubuntu/server/24.04/stable/current/amd64/hvm/ebs-gp3/ami-id",
     "gpu": "deeplearning/ami/x86_64/base-oss-nvidia-driver-gpu-amazon-linux-2023/latest/ami-id",
 }
+RECIPIENT = "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll"  # of complete.age-identity
 IDENTITY = "<GetCallerIdentityResponse><GetCallerIdentityResult><Account>123456789012</Account></GetCallerIdentityResult></GetCallerIdentityResponse>"
 
 
@@ -80,8 +81,21 @@ class ProjectTest(Scenario):
         self.tool_version("1.11.0")
         self.cli("init-config", "project")
         self.project = self.home / "project"
+        replace_example_keys(self.project)
         # That key would keep a test from turning live updates off.
         self.write(INSTANCES, self.read(INSTANCES).replace("    updates: security\n", ""))
+
+    def use_python_modules(self):
+        shutil.rmtree(self.project / "tfmodules")
+        modules = SOURCE / "tests/data/python-modules"
+        for path in modules.rglob("*.tf"):  # the originals lack our copyright line
+            self.write(f"tfmodules/{path.relative_to(modules)}", re.sub("# SPDX.*\n", "", path.read_text()))
+
+    def encrypt(self, text):
+        """Returns the marker, and gives the CLI the identity."""
+        self.env["CSIS_CONFIG_IDENTITY"] = str(SOURCE / "tests/data/complete.age-identity")
+        self.write(self.home / "keys/csis.yaml", f"defaults: 2\nid: keys\nregion: us-east-2\nencryption: {{recipients: [{RECIPIENT}]}}\n")
+        return self.cli("--root-dir", str(self.home / "keys"), "encrypt", text).stdout.strip()
 
     def cli(self, *arguments, code=0, answers=""):
         result = subprocess.run(

@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Root volumes, the templates, the user's variables and an unreachable instance, with a simulated OpenTofu and AWS."""
 
+import hashlib
 import json
 import re
+import shutil
 
 from support import IDENTITY, INSTANCES, SOURCE, ProjectTest, main
 
@@ -30,16 +32,34 @@ class RootVolumes(ProjectTest):
         self.assertIn("must be from 1 to 65536", self.cli("validate", code=1).text)
 
     def test_an_old_copy_of_the_modules(self):
-        self.write(
-            "tfmodules/aws_instance/variables.tf", (SOURCE / "tests/data/format1/project/tfmodules/aws_instance/variables.tf").read_text()
-        )
+        shutil.copytree(SOURCE / "tests/data/format1/project/tfmodules", self.project / "tfmodules", dirs_exist_ok=True)
         self.assertIn("do not support `live_updates`", self.cli("validate", code=1).text)
         self.edit("cfg/_config.yml", "  live_updates: true\n", "")
-        self.assertIn("create unencrypted root volumes", self.cli("validate").text)
-        self.edit(INSTANCES, "  - name: analysis\n", "  - name: analysis\n    root_volume_size: 30\n")
-        self.assertIn("do not support `root_volume_size`", self.cli("validate", code=1).text)
+        self.write("tfmodules/aws_instance/extra.tf", "# ours")
+        self.assertIn("creates unencrypted root volumes", self.cli("run", "storage", "--no-apply", "--no-tool", code=1).text)
         self.cli("upgrade-modules", "--write")
         self.assertNotIn("root volume", self.cli("validate").text)
+
+    def test_a_run_upgrades_the_modules_of_every_release(self):
+        shipped = self.read("tfmodules/*/*.tf")
+        for copy in sorted(SOURCE.glob("tests/data/format*/*/tfmodules")):
+            with self.subTest(copy.parts[-3]):
+                shutil.copytree(copy, self.project / "tfmodules", dirs_exist_ok=True)
+                self.generate()
+                self.assertEqual(self.read("tfmodules/*/*.tf"), shipped)
+
+    def test_the_next_release_will_know_these_modules(self):
+        """If this fails, add the digest to core/config/modulereleases.cpp. After a release, also raise the version."""
+        for module in (SOURCE / "tfmodules").glob("aws_*"):
+            digest = hashlib.sha256(b"".join(path.read_bytes() + b"\n" for path in sorted(module.glob("*.tf")))).hexdigest()
+            self.assertTrue(digest[:16] in (SOURCE / "core/config/modulereleases.cpp").read_text(), f"{module.name}: {digest[:16]}")
+
+    def test_newer_modules_are_not_downgraded(self):
+        self.edit("tfmodules/aws_instance/versions.tf", "module version: ", "module version: 1")
+        before = self.read("tfmodules/*/*.tf")
+        self.generate()
+        self.assertIn("A later version", self.cli("upgrade-modules", "--write", code=1).text)
+        self.assertEqual(self.read("tfmodules/*/*.tf"), before)
 
 
 class Templates(ProjectTest):

@@ -27,7 +27,7 @@ class Leaving(StrictAccount):
         self.shell(ours)
 
         self.program("cs-image-system", "exit 1")
-        for kept in ("generated", "tfmodules", "state"):
+        for kept in ("generated", "tfmodules"):
             shutil.copytree(self.project / kept, self.home / "plain" / kept, ignore=shutil.ignore_patterns(".terraform"))
         shutil.rmtree(self.project)
         self.project = self.home / "plain"

@@ -5,7 +5,7 @@
 import json
 import re
 
-from support import IDENTITY, SOURCE, ProjectTest, main
+from support import IDENTITY, ProjectTest, main
 
 KEYS = {"Version": 1, "AccessKeyId": "ASIAPRIVATEID", "SecretAccessKey": "private-secret", "SessionToken": "private-token"}
 THROTTLED = "<Response><Errors><Error><Code>Throttling</Code><Message>private-body</Message></Error></Errors></Response>"
@@ -47,9 +47,8 @@ class DiagnosticLog(ProjectTest):
         self.assertEqual((self.project / "trace.log").stat().st_mode & 0o777, 0o600)
 
     def test_decrypted_values_are_left_out(self):
-        self.env["CSIS_CONFIG_IDENTITY"] = str(SOURCE / "tests/data/complete.age-identity")
         for key, old, new in [("profile_name", "quickstart", "private-profile"), ("region", "us-east-2", "eu-west-3")]:
-            secret = self.cli("--root-dir", str(SOURCE / "examples/complete"), "encrypt", new).stdout.strip()
+            secret = self.encrypt(new)
             self.edit("cfg/aws.yml", f"{key}: {old}", f"{key}: {secret}")
         self.edit("../.aws/config", "quickstart", "private-profile")
         text = self.trace("validate", "--account")

@@ -92,15 +92,19 @@ class Applies(StrictAccount):
 
         outlive_the_token("ec2:CreateVolume", "")
         self.cli("apply", "--yes")
+        self.assertEqual(self.rejected, [])
         self.edit("csis.yaml", "size: 20", "size: 30")
         outlive_the_token("ec2:ModifyVolume", "TOKEN_EXPIRED")
         self.assertRegex(
             " ".join(self.cli("apply", "--yes", code=1).text.split()),
             "Your AWS session has ended. Sign in, and then try again. Sign in to AWS: `cs-image-system sign-in",
         )
+        self.rejected.clear()  # the attempt to release the lease, with the last token
         service.denial, service.token_life = "", 240
         self.cli("sign-in", "lab")
-        self.cli("apply", "--yes")
+        # Without a session, that run could not unlock its state in the bucket.
+        self.cli("apply", "--yes", *re.search(r"--release-lock [\w-]+", self.cli("apply", "--yes", code=1).text)[0].split())
+        self.assertIn(30, [one["Size"] for one in self.aws("ec2").describe_volumes()["Volumes"]])
 
         # Version 0.5 saved no region.
         self.cli("sign-in", "old", "--region", "us-east-2")

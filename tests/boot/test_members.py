@@ -11,7 +11,7 @@ from urllib.parse import parse_qsl
 
 from policies import CALLER, NODE_TOOLS, Check, decisions, denied_by, node_command
 from strictaws import Request
-from support import BUILDERS, INSTANCES, PEOPLE, SOURCE, STOCK, ProjectTest, main
+from support import BUILDERS, INSTANCES, PEOPLE, STOCK, ProjectTest, main
 
 SETTINGS, RUNTIME = "cfg/_config.yml", "cfg/aws.yml"
 
@@ -113,9 +113,8 @@ class Policy(MemberProject):
         self.assertIn("covers none yet", self.cli("iam-policy", "--member", "robert").stderr)
 
     def test_an_encrypted_name_is_in_no_tag(self):
-        self.env["CSIS_CONFIG_IDENTITY"] = str(SOURCE / "tests/data/complete.age-identity")
         plain = self.policy(), self.tags()
-        secret = self.cli("--root-dir", str(SOURCE / "examples/complete"), "encrypt", "bob").stdout.strip()
+        secret = self.encrypt("bob")
         self.edit(PEOPLE, "[bob, carol]", f'["{secret}", carol]')
         self.edit(PEOPLE, "name: bob", f"name: {secret}")
         self.assertEqual((self.policy(), self.tags()), plain)

@@ -21,7 +21,7 @@ from support import BUILDERS, EMULATOR, INSTANCES, PROGRAM, SOURCE, STOCK, TOFU,
 
 GUEST = pathlib.Path(os.environ.get("CSIS_QEMU_GUEST", "")) / "root.img"
 TOOLS = os.environ.get("CSIS_PACKER_TOOLS")
-RECIPIENT = "age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n"
+RECIPIENT = "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll"
 START_GUEST = """
 mount -t proc proc proc
 mount -t tmpfs tmpfs dev

@@ -4,6 +4,7 @@
 
 import json
 
+import yaml
 from policies import NODE_TOOLS, Check, denied_by
 from support import README_PROJECT, STORAGES, ProjectTest, main
 
@@ -14,8 +15,13 @@ class Size(ProjectTest):
 
     def test_bootstrap_gets_its_own_policy_only_if_it_needs_one(self):
         self.cli("init-config", "posix", "--from", "standard-aws-posix")
-        self.write("one/csis.yaml", "defaults: 1\nid: one\nregion: us-east-2\ninstances: [{name: web}]\n")
-        self.assertEqual(self.policies("--bootstrap", "--root-dir", "one")["Version"], "2012-10-17")
+        self.write("one/csis.yaml", "defaults: 2\nid: one\nregion: us-east-2\ninstances: [{name: web}]\n")
+        self.assertIn("s3:::one-${aws:PrincipalAccount}-us-east-2-state/", self.cli("iam-policy", "--root-dir", "one").stdout)
+        self.cli("init-config", "small", "--from", "quickstart")
+        self.write("small/instances/instances.yaml", "instances: []\n")
+        builders = yaml.safe_load(self.read("small/cfg/builders.yml"))
+        self.write("small/cfg/builders.yml", yaml.safe_dump(builders | {"instance_builders": []}))
+        self.assertEqual(self.policies("--bootstrap", "--root-dir", "small")["Version"], "2012-10-17")
         self.project /= "posix"
         result = self.cli("iam-policy", "--bootstrap")
         self.assertIn("--part 1 to --part 3", result.stderr)
@@ -27,14 +33,14 @@ class Size(ProjectTest):
     def test_the_parts_stay_as_version_0_6_prints_them(self):
         """Scripts attach them by number. Each is known by its first statement."""
         account = "account_id: '123456789012'\n"
-        one = "defaults: 2\nid: one\nregion: us-east-2\ninstances: [{name: web}]\n"
+        one = "defaults: 2\nid: one\nregion: us-east-2\nstate: local\ninstances: [{name: web}]\n"
         files = {"instance": one, "bucket": one + account + "storages: [{name: files, type: s3}]\n", "readme": README_PROJECT + account}
         for shape, everyday, bootstrap in (
             ("instance", ["Read"], "BootstrapRoles"),
             ("bucket", ["Read", "GrantVolumeKey"], "BootstrapRoles"),
             ("readme", ["Read"], "BootstrapStateBucket"),
-            ("lab", ["Read"], "BootstrapRoles"),
-            ("class", ["Read"], "BootstrapRoles"),
+            ("lab", ["Read"], "BootstrapStateBucket"),
+            ("class", ["Read"], "BootstrapStateBucket"),
             ("quickstart", ["Read"], "BootstrapRoles"),
             ("standard-aws", ["Read"], "BootstrapStateBucket"),
             ("standard-aws-posix", ["Read", "GrantVolumeKey"], "BootstrapStateBucket"),

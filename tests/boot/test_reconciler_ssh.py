@@ -6,7 +6,7 @@ import subprocess
 
 from throwaway import SSH, Throwaway, main_with_root
 
-OPEN = {"ssh_from": ["192.0.2.0/24"], "internet": True}
+OPEN = {"ssh_from": ["192.0.2.0/24"], "internet": True, "updates": "none"}
 PASSWORDS_ON = "echo 'PasswordAuthentication yes' >/etc/ssh/sshd_config.d/00-aaa.conf"
 
 

@@ -77,8 +77,9 @@ class SlowWork(Throwaway):
         self.assert_first_update_succeeds()
 
     def test_an_installation_outlives_the_command_and_holds_up_no_revocation(self):
+        self.settings = {"updates": "none"}
         self.launch(image=AMAZON + "touch /slow")
-        self.settings = {"packages": ["large", "nothing"]}
+        self.settings["packages"] = ["large", "nothing"]
         self.declare()
         self.assertTrue(self.request()["problems"][0]["working"])
         self.wait_for(self.path("/order").exists)
@@ -152,12 +153,12 @@ class Accounts(Throwaway):
         report = self.request()
         self.assertEqual(report["problems"], [])
         self.assertIn("user bob: /bin/zsh does not exist", " ".join(report["notices"]))
-        self.settings = {"packages": ["zsh"]}
+        self.settings = {"packages": ["zsh"], "updates": "none"}
         self.update()
         self.assertEqual(self.output("bob", "echo $SHELL"), "/bin/zsh")
 
     def test_docker_follows_the_users(self):
-        self.settings, self.users["eve"] = {"docker": True}, {"uid": 6003, "keys": ["a"]}
+        self.settings, self.users["eve"] = {"docker": True, "updates": "none"}, {"uid": 6003, "keys": ["a"]}
         self.launch(image=AMAZON + stand_ins(docker=":", dockerd=":") + "groupadd -r docker; useradd -rG docker service")
         job = self.output("bob", "id -nG | grep -qw docker && { setsid sleep 300 >/dev/null 2>&1 & echo $!; }")
         del self.users["eve"]

@@ -12,10 +12,10 @@ import sys
 import yaml
 from strictaws import StrictAccount
 from support import EMULATOR, KEY, SOURCE, TOFU, ProjectTest, main
+from terminal import on_terminal
 
 FILE = "csis.yaml"
-GOLDEN = SOURCE / "tests/golden/defaults-1.txt"
-FIRST_VERSION = f"""defaults: 1 # Builders, image and group are implied.
+PROJECT = f"""defaults: 2 # Builders, image and group are implied.
 id: demo
 region: us-east-2
 config: {{explicit_removal: true, final_snapshots: true}}
@@ -29,6 +29,7 @@ instances:
   - name: web
     storages: [{{name: data, mount_point: /data}}]
 """
+FIRST_VERSION = PROJECT.replace("defaults: 2", "defaults: 1")
 
 
 class Offline(ProjectTest):
@@ -39,7 +40,7 @@ class Offline(ProjectTest):
         self.cli("init-config", "demo", "--from", "minimal", "--region", "us-east-2", "--user", "alice", "--ssh-key", "key.pub")
         self.project = self.home / "demo"
         self.template = self.read(FILE)
-        self.write(FILE, FIRST_VERSION)
+        self.write(FILE, PROJECT)
 
     def problems(self, *options):
         return json.loads(self.cli(*options, "validate", "--json", code=None).stdout)
@@ -52,7 +53,7 @@ class Offline(ProjectTest):
         self.write(FILE, self.read(FILE) + text)
 
     def test_repeating_remove_never_means_a_person(self):
-        original = FIRST_VERSION.replace("users:\n", "users:\n  - {name: web, public_keys: []}\n  - {name: data, public_keys: []}\n")
+        original = PROJECT.replace("users:\n", "users:\n  - {name: web, public_keys: []}\n  - {name: data, public_keys: []}\n")
         for name in ("web", "data"):
             self.write(FILE, original)
             self.assertNotIn("Removed user", self.cli("remove", name).text)
@@ -61,9 +62,9 @@ class Offline(ProjectTest):
             self.assertEqual(self.read(FILE), before)
             self.assertIn(f"Removed user '{name}'", self.cli("remove", "user", name).text)
 
-        self.write(FILE, FIRST_VERSION.replace("name: web", "name: web\n    moved_from: alice"))
+        self.write(FILE, PROJECT.replace("name: web", "name: web\n    moved_from: alice"))
         self.cli("remove", "alice", code=2)
-        self.write(FILE, FIRST_VERSION.replace("users:\n", "users:\n  - {name: bob, public_keys: []}\n"))
+        self.write(FILE, PROJECT.replace("users:\n", "users:\n  - {name: bob, public_keys: []}\n"))
         self.assertIn("Removed user 'bob'", self.cli("remove", "bob").text)
 
     def test_the_project_is_small_and_valid(self):
@@ -75,12 +76,6 @@ class Offline(ProjectTest):
         for text in (KEY, 'region = "us-east-2"', "/data", "default_for_az = true", 'availability_zone = "us-east-2a"'):
             self.assertIn(text, generated)
 
-    def test_version_1_implies_what_it_always_did(self):
-        """Do not update the golden file. Other values need another version."""
-        self.write(FILE, re.sub(r"config:.*\n", "", self.read(FILE)))
-        self.assertEqual(self.cli("write-defaults", "--dry-run").stdout, GOLDEN.read_text())
-        self.assertFalse((self.project / "cfg").exists())
-
     def test_explain_tells_implied_from_written(self):
         self.edit(FILE, "config: {", "config: {live_updates: false, ")
         for item, key, value, line in [
@@ -89,7 +84,7 @@ class Offline(ProjectTest):
             ("data", "size", "20", 10),
             ("aws", "region", "us-east-2", 3),
             ("aws", "default_machine_type", "t3.micro", None),
-            ("team", "admins", "alice", None),
+            ("team", "members", "alice", None),
             ("config", "apply_storage", "true", None),
             ("config", "live_updates", "false", 4),
         ]:
@@ -101,7 +96,7 @@ class Offline(ProjectTest):
         uid = self.values("alice")["uid"]["value"]
         self.edit(FILE, "  - name: alice", "  - {name: bob}\n  - name: alice")
         self.assertEqual(self.values("alice")["uid"]["value"], uid)
-        self.assertEqual(self.values("team")["admins"]["value"], "bob, alice")
+        self.assertEqual(self.values("team")["members"]["value"], "bob, alice")
         self.edit(FILE, "{name: bob}", f"{{name: bob, uid: {uid}}}")
         self.assertIn("groups.posix-id", [one["id"] for one in self.problems()])
 
@@ -113,8 +108,8 @@ class Offline(ProjectTest):
     def test_each_mistake_is_one_error_in_the_file(self):
         original = self.read(FILE)
         for old, new, rule, says in [
-            ("defaults: 1", "defaults: 3", "schema.value", "upgrade CSIS Studio"),
-            ("defaults: 1", "", "schema.missing-key", "defaults"),
+            ("defaults: 2", "defaults: 3", "schema.value", "upgrade CSIS Studio"),
+            ("defaults: 2", "", "schema.missing-key", "defaults"),
             ("region: us-east-2\n", "", "schema.missing-key", "region"),
             ("id: demo\n", "", "schema.missing-key", "`id`"),
             ("region: us-east-2", "region: '{{ ENV.HOME }}'", "schema.value", "plain value"),
@@ -125,6 +120,7 @@ class Offline(ProjectTest):
             ("\ninstances:", "\nnetwork: vpc-1\ninstances:", "runtime.default-subnet", "needs the `subnet_id`"),
             ("    size: 20", "\tsize: 20", "yaml.tab", "tab"),
             ("size: 20", "size: 20\n    type: shares", "reference.unresolved", "shares"),
+            ("defaults: 2", "defaults: 1", "project.outdated-defaults", "upgrade-defaults"),
         ]:
             with self.subTest(new):
                 self.write(FILE, original.replace(old, new))
@@ -154,7 +150,7 @@ class Offline(ProjectTest):
         self.edit(FILE, "  - name: alice\n", "  - name: alice\n    email: alice@example.org\n")
         self.append("    tags: {Owner: '{{ config.owner }}'}\n")
         self.edit(FILE, "config: {", "config: {owner: lab, ")
-        self.append("encryption:\n  recipients: [age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n]\n")
+        self.append("encryption:\n  recipients: [age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll]\n")
         self.cli("encrypt", "--file", FILE, "--field", "email")
         comments = re.findall(r"# .*", self.read(FILE))[1:]
         before = self.generate("*")
@@ -199,12 +195,14 @@ class Offline(ProjectTest):
         self.assertEqual(self.read("tfmodules/aws_instance/main.tf"), (SOURCE / "tfmodules/aws_instance/main.tf").read_text())
 
     def test_upgrade_defaults_keeps_what_version_1_implied(self):
-        self.edit(FILE, "    storages: [{name: data, mount_point: /data}]", "    storages: [data] # here")
-        before = self.generate("user-data*")
-        self.cli("upgrade-defaults")
+        self.write(FILE, FIRST_VERSION.replace("    storages: [{name: data, mount_point: /data}]", "    storages: [data] # here"))
+        self.assertIn("cs-image-system upgrade-defaults", self.cli("plan", code=1).text)
+        self.assertIn("Validation successful", on_terminal(self, "validate", answers=["yes"]))
         self.assertIn("# here", self.read(FILE))
         self.assertEqual((self.values("team")["admins"]["value"], self.problems()), ("alice", []))
-        self.assertEqual(self.generate("user-data*"), before)
+        web = {key: self.values("web")[key]["value"] for key in ("internet", "home", "root_volume_size", "updates")}
+        self.assertEqual(web, {"internet": "false", "home": "none", "root_volume_size": "30", "updates": "security"})
+        self.assertIn("/mnt/storage", self.generate("user-data*"))
         self.assertIn("is the newest", self.cli("upgrade-defaults").text)
 
     def test_rename_edits_the_file(self):
@@ -233,9 +231,10 @@ class Deployed(StrictAccount):
     def test_an_account(self):
         self.init_project("lab", "--from", "minimal")
         self.assertLessEqual(len(self.read(FILE).splitlines()), 16)
-        self.write(FILE, before := FIRST_VERSION.replace("id: demo", "id: lab\nprofile: expiring"))
+        self.write(FILE, FIRST_VERSION.replace("id: demo", "id: lab\nprofile: expiring"))
+        self.cli("upgrade-defaults")
         self.cli("bootstrap", "--yes")
-        self.assertEqual(self.read(FILE), before)
+        self.assertIn("state: s3", self.read(FILE))
         self.cli("validate", "--account")
         self.cli("apply", "--yes")
         ec2 = self.aws("ec2")
@@ -251,7 +250,6 @@ class Deployed(StrictAccount):
         self.assertEqual(self.rejected, [])
 
     def upgrade(self, instance_id):
-        self.cli("upgrade-defaults")
         self.edit(FILE, "    internet: false\n", "")
         self.assertIn("it would get a public address", self.cli("apply", "--yes", code=1).text)
         self.assertNotIn("PublicIpAddress", self.instance("web"))

@@ -158,12 +158,10 @@ class StrictEmulator(StrictAccount):
         ec2.associate_route_table(RouteTableId=ec2.create_route_table(VpcId=vpc)["RouteTable"]["RouteTableId"], SubnetId=subnets[2])
         options = {"ImageId": ec2.register_image(Name="other")["ImageId"], "InstanceType": "t3.micro", "MinCount": 1, "MaxCount": 1}
         sharing, _ = (ec2.run_instances(SubnetId=one, **options)["Instances"][0]["InstanceId"] for one in subnets[1:])
-        warning = f"which other instances use: {sharing}. Their"
-        self.assertIn(warning, self.cli("self-test", "--profile", "expiring", "--vpc", vpc, "--dry-run").stderr)
+        cause = f"which others use: {sharing}. Their"
+        self.assertIn(cause, self.cli("self-test", "--profile", "expiring", "--vpc", vpc, "--dry-run", code=1).stderr)
         self.init_project("shared", "--vpc", vpc)
-        # The warning comes before the plan, which this file prevents.
-        self.write("_bootstrap", "")
-        self.assertIn(warning, self.cli("bootstrap", code=1).text)
+        self.assertIn(cause, self.cli("bootstrap", "--yes", code=3).text)
 
     def instance_roles(self):
         iam, role = self.aws("iam"), "csis-roles-us-east-2"

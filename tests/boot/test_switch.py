@@ -6,11 +6,10 @@ import base64
 import gzip
 import json
 import os
-import shutil
 import subprocess
 
 from services import Emulated
-from support import BUILDERS, EMULATOR, INSTANCES, SOURCE, STORAGES
+from support import BUILDERS, EMULATOR, INSTANCES, STORAGES
 from throwaway import Throwaway, main_with_root
 
 AMI, SETTINGS = "ami-0a1b2c3d4e5f60031", "cfg/_config.yml"
@@ -42,9 +41,7 @@ class Switch(Emulated, Throwaway):
 
     def deploy_like_the_python_program(self):
         """Plain OpenTofu applies the modules, and meta-state gets only what that program records."""
-        shutil.rmtree(self.project / "tfmodules")
-        shutil.copytree(SOURCE / "tests/data/python-modules", self.project / "tfmodules")
-        self.edit(SETTINGS, "live_updates: true", "live_updates: false")
+        self.edit(SETTINGS, "live_updates: true", "")
         self.edit(BUILDERS, "stock_image:", "# stock_image:")
         self.write(
             "meta-state/lineage.yaml", json.dumps({"builds": [{"build_id": AMI, "series": "workbench", "input_fingerprint": "0" * 64}]})
@@ -52,14 +49,18 @@ class Switch(Emulated, Throwaway):
         self.write("meta-state/pins.yaml", json.dumps({"instances": {"analysis": AMI}}))
         self.write("meta-state/identity.yaml", json.dumps({"groups": {"research": {"members": list(self.users)}}}))
         self.write_project()
-        self.cli("run", "storage", "instance-image", "--no-apply", "--no-tool")
+        generate = ("run", "storage", "instance-image", "--no-apply", "--no-tool")
+        # Our launch script is too large for those modules, so they get only an instance that is launched already.
+        self.cli(*generate)
+        self.edit("meta-state/launch-params.yaml", "launched: false", "launched: true")
+        self.use_python_modules()
+        self.cli(*generate)
         script = next(self.project.glob("generated/*/*/*/user-data-analysis.sh.tftpl"))
         script.write_text("#!/bin/sh\n# mount storage data (ebs) at /data\n# mount storage shared (efs) at /shared\n")
         (self.project / "state").mkdir(exist_ok=True)
         for backend in sorted(self.project.glob("generated/*/*/*/*.tfbackend.hcl"), reverse=True):
             script = f'tofu init -plugin-dir="$CSIS_PROVIDER_MIRROR" -backend-config={backend.name} && tofu apply -auto-approve'
             subprocess.run(["sh", "-c", script], cwd=backend.parent, env=self.env, stdout=subprocess.DEVNULL, check=True)
-        self.edit("meta-state/launch-params.yaml", "launched: false", "launched: true")
         self.instance_id = self.instance("analysis")
 
     def start_the_old_instance(self):
@@ -113,13 +114,13 @@ class Switch(Emulated, Throwaway):
         self.write_project()
         self.assertIn("not yet revoked for bob", self.cli("validate").text)
         self.assertRegex(self.cli("status").text, "(?s)remove the access of bob.*Not everything is in effect")
+        self.assertRegex(self.cli("apply", "--yes", code=1).text, "Access to instance analysis is not revoked for bob.*Upgrade the modules")
         self.assertEqual((self.commands, self.output("bob", "id -un")), (0, "bob"))
 
     def upgrade_and_revoke(self):
         notes = self.cli("upgrade-modules", "--write").stderr
         self.assertRegex(notes, "(?s)aws_storage_efs stays.*aws_efs_access_point.group.*IMDSv2.*blocks public access")
         self.assertEqual(len(list(self.project.glob(".csis/module-backups/*/*/provider.tf"))), 3)
-        self.edit(SETTINGS, "live_updates: false", "live_updates: true")
         self.assertRegex(
             self.cli("plan", "instance-image").text, "start managing the accounts of csisadmin, ann, cy.*remove the access of bob"
         )

@@ -3,7 +3,6 @@
 """What the Python program's projects, hooks and CI recipes rely on."""
 
 import json
-import shutil
 import subprocess
 
 from baking import IMAGES, BakingProject
@@ -60,8 +59,7 @@ class Offline(BakingProject):
         self.assertRegex(self.read("generated/instance-image/run-instance-image.sh"), "plan .*ephemeral_present=false")
 
     def test_live_updates_work_with_its_modules(self):
-        shutil.rmtree(self.project / "tfmodules")
-        shutil.copytree(SOURCE / "tests/data/python-modules", self.project / "tfmodules")
+        self.use_python_modules()
         build = {"build_id": "ami-0c1", "series": "workbench", "input_fingerprint": "0" * 64}
         self.write("meta-state/lineage.yaml", json.dumps({"builds": [build]}))
         self.edit(BUILDERS, "stock_image:", "# stock_image:")

@@ -27,7 +27,7 @@ CASES = [
         "storage.data-lifecycle",
         "expire_days",
     ),
-    (STORAGES, BUCKET, BUCKET + "\n    final_snapshot: true", "warning", "config.no-effect", "final_snapshot"),
+    (STORAGES, BUCKET, BUCKET + "\n    final_snapshot: true", "error", "config.near-miss", "final_snapshot"),
     (STORAGES, "type: shares", "type:\u00a0shares", "error", "yaml.non-breaking-space", "shares"),
     (STORAGES, "name: homes", "name:\u00a0homes", "error", "yaml.non-breaking-space", "homes"),
     (STORAGES, "lifecycle:", "lifecycle:\u00a0", "error", "yaml.non-breaking-space", "lifecycle"),
@@ -39,7 +39,6 @@ CASES = [
     (BUILDERS, "type: debian", "type: alpine", "error", "image.first-boot", "source_image"),
     (BUILDERS, "type: debian", "type: debian\n    admin_user: bob", "error", "image.first-boot", "name: bob"),
     (PEOPLE, "public_keys: []", "public_keys: [nonsense]", "error", "image.first-boot", "nonsense"),
-    ("cfg/aws.yml", "123456789012", "210987654321", "error", "image.first-boot", "public_keys"),
     ("cfg/aws.yml", "- sg-0a1b2c3d4e5f60011", "[sg-1, sg-2, sg-3, sg-4, sg-5]", "warning", "limits.security-groups", "addl_"),
     ("cfg/aws.yml", "QuickstartSession", "lab+ssm", "warning", "limits.profile-name", "lab+ssm"),
     (STORAGES, "storages:\n", "storages:\n" + BACKED_UP, "warning", "limits.backup-policies", "v100,"),
@@ -107,13 +106,18 @@ class Validation(ProjectTest):
             self.edit(file, "/var/lib/docker", "/var/lib")
         self.assertEqual(self.diagnostic("storage.mount-hides", 0)["severity"], "warning")
 
+    def test_a_real_account_with_the_keys_of_a_template(self):
+        self.write(PEOPLE, (SOURCE / "examples/quickstart" / PEOPLE).read_text())
+        self.edit("cfg/aws.yml", "123456789012", "210987654321")
+        self.assertIn("a key from the examples", self.diagnostic("image.first-boot", 1)["message"])
+
     def test_an_inner_mount_is_released_first(self):
         self.edit(INSTANCES, "/mnt/homes", "/mnt/results/homes")
         self.generate()
         self.mark_launched()
         self.write(INSTANCES, re.sub(r"    storages:\n(      .*\n)+", "", self.read(INSTANCES), count=1))
         self.generate()
-        self.assertEqual(re.findall(r"--storage (\w+)", self.read("generated/instance-image/run-*.sh")), ["homes", "results"])
+        self.assertEqual(re.findall(r"--storage (\w+)", self.read("generated/instance-image/run-*.sh")), ["homes", "results"] * 2)
 
     def test_the_names_of_system_accounts(self):
         for path in self.project.glob("[gis]*/*.yaml"):
@@ -195,8 +199,7 @@ class Validation(ProjectTest):
         self.assertIn("public_read_access_point_id", self.generate("*notebook.tf"))
 
     def test_encrypted_user_data_is_sensitive(self):
-        self.env["CSIS_CONFIG_IDENTITY"] = str(SOURCE / "tests/data/complete.age-identity")
-        secret = self.cli("--root-dir", str(SOURCE / "examples/complete"), "encrypt", "echo topsecret").stdout.strip()
+        secret = self.encrypt("echo topsecret")
         self.edit(INSTANCES, "|\n      " + MOTD, secret)
         self.assertIn("sensitive(templatefile(", self.generate("*notebook.tf"))
 

@@ -14,7 +14,7 @@ import boto3
 from project import PROGRAM, ProjectTest
 
 IDENTITY = pathlib.Path(__file__).resolve().parents[1] / "data/complete.age-identity"
-RECIPIENT = "age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n"
+RECIPIENT = "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll"
 PROVIDER = 'provider "aws" {\n  region = "us-east-2"\n}\n'
 
 # Logs, locks and working copies. The files in generated/ are the result of a dry run.
@@ -63,6 +63,7 @@ CASES = {
     "identity export-gids": [Case("", "expected a JSON object", 2)],
     "image prerequisites": [Case("workbench")],
     "image register": [rejected("workbench --ami ami-0a1b2c3d4e5f60031")],
+    "init": [rejected("another")],
     "init-config": [rejected("another")],
     "mask": [Case()],
     "materialize": [rejected("generated/storage/disks/storage-generation copy")],

@@ -48,23 +48,28 @@ class Init(Newcomer):
         on_terminal(self, "init", answers=["\x04"], code=1)
         self.assertFalse((self.home / "lab").exists())
 
-    def test_input_that_ends_at_once_gets_the_quickstart(self):
+    def test_input_that_ends_at_once_gets_the_defaults(self):
         on_terminal(self, "init", "lab", answers=["\x04"])
-        self.assertTrue((self.home / "lab/cfg").is_dir())
+        self.assertTrue((self.home / "lab/csis.yaml").exists())
 
     def test_a_script_on_a_terminal_is_not_asked(self):
         self.assertNotIn("]: ", on_terminal(self, "init", "lab", in_script=True))
-        self.assertTrue((self.home / "lab/cfg").is_dir())
+        self.assertTrue((self.home / "lab/csis.yaml").exists())
 
     def test_an_option_asks_nothing(self):
         on_terminal(self, "init", "lab", "--from", "quickstart")
         self.assertTrue((self.home / "lab/cfg").is_dir())
 
-    def test_a_script_still_gets_the_quickstart(self):
-        done = self.cli("init", "lab")
-        self.assertEqual(done.stdout, f"{self.home / 'lab'}\n")
-        self.assertIn("in separate files, and lacks the safeguards", done.stderr)
-        self.assertTrue((self.home / "lab/cfg").is_dir())
+    def test_a_script_gets_one_file_with_its_own_identity(self):
+        self.write("key.pub", KEY)
+        self.assertEqual(self.cli("init", "lab").stdout, f"{self.home / 'lab'}\n")
+        self.cli("init", "other/lab", "--user", "me", "--ssh-key", "key.pub")
+        plain, filled = (yaml.safe_load(self.read(f"{folder}/csis.yaml")) for folder in ("lab", "other/lab"))
+        self.assertNotEqual(plain.pop("uuid"), filled.pop("uuid"))
+        self.assertEqual([user["public_keys"] for user in plain.pop("users")], [[]])
+        self.assertEqual(plain.keys(), filled.keys() - {"users"})
+        self.cli("init-config", "python")
+        self.assertIn("id: quickstart", self.read("python/cfg/_config.yml"))
         self.assertIn("dest is required", self.cli("init", code=2).stderr)
 
     def test_the_bare_command_prints_the_help(self):
@@ -187,7 +192,7 @@ class Wishes(Newcomer):
         self.start()
         self.edit(
             FILE,
-            "  - name: web\n    updates: security\n    storages: [{name: data, mount_point: /data}]\n",
+            "  - name: web\n    storages: [{name: data, mount_point: /data}]\n",
             "  - &box\n    name: web\n  - {<<: *box, name: web-2}\n",
         )
         self.edit(FILE, "storages:\n", "storages:\n  - {name: web-home, size: 200GB}\n")

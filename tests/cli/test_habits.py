@@ -98,7 +98,7 @@ class Commands(typed.TypedInput):
 
 
 class Spellings(typed.TypedInput):
-    TEXT = PROJECT.replace("defaults: 1", "defaults: 2")
+    TEXT = PROJECT
 
     def test_one_meaning(self):
         pairs = [

@@ -53,7 +53,7 @@ class Help(unittest.TestCase):
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("init", "init-config"):
             cli(name, folder / name / "lab", "--from", "minimal").check_returncode()
-        self.assertEqual(subprocess.run(["diff", "-r", folder / "init", folder / "init-config"], check=False).returncode, 0)
+        self.assertEqual(subprocess.run(["diff", "-r", "-I", "^uuid:", folder / "init", folder / "init-config"], check=False).returncode, 0)
 
     def test_drift_is_state_query(self):
         missing = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "missing"

@@ -53,7 +53,9 @@ class ImageKey(ProjectTest):
             self.project = self.home
             self.cli("init", name, "--from", name)
             (file,) = [*(self.home / name).glob("csis.yaml"), *(self.home / name).glob("instances/*")]
-            self.assertEqual({one.get("updates") for one in yaml.safe_load(file.read_text())["instances"]}, {"security"}, name)
+            for instance in yaml.safe_load(file.read_text())["instances"]:
+                (entry,) = json.loads(self.cli("--root-dir", name, "explain", instance["name"], "--json").stdout)
+                self.assertIn(("updates", "security"), [(one["key"], one["value"]) for one in entry["values"]], name)
 
 
 if __name__ == "__main__":

@@ -77,9 +77,10 @@ class Removal(Class):
         self.assertIn("No administrator is left", self.cli("remove", "user", "owner", "--from", self.list_of(["owner"])).stdout)
         self.assertEqual(self.names(), ["stud1"])
 
-    def test_where_everyone_has_sudo_a_list_cannot_remove_everyone(self):
-        self.write(FILE, "defaults: 1\nid: lab\nregion: us-east-2\nusers: [{name: owner}, {name: stud1}]\ninstances: [{name: web}]\n")
-        self.assertIn("every user", self.cli("remove", "user", "--from", self.list_of(["owner", "stud1"]), code=2).stderr)
+    def test_it_says_that_a_home_stays_on_the_root_volume(self):
+        self.write(
+            FILE, "defaults: 2\nid: lab\nregion: us-east-2\nusers: [{name: owner}, {name: stud1}]\ninstances: [{name: web, home: none}]\n"
+        )
         text = self.cli("remove", "user", "--from", self.list_of(["stud1"])).stdout
         self.assertIn("on the root volume of web, until you replace or delete that instance", text)
         self.assertEqual(self.names(), ["owner"])

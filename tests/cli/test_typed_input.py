@@ -11,8 +11,8 @@ import yaml
 from support import BUILDERS, INSTANCES, KEY, PEOPLE, SOURCE, STORAGES, ProjectTest
 
 FILE = "csis.yaml"
-RECIPIENT = "age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n"
-PROJECT = f"""defaults: 1
+RECIPIENT = "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll"
+PROJECT = f"""defaults: 2
 id: demo
 region: us-east-1
 users:
@@ -87,7 +87,7 @@ class Shorthands(TypedInput):
                 "instances:", "".join(f"  - name: s{i}\n    {key}\n" for i, key in enumerate(keys)) + "instances:"
             ),
         )
-        self.assertEqual(self.values("s3")["size"]["value"], "1536")
+        self.assertEqual(self.values("s2")["size"]["value"], "1024")
 
     def test_schedules(self):
         days = {
@@ -116,7 +116,7 @@ class Shorthands(TypedInput):
             return text + f"  - name: db\n    storages: {logs}\n    root_volume_size: {size}\ngitignore: {ignored}\n"
 
         self.assert_same_files(pairs, text_of)
-        self.assertIn("/mnt/storage", self.generate("*"))
+        self.assertIn("/mnt/logs", self.generate("*"))
 
     def test_templates_see_and_make_shorthands(self):
         text = PROJECT.replace(
@@ -130,7 +130,6 @@ class Shorthands(TypedInput):
         images = "images/images.yaml"
         self.edit(STORAGES, "    size: 20\n", "")
         self.edit(BUILDERS, "size: 20", "size: 1024")
-        self.edit(images, "group: team", "group: team\n    primary_disk_size: 30")
         long = self.generated()
         self.edit(BUILDERS, "size: 1024", "size: 1TB")
         self.edit(BUILDERS, "[ebs]", "ebs")
@@ -173,7 +172,7 @@ class Shorthands(TypedInput):
                 self.start(f" {MOUNTS}", mounts)
                 self.edit(FILE, "size: 20", "moved_from: first # long ago")
                 self.cli("rename", "storage", "data", "work")
-                self.assertIn(f"storages:{mounts.replace('data', 'work')} # mounted", self.read(FILE))
+                self.assertRegex(self.read(FILE), r"\{name: work, mount_point: /mnt/data\}\]? # mounted")
                 self.assertIn("moved_from: [first, data] # long ago", self.read(FILE))
                 self.assertEqual(self.problems(), [])
                 self.cli("remove", "work")

@@ -103,7 +103,7 @@ esac
             QSKIP("needs tofu or terraform");
         const QString tree = path(u"sealed"_s);
         QCOMPARE(call({u"init-config"_s, tree}).exit, 0);
-        writeBytes(tree + u"/cfg/keys.yml"_s, "encryption:\n  recipients:\n    - age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n\n");
+        writeBytes(tree + u"/cfg/keys.yml"_s, "encryption:\n  recipients:\n    - age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll\n");
         const QMap<QString, QString> identity{{u"CSIS_CONFIG_IDENTITY"_s, sourceDir() + u"/tests/data/complete.age-identity"_s}};
         const auto cli = [&](const QStringList &arguments, const QString &folder) { return runProgram(QStringList{u"--root-dir"_s, tree} + arguments, folder, identity); };
         const QString root = tree + u"/generated/x/root"_s;

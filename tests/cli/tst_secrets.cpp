@@ -37,6 +37,11 @@ private Q_SLOTS:
         m_key = sourceDir() + u"/tests/data/complete.age-identity"_s;
         const Printed made = runProgram({u"init-config"_s, m_tree, u"--from"_s, u"complete"_s}, m_folder.path());
         QVERIFY2(made.exit == 0, qPrintable(made.all()));
+
+        const Printed refused = call({u"encrypt"_s, u"secret"_s});
+        QVERIFY2(refused.exit == 1 && refused.err.contains("Anybody can decrypt"_L1), qPrintable(refused.all()));
+        const QString settings = m_tree + u"/cfg/_config.yml"_s;
+        QVERIFY(writeBytes(settings, fileBytes(settings).replace("age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n", "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll")));
     }
 
     void aValueThereAndBack()
@@ -279,6 +284,8 @@ private Q_SLOTS:
         QVERIFY(!git({u"rev-parse"_s, u"--verify"_s, u"-q"_s, u"HEAD"_s}));
 
         // A number stands as its marker, and may be committed.
+        QVERIFY(edit(tree + u"/cfg/_config.yml"_s, "age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n",
+                     "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll"));
         QByteArray text = before;
         const qsizetype at = text.indexOf("size: ");
         QVERIFY(at > 0);

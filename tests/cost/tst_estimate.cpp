@@ -96,8 +96,8 @@ private Q_SLOTS:
             << "volume_type: io2, size: 100, iops: 40000" << "$2,092.50/month + unknown";
         QTest::newRow("backups") << "backup: {}" << "$4.00/month + usage";
         QTest::newRow("archived") << "state: archived" << "usage-based";
-        QTest::newRow("destroyed") << "state: destroyed" << "nothing";
-        QTest::newRow("final snapshot") << "state: destroyed, final_snapshot: true" << "usage-based";
+        QTest::newRow("destroyed") << "state: destroyed, final_snapshot: false" << "nothing";
+        QTest::newRow("final snapshot") << "state: destroyed" << "usage-based";
         QTest::newRow("EFS backups") << "type: shares, backup: {}" << "usage-based + unknown";
         QTest::newRow("S3") << "type: buckets" << "usage-based";
     }

@@ -137,7 +137,7 @@ private Q_SLOTS:
     void updatesAreOfferedOnlyWhereTheyWouldValidate()
     {
         const SimulatedProject lab(
-            labProject().replace(" idle_stop: 1h,", "").replace(" packages: [git],", ""));
+            labProject().replace(" idle_stop: 1h,", "").replace(" packages: [git],", " updates: none,"));
         QCOMPARE(lab.command("write-defaults").exit, 0);
         const auto offeredFix = [&] {
             Facts known{.now = QDateTime::currentDateTimeUtc()};

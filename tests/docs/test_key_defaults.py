@@ -85,6 +85,7 @@ class KeyDefaults(unittest.TestCase):
         for section in ("users", "storages", "instances"):
             for entry in self.project[section]:
                 applicable = self.in_effect(entry["name"]).keys() - {"home"}  # a written `home` must be declared
+                applicable -= {"updates"} if entry.get("ephemeral") else set()  # the page names this exception
                 tables.append((entry, {key: text for key, text in shown(section, entry["name"]).items() if key in applicable}))
         for mapping, defaults in tables:
             self.assertTrue(defaults)

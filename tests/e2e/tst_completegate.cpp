@@ -34,6 +34,9 @@ private Q_SLOTS:
         m_tree = m_folder.filePath(u"complete"_s);
         const Printed made = runProgram({u"init-config"_s, m_tree, u"--from"_s, u"complete"_s}, m_folder.path());
         QVERIFY2(made.exit == 0, qPrintable(made.all()));
+        const QString settings = m_tree + u"/cfg/_config.yml"_s;
+        QVERIFY(writeBytes(settings, fileBytes(settings).replace("age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n",
+                                                                 "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll")));
         // The tool wants numbers and truth values where these stand.
         for (const auto &[file, field] : {std::pair(u"cfg/storage-builders.yml"_s, u"size"_s), {u"cfg/storage-builders.yml"_s, u"encrypted"_s},
                                           {u"cfg/storage-builders.yml"_s, u"force_destroy"_s}, {u"groups/platform.yaml"_s, u"gid"_s}, {u"groups/visitors.yaml"_s, u"gid"_s},

@@ -68,6 +68,7 @@ private Q_SLOTS:
             QSKIP(lacks.constData());
         m_tree = m_folder.filePath(u"quickstart"_s);
         CSIS_ENDS_WITH(runProgram({u"init-config"_s, m_tree}, m_folder.path()), 0);
+        replaceExampleKeys(m_tree);
         QVERIFY(writeBytes(path(m_records + u"meta-state/aliases.txt"_s), "# birds\nheron\nplover\nwren\n"));
         QVERIFY(writeBytes(path(m_records + u"meta-state/lineage.yaml"_s), builds));
         QVERIFY(writeBytes(path(m_records + u"meta-state/pins.yaml"_s), "instances: {analysis: ami-0aaa0002, notebook: ami-0aaa0001, probe: ami-0aaa0002}\n"));
@@ -193,7 +194,7 @@ private Q_SLOTS:
 
         // Under `teardown` it goes all the same, and its verdict fails the run afterwards. So does one that left the tree.
         CSIS_ENDS_WITH(call({u"forget"_s, u"instance"_s, u"notebook"_s}), 2);
-        QVERIFY(cut(u"instances/instances.yaml"_s, "  - name: notebook", "  - name: probe"));
+        CSIS_ENDS_WITH(call({u"remove"_s, u"instance"_s, u"notebook"_s}, cloud), 0);
         QVERIFY(edit(u"instances/instances.yaml"_s, "    ephemeral: true\n", "    ephemeral: true\n    on_failure: teardown\n"));
         printed = real({u"instance-image"_s}, {u"--no-state-query"_s}, cloud);
         CSIS_ENDS_WITH(printed, 1);

@@ -123,6 +123,7 @@ private Q_SLOTS:
         m_root.clear();
         m_tree = m_folder.filePath(QString::fromLatin1(QTest::currentTestFunction()) + QString::fromLatin1(QTest::currentDataTag()).replace(u' ', u'-'));
         CSIS_ENDS_WITH(runProgram({u"init-config"_s, m_tree}, m_folder.path()), 0);
+        replaceExampleKeys(m_tree);
         const Printed made = cli({u"generate"_s, u"storage"_s, u"--no-tool"_s});
         QVERIFY2(made.exit == 0, qPrintable(made.all()));
         m_root = m_tree + u"/_private/storage/disks/storage-generation"_s;
@@ -316,7 +317,7 @@ private Q_SLOTS:
     void anEncryptedSettingIsOpenedInTheMirrorAlone()
     {
         QVERIFY(writeBytes(m_tree + u"/cfg/keys.yml"_s,
-                           "encryption:\n  recipients:\n    - age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n\n"));
+                           "encryption:\n  recipients:\n    - age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll\n"));
         m_environment.insert(u"CSIS_CONFIG_IDENTITY"_s, sourceDir() + u"/tests/data/complete.age-identity"_s);
         const Printed sealed = cli({u"encrypt"_s, u"../../../../state/disks.tfstate"_s});
         QVERIFY2(sealed.exit == 0, qPrintable(sealed.all()));

@@ -119,6 +119,7 @@ private Q_SLOTS:
         const QString place = m_folder.filePath(QString::fromLatin1(QTest::currentDataTag()));
         m_tree = place + u"/examples/complete"_s;
         QVERIFY(copyFolder(sourceDir() + u"/examples/complete"_s, m_tree));
+        replaceExampleKeys(m_tree);
         QVERIFY(QFile::link(sourceDir() + u"/tfmodules"_s, place + u"/tfmodules"_s));
         m_variables = {{u"CSIS_CONFIG_IDENTITY"_s, sourceDir() + u"/tests/data/complete.age-identity"_s}};
     }

@@ -141,10 +141,6 @@ private Q_SLOTS:
         const QDir examples(test::sourceDir() + u"/examples"_s);
         for (const QString &name : examples.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             QTest::newRow(qPrintable(name)) << name << QByteArray();
-        QTest::newRow("defaults 1") << u"minimal"_s
-                                    << "defaults: 1\nid: lab\nregion: us-east-2\nusers: [{name: owner}]\n"
-                                       "storages: [{name: data}]\n"
-                                       "instances: [{name: web, storages: [{name: data}]}]\n"_ba;
         QTest::newRow("every kind of storage")
             << u"minimal"_s
             << "defaults: 2\nid: lab\nregion: us-east-2\nusers: [{name: owner}]\nstorages:\n"
@@ -177,7 +173,7 @@ private Q_SLOTS:
         const QStringList expected = outcomeOf(*original);
 
         QList<forms::FormContent> shownForms;
-        if (original->loaded.configuration->defaultsVersion > 0)
+        if (original->loaded.configuration->isSingleFile)
             shownForms.append(forms::projectContent(original));
         for (const QString &kind : model::itemKeys() + model::builderClassKeys()) {
             for (const QString &name : original->loaded.configuration->names(kind)) {

@@ -40,6 +40,13 @@ lifecycle::RunOptions dryRun()
     return {.lifecycles = {Identity, Storage, InstanceImage}, .runId = u"2026_01_05t10_00_00_000009"_s};
 }
 
+config::SourceTree unguardedQuickstart()
+{
+    config::SourceTree tree = treeFrom(sourceDir() + u"/examples/quickstart"_s).value();
+    tree.files[u"cfg/_config.yml"_s].replace("\nconfig:\n", "\nconfig:\n  explicit_removal: false\n  final_snapshots: false\n");
+    return tree;
+}
+
 EmittedTree emitSource(const config::SourceTree &tree, const QMap<QString, QString> &environment)
 {
     const MemoryEnvironment variables(environment);

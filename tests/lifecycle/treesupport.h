@@ -10,6 +10,9 @@ namespace csis::test {
 /// A tree as read from a folder of this machine.
 Result<config::SourceTree> treeFrom(const QString &folder);
 
+/// The quickstart as the specifications behave: a missing entry deletes its resource, without a snapshot.
+config::SourceTree unguardedQuickstart();
+
 /// A tree that was loaded and emitted with the three lifecycles that have roots here.
 struct EmittedTree {
     config::Loaded loaded;

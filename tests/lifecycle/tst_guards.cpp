@@ -84,7 +84,7 @@ struct Made {
 
 Made emitted(const QMap<QString, QByteArray> &files = {}, const std::function<void(lifecycle::RunOptions &)> &change = {})
 {
-    auto tree = test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s);
+    std::optional tree = test::unguardedQuickstart();
     for (auto file = files.begin(); tree && file != files.end(); ++file)
         tree->files.insert(file.key(), *file);
     const config::Loaded loaded = config::Loader().load(*tree, {});

@@ -260,7 +260,7 @@ private Q_SLOTS:
         QCOMPARE(first.addresses, 1);
         QCOMPARE(first.run, u"r1"_s);
         life.apply(tree, u"r2"_s, {{u"web"_s, parameters(u"web-001"_s)}}, stateWith({{u"web"_s, u"i-1"_s}}, 3));
-        QCOMPARE(life.changed, QStringList());
+        QVERIFY(!life.changed.contains(u"applied.yaml"_s));
         life.apply(tree, u"r3"_s, {{u"web"_s, parameters(u"web-001"_s)}}, stateWith({{u"web"_s, u"i-1"_s}}, 4));
         QCOMPARE(life.changed, QStringList{u"applied.yaml"_s});
         QCOMPARE(meta::appliedRoots(life.meta).value(u"machines"_s).run, u"r3"_s);

@@ -51,12 +51,6 @@ const char *const launched = R"(instances:
     run: r1
 )";
 
-config::SourceTree quickstart()
-{
-    const auto tree = test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s);
-    return tree ? *tree : config::SourceTree{};
-}
-
 const lifecycle::Root *rootOf(const lifecycle::Emission &emission, const QString &name)
 {
     const auto found = std::ranges::find(emission.roots, name, &lifecycle::Root::name);
@@ -90,7 +84,7 @@ private Q_SLOTS:
     // The volume in front of it goes; the one that stays keeps its name, or its attachment would be made anew.
     void aKeptVolumeStaysWhereItIs()
     {
-        config::SourceTree tree = quickstart();
+        config::SourceTree tree = test::unguardedQuickstart();
         QByteArray record(launched);
         record.replace("/dev/xvdg", "/dev/xvdf").replace("{storage: shared, type: efs, builder: shares, mount_point: /mnt/old",
                                                          "{storage: results, type: ebs, builder: disks, device: /dev/xvdg, mount_point: /mnt/results");
@@ -108,7 +102,7 @@ private Q_SLOTS:
     // A root whose state this run moves is initialised by the move, and records its place itself.
     void aMovingRoot()
     {
-        const config::SourceTree tree = quickstart();
+        const config::SourceTree tree = test::unguardedQuickstart();
         const config::Loaded loaded = config::Loader().load(tree);
         lifecycle::RunOptions options = test::dryRun();
         options.dryRun = false;
@@ -132,7 +126,7 @@ private Q_SLOTS:
         const QString bash = QStandardPaths::findExecutable(u"bash"_s);
         if (bash.isEmpty())
             QSKIP("no bash");
-        config::SourceTree tree = quickstart();
+        config::SourceTree tree = test::unguardedQuickstart();
         tree.files.insert(u"meta-state/storage-state.yaml"_s, storageState);
         tree.files.insert(u"meta-state/launch-params.yaml"_s, launched);
         const test::EmittedTree made = test::emitSource(tree);
@@ -155,7 +149,7 @@ private Q_SLOTS:
     // The order that the gate stands on: nothing is changed before the verdict and the apply check.
     void gateComesBeforeEveryChange()
     {
-        config::SourceTree tree = quickstart();
+        config::SourceTree tree = test::unguardedQuickstart();
         tree.files.insert(u"meta-state/storage-state.yaml"_s,
                           "storages:\n  old-data:\n    state: active\n    facts: {builder: buckets, bucket_name: old}\n");
         const test::EmittedTree made = test::emitSource(tree);
@@ -170,7 +164,7 @@ private Q_SLOTS:
     // A root that may not apply plans and gates, and neither deletes nor empties anything.
     void withoutTheFlagNothingChanges()
     {
-        config::SourceTree tree = quickstart();
+        config::SourceTree tree = test::unguardedQuickstart();
         tree.files.insert(u"meta-state/storage-state.yaml"_s,
                           "storages:\n  old-data:\n    state: active\n    facts: {builder: buckets, bucket_name: old}\n");
         tree.files[u"cfg/_config.yml"_s].replace("apply_storage: true", "apply_storage: false");
@@ -185,7 +179,7 @@ private Q_SLOTS:
 
     void removedFromTheTreeIsSanctioned()
     {
-        config::SourceTree tree = quickstart();
+        config::SourceTree tree = test::unguardedQuickstart();
         tree.files.insert(u"meta-state/storage-state.yaml"_s, storageState);
         const test::EmittedTree made = test::emitSource(tree);
         const lifecycle::Root *shares = rootOf(made.emission, u"shares"_s);
@@ -200,7 +194,7 @@ private Q_SLOTS:
     // A dropped mount: unmount, receipt, and just the one attachment.
     void detachAllowsOneAttachment()
     {
-        config::SourceTree tree = quickstart();
+        config::SourceTree tree = test::unguardedQuickstart();
         tree.files.insert(u"meta-state/launch-params.yaml"_s, launched);
         const test::EmittedTree made = test::emitSource(tree);
         const lifecycle::Root *machines = rootOf(made.emission, u"machines"_s);

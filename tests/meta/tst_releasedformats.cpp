@@ -27,11 +27,20 @@ class ReleasedFormatsTest : public QObject
         return written.encode();
     }
 
+    // The upgrade only adds facts.
+    static bool isWithin(const yaml::Record &stored, const yaml::Record &upgraded)
+    {
+        return stored.map().empty() ? stored == upgraded
+                                    : std::ranges::all_of(stored.map(), [&](const auto &entry) {
+                                          return isWithin(entry.second, upgraded[entry.first]);
+                                      });
+    }
+
 private Q_SLOTS:
     void roundTrip_data()
     {
         QTest::addColumn<int>("format");
-        for (const int format : {1, 2, 3, 4, 5})
+        for (const int format : {1, 2, 3, 4, 5, 6, 7})
             QTest::addRow("format %d", format) << format;
     }
     void roundTrip()
@@ -51,11 +60,18 @@ private Q_SLOTS:
                 {meta::file::launchParams, meta::encodeLaunchParams(state.launchParams)},
                 {meta::file::pins, meta::encodePins(state.pins)},
                 {meta::file::instanceState, meta::encodeInstanceState(state.instanceState)},
-                {meta::file::applied, meta::encodeApplied(meta::appliedRoots(state))},
+                {meta::file::applied,
+                 meta::encodeApplied(meta::appliedRoots(state), state.files[meta::file::applied])},
                 {meta::file::resources, resourcesFromFields(state)}};
             for (const auto &[name, bytes] : written.asKeyValueRange()) {
-                if (state.files.contains(name) && ++compared)
-                    QCOMPARE(bytes.split('\n'), files[u"meta-state/"_s + name].split('\n'));
+                if (!state.files.contains(name))
+                    continue;
+                ++compared;
+                const QByteArray &stored = files[u"meta-state/"_s + name];
+                if (format < 5 && (name == meta::file::resources || name == meta::file::applied))
+                    QVERIFY2(isWithin(state.files[name], yaml::readRecord(bytes).value()), bytes.constData());
+                else
+                    QCOMPARE(bytes.split('\n'), stored.split('\n'));
             }
             QVERIFY(state.lineage.isEmpty() ||
                     meta::encode(state.lineage) == state.files[meta::file::lineage][u"builds"_s]);

@@ -187,9 +187,9 @@ releases:
     {u"login-proofs.yaml"_s, "proofs:\n- {user: probe, ok: true}\n"},
     {u"resources.yaml"_s, "instances:\n  web:" + resource + "storages:\n  data:" + resource},
     {u"applied.yaml"_s, "roots:\n  disks: {account: '1', lineage: l, serial: 3, addresses: 2, run: r1, revision: 1, unseen: {a: changed},\n"
-                        "    project: p, region: r, explicit_removal: true, final_snapshots: true, shut_down: true, uids: {u: [ann]}, volumes: {vol-0: i-1},\n"
+                        "    project: p, region: r, uuid: u, lost_state: true, explicit_removal: true, final_snapshots: true, shut_down: true, uids: {u: [ann]}, volumes: {vol-0: i-1},\n"
                         "    restored: {ann: t}, revoked: [{user: ann, what: sudo, group: g, instance: i, run: r1, at: t, who: w, commit: c, last_restored: t}]}\n"
-                        "accounts:\n  aws: {settings: {tags: t}, roles: {r: {access.read: s}}, unmanaged: [u], project: p, lends_endpoints: true, revision: 1, run: r1, at: t, who: w, commit: c, unseen: false,\n"
+                        "accounts:\n  aws: {settings: {tags: t}, roles: {r: {access.read: s}}, unmanaged: [u], project: p, uuid: u, lends_endpoints: true, revision: 1, run: r1, at: t, who: w, commit: c, unseen: false,\n"
                         "    restored: {r: t}, revoked: [{user: r, what: sudo, group: g, instance: i, run: r1, at: t, who: w, commit: c, last_restored: t}]}\n"}};
 
 // A value of each type that does not fit, for every place of a shape, with the words that name it.

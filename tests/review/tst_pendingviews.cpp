@@ -100,7 +100,7 @@ private Q_SLOTS:
             shown["Effect"],
             "Not every applied setting is known for data, shared, files, web-home, gpu-home, web, gpu.");
         VERIFY_HAS(shown["State"], "|schedule not recorded|");
-        QCOMPARE(lab.validate().pending.items.size(), 1);
+        QCOMPARE(lab.validate().pending.items.size(), 2); // the other instance gets security updates
         for (const QString &text : shown)
             VERIFY_HAS(text, "image: gpu → debian-13");
     }

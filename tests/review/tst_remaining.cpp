@@ -264,15 +264,14 @@ private Q_SLOTS:
         QCOMPARE(conclusionOf(m_lab->apply()), inEffect);
     }
 
-    void anAttemptToEndAccessIsNamed()
+    void anAttemptToEndAccessFailsTheRun()
     {
         m_lab->edit("name: member,", "name: member, enabled: false,");
         const SimulatedRun run = m_lab->apply();
-        QCOMPARE(runreview::ReviewText::headline(run.review), u"Not everything is in effect"_s);
-        for (const QString &text : {summaryOf(run.review), conclusionOf(run)})
-            VERIFY_HAS(
-                text,
-                "`enabled` has no effect, so member keeps access. To end it, write `is_enabled: false`");
+        QCOMPARE(runreview::ReviewText::headline(run.review), u"Failed"_s);
+        VERIFY_HAS(
+            m_lab->command("apply --yes").err,
+            "`enabled` has no effect, so member would keep access. To end it, write `is_enabled: false`");
     }
 
     void aReplacementBootsTheDeclaredImage_data()

@@ -53,10 +53,10 @@ private Q_SLOTS:
         };
         for (const char *key : {" enabled: false,", " disabled: true,", " expires: 2027-01-01,",
                                 " state: absent,", " shell: none,", " is_enabeld: no,"})
-            row("name: member,", key, "so member keeps access", "End the access");
+            row("name: member,", key, "so member would keep access", "End the access");
         for (const char *key : {" role: admin,", " groups: [docker],", " enabled: true,"})
             row("name: member,", key, "has no effect: it is not a setting", "Remove it");
-        row("id: lab\n", "account_id: '123456789012'\nstate_bucket: ours\n",
+        row("id: lab\n", "account_id: '123456789012'\nstate: local\nstate_bucket: ours\n",
             "the state stays on this computer", "Write `state: s3`");
         row("id: lab\n", "config: {montly_budget: 5000}\n", "monthly_budget", "Rename");
         row("id: lab\n", "config: {budget: 5}\n", "`budget` has no effect", "Remove it");
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, fix);
         const SimulatedProject lab(labProject().replace(after, after + added));
         VERIFY_HAS(problemsOf(lab), warning);
-        QCOMPARE(lab.validate().count(Severity::Error), 0);
+        QCOMPARE(lab.validate().count(Severity::Error), warning.contains("keep access") || added.contains("home: ,") ? 1 : 0);
         if (fix.isEmpty())
             return;
         QVERIFY(useFix(lab, fix));

@@ -97,7 +97,7 @@ private Q_SLOTS:
         if (name == "image-missing"_L1)
             texts = {u"Instance 'web' cannot be finalized without an image specified."_s};
         if (name == "config-two-files"_L1)
-            texts = {u"config.use_state_backends is false, but the root 'machines' reads 'aws-ebs' through terraform remote state"_s};
+            texts = {u"`config:` appears in two files"_s};
         if (texts == QStringList{u"(accepted)"_s} || name == "gitignored-fields"_L1) { // a tag of `true` is a string here
             QCOMPARE(all, QString());
             return;

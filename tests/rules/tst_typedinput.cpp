@@ -20,7 +20,7 @@ const QString typedFile = u"csis.yaml"_s;
 const QByteArray typedKey =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEB";
 const QByteArray secondTypedKey = typedKey.chopped(1) + "C";
-const QByteArray typedProject = "defaults: 1\nid: demo\nregion: us-east-1\n"
+const QByteArray typedProject = "defaults: 2\nid: demo\nregion: us-east-1\n"
                                 "users:\n  - name: alice\n    public_keys: [" +
                                 typedKey +
                                 "]\n"
@@ -97,8 +97,6 @@ private Q_SLOTS:
         row("storages: [", "volumes: [", "did you mean 'storages'", "storages: [");
         row("{name: data}", "{volume: data}", "did you mean 'name'", "{name: data}");
         row("[{name: data}]", "dta", "did you mean 'data'", "data");
-        row("[{name: data}]", "[data, logs]", "both at '/mnt/storage'",
-            "[data, {name: logs, mount_point: /mnt/logs}]");
         row("public_keys:", "ssh_keys:", "did you mean 'public_keys'", "public_keys:");
         row("region:", "aws_region:", "did you mean 'region'", "region:");
         row("id:", "name:", "did you mean 'id'", "id:");

@@ -16,7 +16,8 @@ ID = re.compile(r"\b(i|vol|fs|fsap|sg|subnet)-[0-9a-f]{8,}\b")
 
 
 def tags_of(listed):
-    return {tag["Key"]: tag["Value"] for tag in listed or []}
+    """Each project has a UUID of its own, so only its presence is compared."""
+    return {tag["Key"]: "UUID" if tag["Key"] == "csis_uuid" else tag["Value"] for tag in listed or []}
 
 
 class AccountView:

@@ -15,7 +15,7 @@ import boto3
 import yaml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from scenario import Scenario
+from scenario import Scenario, replace_example_keys
 
 PROGRAM = os.environ["CSIS_PROGRAM"]
 
@@ -56,7 +56,11 @@ class ProjectTest(Scenario):
 
     @classmethod
     def create(cls):
+        """The stories delete by removing entries, as the specifications do. test_mishaps.py has the defaults."""
         cls.cli("init-config", str(cls.root))
+        replace_example_keys(cls.root)
+        settings = cls.root / "cfg/_config.yml"
+        settings.write_text(settings.read_text().replace("\nconfig:\n", "\nconfig:\n  explicit_removal: false\n  final_snapshots: false\n"))
         for kind in ("storages", "instances"):
             with cls.entries(kind) as entries:
                 entries.clear()

@@ -3,6 +3,8 @@
 """Every clone gets the same plan for the account, and whatever differs there is pending."""
 
 import json
+import re
+import uuid
 
 from lab import Lab
 from test_histories import readme_project
@@ -28,7 +30,7 @@ class AccountTest(Lab):
 
 class Repairs(AccountTest):
     def test_story(self):
-        self.declare(state="s3", config={"monthly_budget": 500, "budget_email": ["lab@example.org"]})
+        self.declare(uuid=str(uuid.uuid4()), state="s3", config={"monthly_budget": 500, "budget_email": ["lab@example.org"]})
         for step in (self.half_prepared, self.console, self.renamed):
             print("step:", step.__name__, flush=True)
             step()
@@ -69,6 +71,23 @@ class Repairs(AccountTest):
         self.assertEqual(self.pending(), {})
 
 
+class FirstApply(AccountTest):
+    def test_long_ids_share_nothing(self):
+        for year in ("2026", "2027"):
+            with self.working_in(year):
+                self.write("csis.yaml", f"defaults: 2\nid: machine-learning-course-{year}\nregion: us-east-2\ninstances: [{{name: web}}]\n")
+                self.cli("bootstrap", "--yes")
+                self.assertRegex(self.read("csis.yaml"), "(?s)account_id: .*state: s3.*original_id: machine-learning-[0-9a-f]{6}")
+        self.assertEqual(len(self.aws("s3").list_buckets()["Buckets"]), 2)
+        self.assertEqual(len(self.aws("iam").list_instance_profiles()["InstanceProfiles"]), 2)
+
+    def test_the_keys_of_a_template_do_not_reach_aws(self):
+        example = re.search(r"ssh-ed25519 \S+", (self.source / "examples/quickstart/groups/people.yaml").read_text())[0]
+        self.declare(users=[{"name": "guest", "public_keys": [example]}])
+        self.assertIn("an SSH key from a template", self.cli("apply", "--yes", code=1).text)
+        self.assertEqual((self.instances(), self.aws("s3").list_buckets()["Buckets"]), ({}, []))
+
+
 class Endpoints(AccountTest):
     def test_story(self):
         self.declare(state="local", instances=[{"name": "web", "home": "none", "internet": False}])
@@ -91,6 +110,19 @@ class Endpoints(AccountTest):
         self.ec2.terminate_instances(InstanceIds=[other["InstanceId"]])
         self.assertIn(DONE, self.cli("apply", "--yes").text)
         self.assertEqual((self.endpoints(), self.pending()), ({}, {}))
+
+    def test_the_network_of_others_changes_only_on_request(self):
+        (subnet,) = self.ec2.describe_subnets(Filters=[{"Name": "availability-zone", "Values": ["us-east-2b"]}])["Subnets"]
+        image = self.ec2.describe_images()["Images"][0]["ImageId"]
+        other = self.ec2.run_instances(ImageId=image, MinCount=1, MaxCount=1, SubnetId=subnet["SubnetId"])["Instances"][0]
+        self.declare(state="local", instances=[{"name": "web", "home": "none", "internet": False}])
+        text = self.cli("bootstrap", "--yes", code=3).text
+        self.assertIn(other["InstanceId"], text)
+        self.assertEqual((self.endpoints(), self.aws("iam").list_roles()["Roles"]), ({}, []))
+        allowed = sorted(set(re.findall(r"--allow-change '?((?:rtb|vpc)-\w+=shared-network)", text)))
+        self.assertEqual([one[:3] for one in allowed], ["rtb", "vpc"])
+        self.cli("bootstrap", "--yes", *(f"--allow-change={one}" for one in allowed))
+        self.assertEqual(self.endpoints().keys(), {"ssm", "ssmmessages", "s3"})
 
     def test_what_exists_is_not_announced(self):
         self.aws("iam").create_instance_profile(InstanceProfileName="from-it")

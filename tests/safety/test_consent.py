@@ -11,6 +11,7 @@ from test_histories import KEY
 ROLE, PARTNER, ARCHIVE = "csis-lab-us-east-2", "s3://partner-data", "s3://lab-archive"
 PROJECT = f"""defaults: 2
 id: lab
+uuid: 5f0c7a52-3c1e-4f6b-9d58-0a7e2b91c4d3
 region: us-east-2
 account_id: "123456789012"
 state: s3

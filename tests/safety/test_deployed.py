@@ -126,7 +126,7 @@ class AfterCi(Deployed):
         shutil.rmtree(self.project / ".git")
         self.assertIn("rebuilt from meta-state", self.cli("undelete", "calc").text)
         with self.editing() as project:
-            self.assertEqual(project["instances"][1].keys() - {"storages"}, {"name", "ssh_from"})
+            self.assertEqual(project["instances"][1].keys() - {"storages"}, {"name", "ssh_from", "updates"})
         self.cli("remove", "data")
         shutil.rmtree(self.project / ".csis/removed")
         self.cli("undelete", "data")

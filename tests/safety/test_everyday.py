@@ -124,7 +124,7 @@ class Accounts(OnS3, Team, Everyday):
         self.change("cfg/_config.yml", "live_updates: true", "live_updates: false")
         self.people(["dave"], dave={"is_enabled": False})
         self.change("images/images.yaml", "group: research", "group: research\n    primary_disk_size: 100")
-        notes = self.notes(self.apply())
+        notes = self.notes(self.apply(code=1))
         self.assertRegex(notes, "not yet revoked for dave.*live_updates")
         self.assertIn("keeps its root volume of 8 GiB", notes)
         self.assertEqual(self.published_accounts(), "")

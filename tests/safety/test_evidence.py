@@ -230,8 +230,3 @@ class Evidence(Checkout):
         for arguments, code, text in (*cases, ("data old --id vol-1", 2, "one name")):
             self.assertIn(text, self.cli("remove", *arguments.split(), code=code).stderr)
         self.assertEqual(self.changed_files(), [])
-
-    def test_an_existing_project_is_offered_both_settings(self):
-        with self.edited("cfg/_config.yml", "  explicit_removal: false\n  final_snapshots: false\n", ""):
-            report = self.cli("validate", "--json").stdout
-        self.assertRegex(report, "Require removal requests and take final snapshots")

@@ -7,6 +7,7 @@ import pathlib
 import re
 import shutil
 
+import yaml
 from project import ProjectTest
 
 DATA = pathlib.Path(__file__).parent.parent / "data/format3"
@@ -17,9 +18,18 @@ def without_program(text):
     return re.sub(r'(?s)sensitive\((templatefile.*?) +"program" [^\n]*\n(.*?\}\))\)', r"\1\2", text)
 
 
+def keep_the_old_defaults(project):
+    """An approval covers one plan, so a first plan must have neither a new state bucket nor security updates."""
+    file = project / "csis.yaml"
+    keys = {"state": "local"} | yaml.safe_load(file.read_text())
+    for instance in keys["instances"]:
+        instance.setdefault("updates", "none")
+    file.write_text(yaml.safe_dump(keys, sort_keys=False))
+
+
 def root_modules(project):
     """Without the entries that the declaration has gained besides the accounts, and the limit on retries."""
-    added = re.compile(r'(?m)^ +("(mounts|owner|package) |join\(" ", \["mount |max_retries ).*\n| +(?= = )')
+    added = re.compile(r'(?m)^ +("(mounts|owner|package|updates) |join\(" ", \["mount |max_retries ).*\n| +(?= = )')
     patterns = ("generated/**/*.tf", "generated/**/guards.json")
     return {
         path.relative_to(project): added.sub("", without_program(path.read_text()))
@@ -35,6 +45,7 @@ class Format3(ProjectTest):
     def create(cls):
         shutil.copytree(DATA / "project", cls.root)
         shutil.copytree(DATA / "runs", cls.root / ".csis/runs")
+        cls.cli("upgrade-defaults")
 
     def test_01_its_run_has_the_same_review(self):
         # That version had neither the rows nor the gate's result.
@@ -60,8 +71,10 @@ class Format3(ProjectTest):
     def test_05_its_approval_covers_the_same_first_plan(self):
         for folder in ("meta-state", "state"):
             shutil.rmtree(self.root / folder)
+        keep_the_old_defaults(self.root)
         approval = self.root / "approval.json"
         self.plan("--out", str(approval))
         written = json.loads(approval.read_text())
+        del written["uuid"]  # for the project that the apply will create
         del written["forecasts"]  # for what cannot be planned yet, which that version did not approve
         self.assertEqual(written, json.loads((DATA / "approval.json").read_text()))

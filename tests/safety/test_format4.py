@@ -9,15 +9,16 @@ import shutil
 
 import boto3
 from project import ProjectTest
-from test_format3 import without_program
+from test_format3 import keep_the_old_defaults, without_program
 
 DATA = pathlib.Path(__file__).parent.parent / "data/format4"
 
 
 def root_modules(project):
-    """Without the limit on retries, and the alignment that it changes."""
+    """Without the security updates, the limit on retries, and the alignment that it changes."""
+    added = re.compile(r'  max_retries .*\n| +"(updates|package unattended-upgrade) .*\n| +(?= = )')
     return {
-        path.relative_to(project): re.sub(r"  max_retries .*\n| +(?= = )", "", without_program(path.read_text()))
+        path.relative_to(project): added.sub("", without_program(path.read_text()))
         for pattern in ("generated/**/*.tf", "generated/**/guards.json")
         for path in project.glob(pattern)
     }
@@ -63,10 +64,12 @@ class Format4(ProjectTest):
             shutil.rmtree(self.root / folder)
         iam = boto3.Session("sandbox", "sandbox", region_name="us-east-2").client("iam", endpoint_url=self.ec2.meta.endpoint_url)
         iam.create_role(RoleName="csis-lab-us-east-2-backups", AssumeRolePolicyDocument="{}")
+        keep_the_old_defaults(self.root)
         approval = self.root / "approval.json"
         with self.edited("csis.yaml", "600 GiB", "500 GiB"):
             self.plan("--out", str(approval))
         written = json.loads(approval.read_text())
+        del written["uuid"]  # for the project that the apply will create
         del written["forecasts"]  # for what cannot be planned yet, which that version did not approve
         del written["roots"]["cloud.bootstrap.account"]  # that version would not apply before `bootstrap`
 

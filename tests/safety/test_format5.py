@@ -8,6 +8,7 @@ import shutil
 
 import boto3
 from project import ProjectTest
+from test_format3 import keep_the_old_defaults
 
 DATA = pathlib.Path(__file__).parent.parent / "data/format5"
 
@@ -34,7 +35,7 @@ class Format5(ProjectTest):
         self.assertEqual((len(run.named("plan")), run.count("replace", "destroy")), (4, 0))
         plans = [json.loads(pathlib.Path(plan["path"]).read_text()) for plan in run.named("plan")]
         changed = {one["type"] for plan in plans for one in plan["resource_changes"] if one["change"]["actions"] != ["no-op"]}
-        self.assertLessEqual(changed, {"aws_ssm_parameter"})  # a newer reconciler
+        self.assertLessEqual(changed, {"aws_ssm_parameter", "aws_instance"})  # a newer reconciler, and the root volume's tag
 
     def test_04_the_backends_restore_meta_state(self):
         recorded = self.record("resources")
@@ -51,6 +52,7 @@ class Format5(ProjectTest):
         iam = boto3.Session("sandbox", "sandbox", region_name="us-east-2").client("iam", endpoint_url=self.ec2.meta.endpoint_url)
         iam.create_role(RoleName="csis-lab-us-east-2-backups", AssumeRolePolicyDocument="{}")
         shutil.copy(DATA / "first.yaml", self.root / "csis.yaml")
+        keep_the_old_defaults(self.root)
         approval = self.root / "approval.json"
         self.plan("--no-readiness-check", "--out", str(approval))
         self.assertEqual(json.loads(approval.read_text())["roots"], json.loads((DATA / "approval.json").read_text())["roots"])

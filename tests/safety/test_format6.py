@@ -8,6 +8,7 @@ import shutil
 
 import boto3
 from project import ProjectTest
+from test_format3 import keep_the_old_defaults
 
 DATA = pathlib.Path(__file__).parent.parent / "data/format6"
 ROLE = "csis-lab-us-east-2"
@@ -28,7 +29,8 @@ class Format6(ProjectTest):
 
     def test_02_its_states_match_the_recorded_digests(self):
         self.assertEqual(self.cli("state", "sync").stdout, "meta-state is up to date.\n")
-        self.assertEqual(json.loads(self.cli("status", "--json").stdout)["changes"]["items"], [])
+        pending = json.loads(self.cli("status", "--json").stdout)["changes"]["items"]
+        self.assertEqual({setting["key"] for item in pending for setting in item["settings"]}, {"updates"})  # now the default
 
     def test_03_nothing_is_replaced(self):
         self.assertEqual(self.running(), sorted(one["id"] for one in self.record("resources")["instances"].values()))
@@ -37,7 +39,7 @@ class Format6(ProjectTest):
         plans = [json.loads(pathlib.Path(plan["path"]).read_text()) for plan in run.named("plan")]
         changed = {one["type"] for plan in plans for one in plan["resource_changes"] if one["change"]["actions"] != ["no-op"]}
         self.assertLessEqual(changed, {"aws_ssm_parameter"})  # a newer reconciler
-        self.assertIn("Nothing is missing", self.cli("bootstrap", "--plan").stdout)
+        self.assertRegex(self.cli("bootstrap", "--plan").stderr, r"0 to add, \d+ to change, 0 to destroy")  # the tag of its UUID
 
     def test_04_the_backends_restore_meta_state(self):
         recorded = self.record("resources"), self.record("applied")["accounts"]
@@ -62,6 +64,9 @@ class Format6(ProjectTest):
         iam.delete_instance_profile(InstanceProfileName=ROLE)
         iam.delete_role(RoleName=ROLE)
         shutil.copy(DATA / "first.yaml", self.root / "csis.yaml")
+        keep_the_old_defaults(self.root)
         approval = self.root / "approval.json"
         self.plan("--out", str(approval))
-        self.assertEqual(json.loads(approval.read_text()), json.loads((DATA / "approval.json").read_text()))
+        written, earlier = (json.loads(path.read_text())["roots"] for path in (approval, DATA / "approval.json"))
+        del written["cloud.bootstrap.account"], earlier["cloud.bootstrap.account"]  # its roles now carry the project's UUID
+        self.assertEqual(written, earlier)

@@ -60,7 +60,7 @@ class OwnImages(Lab):
         self.assertEqual((self.booted(), self.volumes()), ({}, {}))
 
         first = self.publish(self.register("base-1"))
-        self.declare(web=large, old=PARAMETER)
+        self.declare(web=f"{large}, updates: none", old=f"{PARAMETER}, updates: none")
         policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
         self.assertNotIn("months old", self.cli("apply", "--yes").text)
         self.assertEqual(self.booted(), {"web": large, "old": first})
@@ -79,7 +79,7 @@ class OwnImages(Lab):
             "old gets no security updates, and its AMI is at least 12 months old. Set `updates: security`", self.cli("status").stdout
         )
 
-        self.declare(web=f"{large}, updates: security", old=PARAMETER, new=PARAMETER)
+        self.declare(web=f"{large}, updates: security", old=f"{PARAMETER}, updates: none", new=PARAMETER)
         review = self.cli("plan").text
         self.assertIn("The AMI for new is at least 12 months old", review)
         self.cli(*re.search(r"cs-image-system (upgrade image [^`\s]+)", review)[1].split())

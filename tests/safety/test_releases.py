@@ -48,7 +48,6 @@ class Releases(ProjectTest):
 
     def test_2_the_newest_is_released_and_the_others_are_deleted(self):
         self.configure("bake_images: true")
-        self.configure("apply_release: true")
         *old, newest = self.amis
         snapshots = {disk["Ebs"]["SnapshotId"] for ami in old for disk in self.own()[ami]["BlockDeviceMappings"]}
         self.assertIn(f"would dispose {old[0]}", self.cli("run", *BOTH, "--no-tool").stderr)

@@ -10,7 +10,7 @@ import tempfile
 
 from team import GIT, Checkout, OnS3, kill_with_children, wait_for
 
-HEADER = "defaults: 1\nid: lab\nregion: us-east-2\nusers: [{name: owner}]\n"
+HEADER = "defaults: 2\nid: lab\nregion: us-east-2\nusers: [{name: owner}]\n"
 STATE = "state_backends:\n  - {name: shared, type: s3, is_default: true, bucket: team-state, key: team, region: us-east-2, use_lockfile: true}\n"
 BUCKETS = """storage_builders:
   - name: buckets
@@ -83,7 +83,7 @@ class Lab(OnS3, Checkout):
 
 
 class Branches(Lab):
-    text = "storages:\n  - {name: data}\n  - {name: cache}\n"
+    text = "config: {explicit_removal: false}\nstorages:\n  - {name: data}\n  - {name: cache}\n"
 
     def test_01_switching_branches(self):
         self.cli("write-defaults")
@@ -171,13 +171,13 @@ class Branches(Lab):
 
 
 class OneFile(Lab):
-    text = "storages:\n  - {name: data}\n  - {name: logs, on_remove: destroy}\n"
+    text = "state: local\nconfig: {explicit_removal: false}\nstorages:\n  - {name: data}\n  - {name: logs, on_remove: destroy}\n"
 
     def test_01_a_copy_with_another_id(self):
         self.ec2.create_volume(AvailabilityZone="us-east-2a", Size=1, **tagged("volume", Name="data", csis_config="other"))
         self.assertIn("no drift", self.apply().text)
         copy = self.copy()
-        (copy.root / "csis.yaml").write_text(HEADER.replace("lab", "staging") + "storages: [{name: data}]\n")
+        (copy.root / "csis.yaml").write_text(HEADER.replace("lab", "staging") + "state: local\nstorages: [{name: data}]\n")
         run = copy.blocked("project")
         for command in ("destroy --yes", "bootstrap --remove --yes"):
             self.assertIn("belong to project lab,", copy.cli(*command.split(), code=1).stderr)
@@ -204,7 +204,7 @@ class OneFile(Lab):
 
     def test_04_a_request_covers_only_the_resource_that_it_names(self):
         copy = self.copy()
-        copy.edit("csis.yaml", "storages:", "config: {explicit_removal: true}\nstorages:")
+        copy.edit("csis.yaml", "explicit_removal: false", "explicit_removal: true")
         copy.cli("remove", "logs")
         other = self.ec2.create_volume(AvailabilityZone="us-east-2a", Size=1)["VolumeId"]
         state = copy.root / "state/disks.tfstate"  # OpenTofu 1.12 indents it, and 1.11 does not
@@ -248,7 +248,7 @@ class OneFile(Lab):
 
     def test_08_import_after_losing_the_state(self):
         lost = self.beside()
-        (lost.root / "csis.yaml").write_text(HEADER + "storages: [{name: data}]\n")
+        (lost.root / "csis.yaml").write_text(HEADER + "state: local\nstorages: [{name: data}]\n")
         self.assertEqual(lost.plan(*lost.follow(lost.blocked("duplicate"), "allow-change")).count("create"), 1)
         self.assertNotIn("not storage", lost.cli("state", "import").stdout)
         lost.apply()
@@ -257,7 +257,7 @@ class OneFile(Lab):
 
     def test_09_the_images_of_another_project(self):
         self.cli("write-defaults")
-        self.edit("cfg/_config.yml", "config:\n", "config:\n  bake_images: true\n")
+        self.edit("cfg/_config.yml", "config: {", "config: {bake_images: true, ")
         self.set("images", "linux", retention={"keep": 1})
         images = [self.ec2.register_image(Name=f"linux-{run}")["ImageId"] for run in "12"]
         self.ec2.create_tags(Resources=images, Tags=[{"Key": "csis_config", "Value": "other"}, {"Key": "csis_series", "Value": "linux"}])
@@ -271,13 +271,12 @@ class OneFile(Lab):
 
 
 class Shutdown(Lab):
-    text = """config: {explicit_removal: true, final_snapshots: true}
-storages:
+    text = """storages:
   - {name: data}
   - {name: kept, on_remove: retain, backup: {keep_days: 7}}
 instances:
-  - {name: web, storages: [{name: data, mount_point: /data}]}
-  - {name: night}
+  - {name: web, home: none, internet: false, storages: [{name: data, mount_point: /data}]}
+  - {name: night, home: none, internet: false}
 """
 
     def endpoints(self):

@@ -32,6 +32,7 @@ PROJECT_KEYS = {
     "region": ["us-west-2"],
     "defaults": [1],
     "id": ["other"],
+    "uuid": ["5f0c7a52-3c1e-4f6b-9d58-0a7e2b91c4d3"],
     "profile": ["expiring"],
     "account_id": ["210987654321"],
     "state": ["local"],
@@ -52,7 +53,7 @@ PROJECT_KEYS = {
     "former_ids": [["earlier"]],
     "original_id": ["earlier"],
     "removed": [[]],
-    "encryption": [{"recipients": ["age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n"]}],
+    "encryption": [{"recipients": ["age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll"]}],
     "public_safe": [{}],
 }
 CONFIG_KEYS = {

@@ -9,6 +9,7 @@ import subprocess
 
 import yaml
 from project import ProjectTest
+from scenario import replace_example_keys
 
 DATA = pathlib.Path(__file__).parent.parent / "data"
 
@@ -42,6 +43,7 @@ class Format1(OldProject):
     def create(cls):
         shutil.copytree(DATA / "format1/project", cls.root)
         (cls.root / "dot-csis").rename(cls.root / ".csis")
+        replace_example_keys(cls.root)
 
 
 class Upgrade(Format1):
@@ -61,7 +63,8 @@ class Upgrade(Format1):
         self.set("storages", "cold", groups=["research"])
         run = self.apply()
         self.assertEqual(len(run.named("plan")), 4)
-        self.assertEqual((run.count("create"), run.count("update", "replace", "destroy")), (1, 0))
+        # The update is the root volume's tag, which the upgraded module adds.
+        self.assertEqual((run.count("create"), run.count("update"), run.count("replace", "destroy")), (1, 1, 0))
         self.assertEqual(self.volume("cold")["SnapshotId"], snapshot)
         self.assertEqual([self.record("resources")["instances"]["analysis"]["id"]], self.running())
         self.assertEqual([self.shared_records("machines")["resources.yaml"]["instances"]["analysis"]["id"]], self.running())
@@ -71,6 +74,7 @@ class UpgradeFromFormat2(OldProject):
     @classmethod
     def create(cls):
         shutil.copytree(DATA / "format2/project", cls.root)
+        replace_example_keys(cls.root)
 
     def test_nothing_is_replaced_and_the_backend_gets_the_policies(self):
         self.apply_old_root_modules()
@@ -81,11 +85,10 @@ class UpgradeFromFormat2(OldProject):
             for old, new in ids.items():
                 path.write_text(path.read_text().replace(old, new))
         run = self.apply()
-        self.assertEqual([gate["unchanged"] for gate in run.named("gate")], [True, True])
-        self.assertIn("create unencrypted root volumes", run.text)
-        self.cli("upgrade-modules", "--write")
+        # The account list of live updates is created, and the root volume gets its tag.
+        self.assertEqual((run.count("create"), run.count("update"), run.count("replace", "destroy")), (1, 1, 0))
         run = self.plan("instance-image")
-        self.assertEqual((run.count("update"), run.count("create", "replace", "destroy")), (1, 0))  # the root volume's tag
+        self.assertEqual(run.count("update", "create", "replace", "destroy"), 0)
         self.assertIn("have an unencrypted root volume: analysis", run.text)
         self.assertTrue(self.shared_records("disks")["resources.yaml"]["storages"]["ledger"]["protect"])
 

@@ -286,12 +286,11 @@ class IntentProperty : public QObject
 private Q_SLOTS:
     void nothingIsDestroyedWithoutIntent()
     {
-        const auto quickstart = test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s);
-        QVERIFY(quickstart);
+        const auto quickstart = test::unguardedQuickstart();
         QMap<QString, int> seen;
         const int seeds = qMax(40, qEnvironmentVariableIntValue("CSIS_SEEDS"));
         for (int seed = 1; seed <= seeds; ++seed) {
-            IntentModel model(*quickstart, quint32(seed), seen);
+            IntentModel model(quickstart, quint32(seed), seen);
             for (int step = 0; step < 20; ++step) {
                 model.step();
                 QVERIFY2(model.violations.isEmpty(),

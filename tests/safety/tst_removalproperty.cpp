@@ -229,8 +229,7 @@ class RemovalProperty : public QObject
 
     static QString firstViolation(int sequences, bool needsEvidence, QMap<QString, int> &counts)
     {
-        const config::Loaded quickstart =
-            config::Loader().load(*test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s));
+        const config::Loaded quickstart = config::Loader().load(test::unguardedQuickstart());
         return test::firstViolation(sequences, [&](quint32 seed) {
             return DecisionModel(*quickstart.configuration, seed, needsEvidence, counts).play();
         });

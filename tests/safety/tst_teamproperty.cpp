@@ -461,9 +461,9 @@ class TeamProperty : public QObject
     static QString firstViolation(int sequences, Safeguard removed, QMap<QString, int> &counts)
     {
 
-        const auto quickstart = test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s);
+        const auto quickstart = test::unguardedQuickstart();
         return test::firstViolation(
-            sequences, [&](quint32 seed) { return TeamModel(*quickstart, seed, removed, counts).play(); });
+            sequences, [&](quint32 seed) { return TeamModel(quickstart, seed, removed, counts).play(); });
     }
 
 private Q_SLOTS:
@@ -498,8 +498,8 @@ private Q_SLOTS:
     {
         QFETCH(quint32, seed);
         QMap<QString, int> counts;
-        const auto quickstart = test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s);
-        QCOMPARE(TeamModel(*quickstart, seed, Safeguard::None, counts).play(), QString());
+        const auto quickstart = test::unguardedQuickstart();
+        QCOMPARE(TeamModel(quickstart, seed, Safeguard::None, counts).play(), QString());
     }
 
     void theModelNoticesAMissingSafeguard_data()

@@ -320,7 +320,7 @@ private Q_SLOTS:
         QTest::keyClicks(templates, u"Jup"_s);
         keepPictures(wizard, u"wizard-examples"_s);
         click(*wizard, u"Create project"_s);
-        QCOMPARE(arguments, u"init-config lab --from jupyter"_s.split(u' '));
+        QCOMPARE(arguments, u"init lab --from jupyter"_s.split(u' '));
         wizard->close();
     }
 

@@ -175,7 +175,7 @@ private Q_SLOTS:
         runFromPalette(studio, u"Add group"_s);
         click(studio.window(), u"Convert to separate files…"_s);
         finishCommand(studio, u"Convert"_s, u"minimal"_s);
-        QTRY_COMPARE(studio.window().workspace()->configuration()->defaultsVersion, 0);
+        QTRY_VERIFY(!studio.window().workspace()->configuration()->isSingleFile);
         QVERIFY(studio.settle());
         QVERIFY(!visibleText(studio.window()).contains("was deleted"_L1));
         QVERIFY(startAdding(studio, u"group"_s, {})->applyButton()->isEnabled());

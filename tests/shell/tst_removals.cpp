@@ -114,28 +114,19 @@ private Q_SLOTS:
         QTRY_VERIFY(studio.read(u"called"_s).contains("bootstrap --target cloud --events -"));
     }
 
-    void theQuickFixTurnsOnBothSafeguards_data()
+    void theQuickFixUpgradesTheDefaults()
     {
-        QTest::addColumn<QByteArray>("settings");
-        QTest::newRow("none") << QByteArray();
-        QTest::newRow("flow") << QByteArray("config: {monthly_budget: 90}");
-        QTest::newRow("block") << QByteArray("config:\n  monthly_budget: 90");
-    }
-
-    void theQuickFixTurnsOnBothSafeguards()
-    {
-        QFETCH(const QByteArray, settings);
         Studio studio(u"minimal"_s);
         deploy(studio);
         const QByteArray text = studio.read(m_file);
-        studio.write(m_file, "defaults: 1\nid: minimal\nregion: us-east-1\n" + settings +
-                                 "\nusers: [{name: owner}]" + text.sliced(text.indexOf("\nstorages:")));
+        studio.write(m_file, "defaults: 1\nid: minimal\nregion: us-east-1\nusers: [{name: owner}]" +
+                                 text.sliced(text.indexOf("\nstorages:")));
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
         openActive(studio);
         fixId(studio);
-        const auto project = studio.session().verdict()->loaded.configuration;
-        QVERIFY2(project && project->settings.config.explicitRemoval &&
-                     project->settings.config.finalSnapshots,
-                 qPrintable(textOf(studio, m_file)));
+        finishCommand(studio, u"Upgrade"_s);
+        QTRY_VERIFY(textOf(studio, m_file).contains("{name: owner, admin: true}"_L1));
+        QTRY_COMPARE(studio.session().verdict()->count(Severity::Error), 0);
     }
 
     void theQuickFixChangesTheIdBack()

@@ -781,6 +781,7 @@ private Q_SLOTS:
                                      Remedies::restoreSnapshot(u"snap-1"_s),
                                      Remedies::deleteSnapshots(),
                                      Remedies::listSnapshots(),
+                                     Remedies::rebuildState(),
                                      Remedies::sync()}) {
             window().workspace()->remedyActions({remedy}).first()->trigger();
             QTRY_VERIFY2_WITH_TIMEOUT(QApplication::activeModalWidget(), qPrintable(remedy.title), patience);
@@ -917,8 +918,8 @@ private Q_SLOTS:
     void aProjectWithEveryKindOfStorage()
     {
         m_studio.reset();
-        m_applied =
-            labProject().left(labProject().indexOf("storages:")) + R"(config: {explicit_removal: false}
+        m_applied = labProject().left(labProject().indexOf("storages:")) + R"(state: local
+config: {explicit_removal: false}
 storages:
   - {name: data, size: 5}
   - {name: logs, size: 5}

@@ -53,7 +53,7 @@ private Q_SLOTS:
     void encryptThenLook()
     {
         Studio studio;
-        studio.write(u"cfg/encryption.yml"_s, "encryption:\n  recipients:\n    - age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n\n");
+        studio.write(u"cfg/encryption.yml"_s, "encryption:\n  recipients:\n    - age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll\n");
         const QByteArray text = studio.read(m_file);
         const qsizetype at = text.indexOf("    groups: [research]\n");
         QVERIFY(at > 0);
@@ -103,7 +103,7 @@ private Q_SLOTS:
     void historyEndsAtTheEncryption()
     {
         Studio studio;
-        studio.write(u"cfg/encryption.yml"_s, "encryption:\n  recipients:\n    - age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n\n");
+        studio.write(u"cfg/encryption.yml"_s, "encryption:\n  recipients:\n    - age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll\n");
         QVERIFY(studio.open());
         studio.window().workspace()->jump({m_file, {}});
         editor::EditorView *view = studio.window().tabs()->currentView();
@@ -141,7 +141,7 @@ private Q_SLOTS:
     void noCompanionBringsItBack()
     {
         Studio studio;
-        studio.write(u"cfg/encryption.yml"_s, "encryption:\n  recipients:\n    - age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n\n");
+        studio.write(u"cfg/encryption.yml"_s, "encryption:\n  recipients:\n    - age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll\n");
         studio.write(u"storages/more.yaml"_s, "# More.\nstorages:\n");
         const QByteArray text = studio.read(m_file);
         studio.write(m_file, text + "  - name: nest\n    groups: [research]\n    description: acorns\n");

@@ -20,7 +20,7 @@ using namespace csis::test;
 namespace {
 
 const QString projectFile = u"csis.yaml"_s;
-const QByteArray shortProject = "defaults: 1\nid: demo\nregion: us-east-1\n"
+const QByteArray shortProject = "defaults: 2\nid: demo\nregion: us-east-1\n"
                                 "users:\n"
                                 "  - name: alice\n"
                                 "storages:\n"

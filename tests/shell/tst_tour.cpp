@@ -509,9 +509,9 @@ private Q_SLOTS:
         test::apply(sheetOf(trial));
         QTRY_COMPARE(trial.window().workspace()->target(), run::Target::Cloud);
         const QByteArray text = trial.session().bytes(u"csis.yaml"_s);
-        QVERIFY2(
-            text.simplified().contains("id: lab region: us-east-1 profile: lab account_id: '123456789012'"),
-            text);
+        QVERIFY2(text.contains("\nid: lab\n"), text);
+        QVERIFY2(text.simplified().contains("region: us-east-1 profile: lab account_id: '123456789012'"),
+                 text);
     }
 
     void resetTheSandboxAndDryRun()

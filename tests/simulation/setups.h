@@ -18,12 +18,14 @@ inline void copyQuickstart(const SimulatedProject &project)
                               project.request.root),
                    0);
     project.edit("../../tfmodules", "tfmodules", u"cfg/_config.yml"_s);
+    replaceExampleKeys(project.request.root);
 }
 
 /// Puts a shell script first on PATH, until the project ends.
 inline void addProgram(const SimulatedProject &project, const QString &name, const QByteArray &script)
 {
     const QString path = project.request.root + u"-bin/"_s + name;
+    QFile::remove(path); // an earlier one cannot be overwritten while it is being started
     QVERIFY(writeBytes(path, "#!/bin/sh\n" + script) &&
             QFile::setPermissions(path, QFile::ReadOwner | QFile::ExeOwner));
     qputenv("PATH", QFileInfo(path).path().toUtf8() + ':' + qgetenv("PATH"));

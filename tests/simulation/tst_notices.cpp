@@ -702,9 +702,10 @@ private Q_SLOTS:
                                        "admin: true}]\ninstances: [{name: web}]\n");
         const auto problems = [&] { return outside(project, u"validate"_s); };
         CSIS_ENDS_WITH(PASTE(problems(), upgradeDefaults, ()), 0);
-        QVERIFY(!problems().err.contains("[user.admin]"_L1));
+        QVERIFY(!problems().err.contains("[project.outdated-defaults]"_L1));
 
         CSIS_ENDS_WITH(applyInPipe(project), 0);
+        project.edit("name: web", "name: web, root_volume_size: 40");
         project.edit("variable \"root_volume_size\"", "variable \"older\"",
                      u"tfmodules/aws_instance/variables.tf"_s);
         CSIS_ENDS_WITH(PASTE(problems(), upgradeModules, ()), 0);
@@ -738,6 +739,7 @@ private Q_SLOTS:
                             QDirIterator::Subdirectories);
         QVERIFY(QFile::remove(states.next()));
         VERIFY_HAS(PASTE(outside(project, u"state sync"_s), plan, ()).err, "restore the");
+        CSIS_ENDS_WITH(PASTE(applyInPipe(project), rebuildState, ()), 0); // mishaps applies the imports
     }
 
     void remediesForImages()

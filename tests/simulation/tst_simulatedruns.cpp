@@ -22,7 +22,8 @@ private Q_SLOTS:
     void theLifeOfTheQuickstart()
     {
         SimulatedProject project;
-        CSIS_ENDS_WITH(runProgram({u"init"_s, project.request.root}, {}), 0);
+        CSIS_ENDS_WITH(runProgram({u"init-config"_s, project.request.root}, {}), 0);
+        replaceExampleKeys(project.request.root);
         const auto record = [&](const char *name) {
             return fileBytes(project.path(u"meta-state/%1.yaml"_s.arg(QLatin1StringView(name))));
         };
@@ -70,6 +71,8 @@ private Q_SLOTS:
         project.edit(
             storages.first(storages.indexOf("  # Any number")).sliced(storages.indexOf("  - name: scratch")),
             {}, u"storages/storages.yaml"_s);
+        CSIS_ENDS_WITH(project.apply(), 1);
+        CSIS_ENDS_WITH(project.command("remove storage scratch"), 0);
         const SimulatedRun removal = project.apply();
         CSIS_ENDS_WITH(removal, 0);
         QCOMPARE(gateOf(removal, u"disks").changes.value(0).sanctionedBy, u"module.storage_scratch");

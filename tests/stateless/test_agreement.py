@@ -11,7 +11,7 @@ import zipfile
 from estate import PROVIDER, EstateTest, RootTest, main
 from test_types import DATA, write_function
 
-RECIPIENT = "age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n"  # of complete.age-identity
+RECIPIENT = "age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll"  # of complete.age-identity
 SETTINGS = "estate.csis.hcl"
 FAR = 'provider "aws" {\nalias = "far"\nregion = "eu-west-1"\n}\n'
 SWITCHES = ("block_public_acls", "block_public_policy", "ignore_public_acls", "restrict_public_buckets")

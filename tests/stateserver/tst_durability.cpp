@@ -250,7 +250,7 @@ private Q_SLOTS:
         const QString watch = environment("CSIS_FLUSHWATCH");
         if (watch.isEmpty())
             QSKIP("a sanitizer is in the way");
-        m_stand->configure("backup_recipients: [age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n]\n");
+        m_stand->configure("backup_recipients: [age1yza4f98vt6kq8fuxq97eelmu7exd0uw06azgfwln0s4adfwrkf7qq2pnll]\n");
         const QString log = m_stand->file(u"flushes"_s);
         QVERIFY(QDir().mkpath(m_stand->file(u"kept"_s)));
         CSIS_ENDS_WITH(m_stand->run({u"backup"_s, m_stand->file(u"kept/a.tar"_s)}, {}, {{u"LD_PRELOAD"_s, watch}, {u"CSIS_FLUSH_LOG"_s, log}}), 0);

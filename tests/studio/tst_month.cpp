@@ -23,6 +23,7 @@ class TestMonth : public QObject
     static constexpr double large = 0.0832;
     static constexpr double gpu = 1.006;
     static constexpr double gibibyte = 0.08;
+    static constexpr double rootGibibyte = 0.10; // the sandbox's AMIs have gp2 volumes
     static constexpr int replacedHoursAgo = 50;
 
     QTemporaryDir m_home;
@@ -200,8 +201,8 @@ instances:
             QVERIFY2(found.isDouble() && std::abs(found.toDouble() - expected) < 0.01,
                      qPrintable(u"%1 is not %2"_s.arg(found.toDouble()).arg(expected)));
         };
-        const double web = (oldHours * small) + (newHours * large) + (20 * gibibyte * share);
-        const double stopped = (gpuHours * gpu) + (30 * gibibyte * share);
+        const double web = (oldHours * small) + (newHours * large) + (20 * rootGibibyte * share);
+        const double stopped = (gpuHours * gpu) + (30 * rootGibibyte * share);
         expect(itemOf(cost, u"web"_s)[u"hours"], oldHours + newHours);
         expect(itemOf(cost, u"web"_s)[u"cost"], web);
         expect(itemOf(cost, u"gpu"_s)[u"hours"], gpuHours);
@@ -210,7 +211,8 @@ instances:
         expect(cost[u"so_far"][u"cost"], web + stopped + (100 * gibibyte * share));
         expect(cost[u"savings"][0][u"saving"], (643 * small) + (50 * large));
         expect(cost[u"savings"][1][u"saving"], 100 * gibibyte);
-        expect(json("status --all --json")[u"totals"][u"hourly"], large + (150 * gibibyte / 730));
+        expect(json("status --all --json")[u"totals"][u"hourly"],
+               large + (((50 * rootGibibyte) + (100 * gibibyte)) / 730));
         QVERIFY(cli("cost --so-far").out.contains("Set `idle_stop: 1h` in its entry"_L1));
         QVERIFY(cli("status").out.contains("1 of 2 running"_L1));
     }

@@ -99,6 +99,7 @@ class TestProjectFlows : public QObject
 
     void simulateTheCloud()
     {
+        replaceExampleKeys(m_studio->tree());
         for (const auto &[name, value] : m_aws->variables.asKeyValueRange())
             qputenv(qPrintable(name), value.toUtf8());
     }
@@ -169,6 +170,8 @@ private Q_SLOTS:
 
     void confirmRemovals()
     {
+        QVERIFY(edit(m_studio->path(u"cfg/_config.yml"_s), "\nconfig:\n",
+                     "\nconfig:\n  explicit_removal: false\n"));
         QVERIFY(m_studio->open());
         planAndApply(Status::AwaitingApproval);
         approve();

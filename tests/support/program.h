@@ -4,6 +4,7 @@
 
 #include "tests/support/testmain.h"
 
+#include <QDirIterator>
 #include <QDir>
 #include <QFile>
 #include <QJsonDocument>
@@ -85,6 +86,15 @@ inline bool edit(const QString &path, const QByteArray &before, const QByteArray
     if (!bytes.contains(before))
         return false;
     return writeBytes(path, bytes.replace(before, after));
+}
+
+/// Runs against the cloud target reject the SSH keys of the quickstart.
+inline void replaceExampleKeys(const QString &project)
+{
+    for (QDirIterator files(project, {QStringLiteral("*.yml"), QStringLiteral("*.yaml")}, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+        const QString path = files.next();
+        writeBytes(path, fileBytes(path).replace("ICrQr", "ICrQA").replace("IEz5j", "IEz5A").replace("IOJED", "IOJEA"));
+    }
 }
 
 /// The events of a stream of JSON lines.

@@ -8,6 +8,12 @@ import traceback
 import unittest
 
 
+def replace_example_keys(project):
+    """Runs against the cloud target reject the SSH keys of the templates."""
+    for path in [*project.glob("cfg/*.yml"), *project.glob("groups/*.yaml")]:
+        path.write_text(re.sub("(NTE5AAAAI(?:CrQ|Ez5|OJE)).", r"\1A", path.read_text()))
+
+
 class Scenario(unittest.TestCase):
     """A failed check of text fails the test when it ends, and does not keep the next step from running under --failfast.
 

@@ -71,6 +71,7 @@ private Q_SLOTS:
         m_said.clear();
         m_applied.clear();
         QVERIFY(files::copyTemplate(test::sourceDir(), u"quickstart"_s, m_tree, false).has_value());
+        test::replaceExampleKeys(m_tree);
     }
 
     void whatIsAppliedIsRecorded()

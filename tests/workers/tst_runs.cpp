@@ -246,7 +246,7 @@ private Q_SLOTS:
         const auto copied = files::copyTemplate(data.path(), u"small"_s, tree, false);
         QVERIFY(copied.has_value());
         QCOMPARE(*copied, (QStringList{u".gitignore"_s, u"cfg/_config.yml"_s, u"tfmodules/aws_instance/main.tf"_s}));
-        QCOMPARE(read(tree + u"/cfg/_config.yml"_s), "id: x\r\nconfig:\r\n  # module_source_base: no\r\n  module_source_base: 'tfmodules' # here\r\n");
+        QCOMPARE(QString::fromUtf8(read(tree + u"/cfg/_config.yml"_s)).replace(QRegularExpression(u"[-0-9a-f]{36}"_s), u"UUID"_s).toUtf8(), "id: x\r\nuuid: UUID\r\nconfig:\r\n  # module_source_base: no\r\n  module_source_base: 'tfmodules' # here\r\n");
 
         QVERIFY(write(tree + u"/cfg/_config.yml"_s, "mine"));
         const auto refused = files::copyTemplate(data.path(), u"small"_s, tree, false);

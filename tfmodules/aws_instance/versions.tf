@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 
+# CSIS module version: 8
 terraform {
   required_version = ">= 1.6"
 

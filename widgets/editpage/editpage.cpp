@@ -383,7 +383,7 @@ void EditPage::connectRefresh()
         if (m_workspace->views())
             m_outline->model()->setRows({m_workspace->views(), m_workspace->views()->outline.get()});
         if (const auto project = m_workspace->configuration())
-            m_outline->setSingleFile(config::isSingleFile(*project));
+            m_outline->setSingleFile(project->isSingleFile);
     });
     add(u"unsaved"_s, u"outline"_s, [this] {
         m_outline->model()->setUnsaved(

@@ -77,7 +77,7 @@ void FormBinding::refreshForm()
         const model::Item *item = verdict->loaded.configuration->item(m_workspace->selection()->item());
         if (item)
             content = forms::itemContent(verdict, *item);
-        else if (file == model::singleFile && config::isSingleFile(*verdict->loaded.configuration))
+        else if (file == model::singleFile && verdict->loaded.configuration->isSingleFile)
             content = forms::projectContent(verdict);
         m_item = item ? item->ref() : model::ItemRef();
         m_formDrawn = m_formNow = verdict->tree.files.value(content.file);

@@ -119,8 +119,8 @@ QList<Fix> QuickFixes::operationsFor(const Diagnostic &problem)
     };
     if (problem.id == "state.moved"_L1) {
         const QString root = problem.arguments.value(u"root"_s);
-        offer(project && project->defaultsVersion > 0 ? tr("Migrate the state…")
-                                                      : tr("Migrate the state of %1…").arg(root),
+        offer(project && project->isSingleFile ? tr("Migrate the state…")
+                                               : tr("Migrate the state of %1…").arg(root),
               [this, root] { Q_EMIT m_workspace->migrationAsked(root); });
     }
     for (const Remedy &remedy : problem.advice.remedies)

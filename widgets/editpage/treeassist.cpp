@@ -95,7 +95,7 @@ editor::Proposals TreeAssist::complete(const QString &path, const QString &text,
         for (const forms::Suggestion &one : values ? *values : QList<forms::Suggestion>())
             proposals.items.append({editor::Proposal::Kind::Value, one.value, {}, one.detail, {}});
     }
-    if (m_loaded && m_loaded->configuration && m_loaded->configuration->defaultsVersion > 0)
+    if (m_loaded && m_loaded->configuration && m_loaded->configuration->isSingleFile)
         hideImplied(proposals.items, context, *m_loaded->configuration);
     return proposals;
 }

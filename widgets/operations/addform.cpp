@@ -4,7 +4,6 @@
 
 #include "core/aws/imagearchitecture.h"
 #include "core/aws/instanceviews.h"
-#include "core/aws/liveupdates.h"
 #include "core/aws/stockimage.h"
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
@@ -160,10 +159,8 @@ QList<FormField> AddForm::userRows() const
                       .doc = tr("The user gets the SSH keys that this account has published."),
                       .form = {tr("Or a %1 user name").arg(name)}}});
     }
-    if (m_project.defaultsVersion >= 2)
-        rows.append(row(u"admin"_s));
-    if (m_project.defaultsVersion > 0)
-        return rows;
+    if (m_project.isSingleFile)
+        return rows << row(u"admin"_s);
     FormField group{groupRow,
                     {.name = u"members"_s,
                      .doc = tr("The user gets an account on the instances of this group."),
@@ -195,9 +192,8 @@ QList<FormField> AddForm::storageRows() const
             continue;
         const QString value = builder->isDefault ? QString() : builder->name;
         const QString &kind = kinds.at(std::size_t(builder->traits().kind));
-        type.options.insert(
-            builder->isDefault ? 0 : type.options.size(),
-            {value, m_project.defaultsVersion > 0 ? kind : u"%1 · %2"_s.arg(kind, builder->name)});
+        type.options.insert(builder->isDefault ? 0 : type.options.size(),
+                            {value, m_project.isSingleFile ? kind : u"%1 · %2"_s.arg(kind, builder->name)});
         if (!chosen || value == m_values.value(type.path))
             chosen = builder;
     }
@@ -208,7 +204,7 @@ QList<FormField> AddForm::storageRows() const
         rows.last().field.defaultText = QString::number(ebs->size);
     }
     const bool isBucket = chosen && chosen->traits().kind == model::StorageKind::S3;
-    if (isBucket && m_project.defaultsVersion == 0)
+    if (isBucket && !m_project.isSingleFile)
         rows.append(row(u"bucket_name"_s));
     rows.append(row(u"backup"_s));
     if (!isBucket)
@@ -218,7 +214,7 @@ QList<FormField> AddForm::storageRows() const
                       .refersTo = u"instances"_s,
                       .doc = tr("These instances mount it under /mnt."),
                       .form = {tr("Mount on")}}});
-    if (m_project.defaultsVersion == 0)
+    if (!m_project.isSingleFile)
         rows.append(row(u"groups"_s));
     return rows;
 }
@@ -235,7 +231,7 @@ QString AddForm::fittingImage() const
         const QString architecture = aws::imageArchitecture(m_project, m_verdict->meta, image, runtime, {});
         // A single file switches to an image's arm64 variant by itself.
         const bool isOtherArchitecture =
-            m_project.defaultsVersion > 0
+            m_project.isSingleFile
                 ? image.name.endsWith(config::armImageSuffix) || config::OwnImage::isNamed(image.name)
                 : type && !architecture.isEmpty() && architecture != type->architecture;
         return std::tuple(isOtherArchitecture, hasDriver != (type && type->gpus > 0), image.group.isEmpty());
@@ -259,11 +255,8 @@ QList<FormField> AddForm::instanceRows() const
     storages.field.refersTo = u"storages"_s;
     QList<FormField> rows{type, image, storages, row(u"users"_s)};
     rows.last().field.defaultText = tr("everyone");
-    if (m_project.settings.config.liveUpdates) {
-        const bool areAllLive = aws::everyRuntimeHasLiveUpdates(m_project);
-        rows << row(u"packages"_s) << row(u"updates"_s, areAllLive ? u"security"_s : QString())
-             << row(u"idle_stop"_s);
-    }
+    if (m_project.settings.config.liveUpdates)
+        rows << row(u"packages"_s) << row(u"updates"_s) << row(u"idle_stop"_s);
     if (m_project.builders.value(config::BuilderClass::Instance).size() > 1)
         rows.append(row(u"type"_s));
     return rows;
@@ -352,7 +345,7 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
     };
     const auto mount = [this](const QString &storage) {
         const QString name = yaml::writeScalar(storage, yaml::Style::Flow);
-        return m_project.defaultsVersion >= 2
+        return m_project.isSingleFile
                    ? name
                    : u"name: %1\nmount_point: %2"_s.arg(name, yaml::writeScalar(u"/mnt/"_s + storage));
     };

@@ -28,6 +28,7 @@ CommandField AdvancedOptions::fieldFor(const desk::CommandDeclaration::Option &o
         {u"--metrics"_s, {tr("Show only the permission to read running hours"), {}}},
         {u"--release-lock"_s, {tr("Lock of a killed run to release"), tr("its ID")}},
         {u"--restore-access"_s, {tr("Withdrawn access to grant again"), tr("a location or a policy")}},
+        {u"--adopt"_s, {tr("Role of another project to use anyway"), tr("its name")}},
         {u"--roles"_s, {tr("Show the roles that an administrator must create"), {}}},
         {u"--runtime"_s, {tr("Runtime"), tr("optional")}},
         {u"--sso-region"_s, {tr("Region of the portal"), tr("the profile's region")}},

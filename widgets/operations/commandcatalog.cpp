@@ -69,7 +69,7 @@ CommandRequest CommandCatalog::request(const QString &id, const QMap<QString, QS
             field.choices.clear();
     }
     const auto project = m_workspace->configuration();
-    if (project && project->defaultsVersion > 0) // it has only the implied one
+    if (project && project->isSingleFile) // it has only the implied one
         request.withheld.append(u"--runtime"_s);
     // The self-test deletes only what it creates.
     if (project && request.isIrreversible && id != "self-test"_L1)
@@ -115,8 +115,8 @@ CommandCatalog::Requests CommandCatalog::projectRequests() const
                   tr("Convert"))},
         {u"upgrade-defaults"_s,
          declared(u"upgrade-defaults"_s, tr("Upgrade the implied values"),
-                  tr("Moves csis.yaml to the newest implied values, which add shared folders, buckets and "
-                     "more images. The next apply replaces nothing."),
+                  tr("Writes into csis.yaml what its version of the defaults implied, and moves it to the "
+                     "current version. The next apply replaces nothing."),
                   tr("Upgrade"))},
         {u"upgrade-modules"_s,
          declared(u"upgrade-modules"_s, tr("Upgrade the OpenTofu modules"),

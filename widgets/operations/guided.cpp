@@ -53,7 +53,7 @@ QList<Operation> onInstance(const config::Configuration &tree, const meta::MetaS
             operations.append(Operation::Replace);
         else if (replacement == launch.build)
             operations.append(Operation::CancelReplacement);
-        if (tree.defaultsVersion > 0 || !declared->availabilityZone.isEmpty())
+        if (tree.isSingleFile || !declared->availabilityZone.isEmpty())
             operations.append(Operation::Move);
         operations.append(Operation::Verify);
     }

@@ -235,7 +235,7 @@ QList<PaletteEntry> ItemOperations::entries(const model::ItemRef &item)
          look::icon(u"follow"_s),
          [this, item] { startMove(item, {}); }},
         {u"item.delete"_s, tr("Delete…"), {}, look::icon(u"delete"_s), [this, item] { startDelete(item); }}};
-    if (config::isSingleFile(*m_workspace->configuration()))
+    if (m_workspace->configuration()->isSingleFile)
         all.removeIf([](const PaletteEntry &entry) { return entry.id == "item.move"_L1; });
     return all;
 }
@@ -315,7 +315,7 @@ void ItemOperations::startAdd(const QString &kind)
         return;
     const QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), kind);
     const schema::Kind *described = model::listKind(kind, model::builderTypes(kind).value(0));
-    if (files.isEmpty() && config::isSingleFile(*m_workspace->configuration())) {
+    if (files.isEmpty() && m_workspace->configuration()->isSingleFile) {
         m_workspace->showMessage(look::MessageBar::Kind::Info,
                                  tr("A single-file project has only users, storages and instances. To add "
                                     "more, convert it first."),
@@ -350,9 +350,6 @@ void ItemOperations::startAdd(const QString &kind)
         if (path == "type"_L1 || path == "machine_type"_L1)
             showFields();
     });
-    if (kind == "storages"_L1 && m_workspace->configuration()->defaultsVersion == 1)
-        sheet->addAlternative(tr("Enable shared folders and buckets…"),
-                              m_workspace->action(u"command.upgrade-defaults"_s));
     if (kind == "users"_L1)
         sheet->addAlternative(tr("Add several from a list…"), m_addUserList);
     QCheckBox *former =

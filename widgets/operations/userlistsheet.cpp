@@ -47,10 +47,9 @@ void UserListSheet::open(Workspace *workspace)
         tr("Bring back"), {},
         tr("A list skips the people who were removed, unless you enter their login names here."));
     restored->setPlaceholderText(tr("Login names of removed people, who get their files back"));
-    const QComboBox *group =
-        project.defaultsVersion > 0
-            ? nullptr
-            : sheet->addChoice(tr("Group"), project.names(u"groups"_s), operations::usualGroup(project));
+    const QComboBox *group = project.isSingleFile ? nullptr
+                                                  : sheet->addChoice(tr("Group"), project.names(u"groups"_s),
+                                                                     operations::usualGroup(project));
     QObject::connect(sheet->addButton(tr("Open a CSV file…")), &QPushButton::clicked, sheet,
                      [workspace, sheet, list] {
                          workspace->chooseUserList(sheet, [sheet, list](const Result<QString> &text) {

@@ -185,7 +185,7 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
         const bool files = group == OutlineGroup::Files;
         for (const QString &path : files ? content.files : content.metaFiles)
             rows.file(path, files ? u"files"_s : u"records"_s);
-        if (files && content.configuration && content.configuration->defaultsVersion > 0)
+        if (files && content.configuration && content.configuration->isSingleFile)
             rows.file(model::impliedFile, u"files"_s);
         return;
     }

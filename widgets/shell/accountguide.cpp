@@ -39,8 +39,8 @@ void AccountGuide::start()
     if (!runtime)
         return;
     if (!lacksAccount()) {
-        m_workspace->jump(project->defaultsVersion > 0 ? Location{model::singleFile, {}}
-                                                       : project->locate(runtime->ref()));
+        m_workspace->jump(project->isSingleFile ? Location{model::singleFile, {}}
+                                                : project->locate(runtime->ref()));
         Q_EMIT m_workspace->fieldNeeded(u"region"_s);
         return;
     }

@@ -107,7 +107,7 @@ QList<PaletteEntry> fieldEntries(Workspace *workspace, const model::ItemRef &cur
                 item ? forms::itemContent(workspace->verdict(), *item) : forms::FormContent();
             content.kind)
             entries += entriesOfForm(workspace, item->ref(), content);
-        if (item == items.first() && project->defaultsVersion > 0)
+        if (item == items.first() && project->isSingleFile)
             entries += entriesOfForm(workspace, {}, forms::projectContent(workspace->verdict()));
     }
     return entries;

@@ -91,7 +91,7 @@ void SharedStateGuide::start()
     const auto project = m_workspace->configuration();
     if (isShared(*project)) {
         m_workspace->showStatus(tr("This project's state is shared already."));
-    } else if (project->defaultsVersion > 0) {
+    } else if (project->isSingleFile) {
         declareBucket();
     } else {
         auto *add = new QAction(tr("Add a state backend…"), this);

@@ -23,7 +23,7 @@ bool templateNeedsAccount(const QString &name)
     return name.startsWith("standard-"_L1);
 }
 
-// Its account and its users are examples, which `init-config` does not replace.
+// Its account and its users are examples, which `init` does not replace.
 bool templateIsCopiedAsItIs(const QString &name)
 {
     return name == "quickstart"_L1 || name == "complete"_L1;
@@ -68,7 +68,7 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     QFormLayout *project = addStep(tr("Step 2 of 2: Project"), m_found);
     addPathRow(project, tr("&Directory"), m_directory,
                [this] { return QFileDialog::getExistingDirectory(this); });
-    m_template->addItem(tr("One file: an instance and a volume, with local state"), u"minimal"_s);
+    m_template->addItem(tr("One file: an instance and a volume"), u"minimal"_s);
     m_template->addItem(tr("A lab: two instances with shared storage"), u"lab"_s);
     m_template->addItem(tr("A class: two instances with shared homes, on a schedule"), u"class"_s);
     m_template->addItem(tr("An application with a database on a second instance"), u"database"_s);
@@ -77,8 +77,7 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     m_template->addItem(tr("A lab in Europe, with working hours and a cost center"), u"europe"_s);
     m_template->addItem(tr("For a team: several files, with state in S3"), u"standard-aws"_s);
     m_template->addItem(tr("For a team with several groups of users"), u"standard-aws-posix"_s);
-    m_template->addItem(tr("To read: several files, without the safeguards against deletion"),
-                        u"quickstart"_s);
+    m_template->addItem(tr("To read: a small project in several files"), u"quickstart"_s);
     m_template->addItem(tr("To read: every feature, in several files"), u"complete"_s);
     m_template->setMaxVisibleItems(m_template->count());
     project->addRow(tr("Temp&late"), m_template);
@@ -232,7 +231,7 @@ void ProjectWizard::advance()
                               m_vpc->text().trimmed());
         return;
     }
-    QStringList arguments{u"init-config"_s, directory(), u"--from"_s, chosen};
+    QStringList arguments{u"init"_s, directory(), u"--from"_s, chosen};
     if (templateIsCopiedAsItIs(chosen)) {
         Q_EMIT creationAsked(arguments);
         return;

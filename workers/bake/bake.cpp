@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
+#include "core/config/examplekeys.h"
 #include "core/lifecycle/bakerecord.h"
 #include "workers/bake/packertool.h"
 #include "workers/bake/unfinishedbakes.h"
@@ -475,6 +476,9 @@ CommandAnswer bakeImages(const BakeRequest &request, RunSession &session)
     session.opened = tree->configuration->opened;
     if (const QStringList obstacles = bakeObstacles(request, *tree); !obstacles.isEmpty())
         return refusal(u"bake: "_s + session.conceal(obstacles.join(u'\n')));
+    if (const Result<void> keys = config::rejectExampleKeys(*tree->configuration);
+        !keys && tree->target == Target::Cloud)
+        return refusal(u"bake: "_s + session.conceal(keys.error().message));
     Result<RunFolder> folder = RunFolder::make(request.tree.root, session.id);
     if (!folder)
         return refusal(u"bake: "_s + folder.error().message);

@@ -7,6 +7,7 @@
 #include "core/base/remedies.h"
 #include "core/model/singlefile.h"
 #include "workers/cloud/say.h"
+#include "workers/cloud/sharednetwork.h"
 
 #include <QUrl>
 
@@ -59,11 +60,10 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
             needs.s3RouteTables.clear();
         needs.interfaceEndpoints.removeAll(endpoint.service);
     }
-    const Result<QString> warning = s3EndpointWarning(client, *network, needs.project);
-    if (!warning)
-        return std::unexpected(warning.error());
-    if (!warning->isEmpty())
-        needs.notes.append(*warning);
+    const auto shared = sharedNetworkOf(client, *network, needs.project);
+    if (!shared)
+        return std::unexpected(shared.error());
+    needs.sharedNetwork = *shared;
     needs.notes += borrowed;
     needs.notes.append(tr("Instances in %1 have no internet access without `internet: true`. Amazon Linux "
                           "installs packages through "
@@ -146,43 +146,6 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
 }
 
 } // namespace
-
-Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &network,
-                                  const QString &project)
-{
-    const QString &table = network.routes.table;
-    const auto servesS3 = [&](const VpcEndpoint &one) {
-        return one.service == "s3"_L1 && one.routeTables.contains(table);
-    };
-    if (network.routes.egress == Egress::Nat || std::ranges::any_of(network.endpoints, servesS3))
-        return QString();
-    const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, network.vpc}});
-    const auto tables = describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, inVpc);
-    const auto instances = describeInstances(client, inVpc);
-    if (!tables || !instances)
-        return std::unexpected(tables ? instances.error() : tables.error());
-    const auto usesTable = [&](const live::Element &attached) {
-        return routesOf(*tables, attached["subnetId"_L1].text).table == table;
-    };
-    QStringList others;
-    for (const live::Element &instance : *instances) {
-        const live::AwsTags tags = instance["tagSet"_L1].tags();
-        if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1 ||
-            tags.value(aws::projectTag) == aws::projectTagValue(project) ||
-            (!usesTable(instance) &&
-             std::ranges::none_of(instance["networkInterfaceSet"_L1].children, usesTable)))
-            continue;
-        const QString &id = instance["instanceId"_L1].text;
-        others.append(tags.contains(u"Name"_s) ? u"%1 (%2)"_s.arg(id, tags.value(u"Name"_s).simplified())
-                                               : id);
-    }
-    if (others.isEmpty())
-        return QString();
-    return tr("The S3 endpoint changes the route table %1, which other instances use: %2. Their open "
-              "connections "
-              "to S3 will break, and bucket policies that allow their public addresses will no longer match.")
-        .arg(table, others.join(u", "_s));
-}
 
 Result<QStringList> noteOnBorrowedEndpoints(const AwsClient &client, const aws::BootstrapInputs &needs)
 {

@@ -10,11 +10,6 @@ namespace csis::cloud {
 /// Reduces `needs` to what the account lacks. A request that fails is an error, never an absence.
 Result<aws::BootstrapInputs> findMissing(const AwsClient &client, aws::BootstrapInputs needs);
 
-/// Names the instances of others whose S3 traffic a new endpoint for this subnet would take over. Empty if
-/// there are none, or if the subnet needs no endpoint.
-Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &network,
-                                  const QString &project);
-
 /// One sentence if the instances rely on endpoints of somebody else; otherwise none.
 Result<QStringList> noteOnBorrowedEndpoints(const AwsClient &client, const aws::BootstrapInputs &needs);
 

@@ -74,7 +74,7 @@ std::optional<Fact> surveyModules(const QString &root, const config::Configurati
         return std::nullopt; // the tool gets them from elsewhere
     const QString path = QDir::cleanPath(QDir(root).absoluteFilePath(base));
     const qsizetype count = foldersIn(path).size();
-    if (count == 0 && config::isSingleFile(tree))
+    if (count == 0 && tree.isSingleFile)
         return std::nullopt; // the first run copies them
     return Fact{Thing::Modules, count > 0, count > 0 ? QString::number(count) : base, path, u"tree"_s, {}};
 }

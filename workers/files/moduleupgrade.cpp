@@ -3,8 +3,10 @@
 #include "workers/files/moduleupgrade.h"
 
 #include "core/base/linediff.h"
+#include "core/config/modulereleases.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
+#include "workers/files/say.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -75,8 +77,25 @@ QString ModuleChange::diff() const
            unifiedDiff(lines(current.value_or(QByteArray())), lines(shipped.value_or(QByteArray())));
 }
 
+QMap<QString, QByteArray> moduleTexts(const QString &directory)
+{
+    QMap<QString, QByteArray> texts;
+    for (const QString &name : QDir(directory).entryList({u"aws_*"_s}, QDir::Dirs)) {
+        const QDir module(QDir(directory).filePath(name));
+        for (const QString &file :
+             module.exists(u"variables.tf"_s) ? module.entryList({u"*.tf"_s}, QDir::Files) : QStringList())
+            texts[name] += DiskFiles().read(module.filePath(file)).value_or(QByteArray()) + '\n';
+    }
+    return texts;
+}
+
 Result<ModuleUpgrade> compareModules(const QString &shipped, const QString &copy)
 {
+    for (const QByteArray &text : moduleTexts(copy)) {
+        if (config::versionOfModule(text) > config::moduleVersion)
+            return failure(u"modules.newer"_s,
+                           tr("A later version wrote the modules in %1. Upgrade this program.").arg(copy));
+    }
     const DiskFiles disk;
     Result<ModuleUpgrade> upgrade = reviewPythonModules(shipped, copy);
     if (!upgrade)

@@ -29,7 +29,11 @@ struct ModuleUpgrade
     QMap<QString, QStringList> kept; ///< those that stay, with their resources that ours lack
 };
 
-/// Files that exist only in `copy` are the user's, except for the Python program's provider.tf.
+/// The text of each module in a directory, in the form of core/config/modulereleases.h.
+QMap<QString, QByteArray> moduleTexts(const QString &directory);
+
+/// Fails if a later version wrote the copy. Files that exist only in `copy` are the user's, except for the
+/// Python program's provider.tf.
 Result<ModuleUpgrade> compareModules(const QString &shipped, const QString &copy);
 
 /// Saves the current files under `backup`, then writes the shipped ones.

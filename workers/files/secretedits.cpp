@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/secretedits.h"
 
+#include "core/config/examplekeys.h"
 #include "core/config/sourcetree.h"
 #include "core/config/structure.h"
 #include "core/secrets/inplace.h"
@@ -27,7 +28,7 @@ class Sealer
 public:
     static Result<Sealer> of(const QStringList &texts)
     {
-        auto recipients = secrets::readRecipients(texts);
+        auto recipients = config::rejectExampleRecipient(texts).and_then([&] { return secrets::readRecipients(texts); });
         if (!recipients)
             return std::unexpected(recipients.error());
         return Sealer(std::move(*recipients));

@@ -3,6 +3,7 @@
 #include "workers/files/treetemplate.h"
 
 #include "core/config/modulebase.h"
+#include "core/config/projectids.h"
 #include "core/model/singlefile.h"
 #include "workers/files/atomic.h"
 #include "workers/files/say.h"
@@ -11,6 +12,7 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QSaveFile>
+#include <QUuid>
 
 using namespace Qt::StringLiterals;
 
@@ -42,6 +44,14 @@ void gatherCopies(const QString &from, const QString &prefix, Copies &copies)
         if (std::ranges::none_of(parts, [](const QString &part) { return leftovers.contains(part); }) && !isLeftRecord(path, base.filePath(path)))
             copies.insert(prefix + path, base.filePath(path));
     }
+}
+
+Result<QByteArray> withUuid(const QString &path, const QByteArray &bytes)
+{
+    config::ProjectEdit file(yaml::Source{path, bytes});
+    if (file.at(config::Place{path} / u"id").isScalar())
+        config::setUuid(file, path, QUuid::createUuid().toString(QUuid::WithoutBraces));
+    return file.contents(path);
 }
 
 std::unexpected<Error> notWritten(const QString &path, const QString &why)
@@ -89,8 +99,8 @@ QStringList templateNames(const QString &dataFolder)
         if (const QDir example(folder.filePath()); example.exists(u"cfg"_s) || example.exists(model::singleFile))
             names.append(folder.fileName());
     }
-    if (names.removeOne(u"quickstart"_s))
-        names.prepend(u"quickstart"_s); // the one to begin with
+    if (names.removeOne(u"minimal"_s))
+        names.prepend(u"minimal"_s); // the one to begin with
     return names;
 }
 
@@ -125,6 +135,8 @@ Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name,
         Result<QByteArray> written = copy.key().startsWith("cfg/"_L1) ? config::withModuleBase(copy.key(), bytes, u"tfmodules"_s) : bytes;
         if (written && filter)
             written = filter(copy.key(), *written);
+        if (written && (copy.key() == model::singleFile || copy.key().startsWith("cfg/"_L1)))
+            written = withUuid(copy.key(), *written);
         if (!written)
             return notWritten(path, written.error().message);
         if (!file.open(QIODevice::WriteOnly) || file.write(*written) != written->size() || !file.commit())

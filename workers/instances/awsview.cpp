@@ -29,16 +29,9 @@ const model::Instance *AwsView::instance(const QString &name)
     return &standIn;
 }
 
-// Meta-state of format 1 does not name the builder of an instance.
 QString AwsView::rootOf(const model::ItemRef &item) const
 {
-    const config::Configuration &configuration = *m_tree.configuration;
-    if (QString recorded = lifecycle::recordedRoot(m_tree.meta, item); !recorded.isEmpty())
-        return recorded;
-    if (const model::Instance *declared = configuration.instance(item.name))
-        return declared->type;
-    const model::Builder *builder = configuration.defaultBuilder(config::BuilderClass::Instance);
-    return builder ? builder->name : QString();
+    return lifecycle::rootOfItem(*m_tree.configuration, m_tree.meta, item);
 }
 
 AwsView::Place *AwsView::placeOf(const QString &root)

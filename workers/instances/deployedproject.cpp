@@ -15,6 +15,7 @@
 #include "workers/files/system.h"
 #include "workers/project/projectcopy.h"
 #include "workers/runs/accountcheck.h"
+#include "workers/runs/firstkeys.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 #include "workers/team/metastatesync.h"
@@ -150,7 +151,9 @@ void DeployedProject::readBackends()
             deadline.request_stop();
     });
     const Clock::Instant now = files::SystemClock().now();
-    const Result<LoadedTree> located = lacksAccountId(*m_tree) ? loadWithAccountId(options, now) : m_tree;
+    Result<LoadedTree> located = lacksFirstKeys(*m_tree) ? loadWithFirstKeys(options, now) : m_tree;
+    if (!located && lacksStateKey(*m_tree) && lifecycle::deployedItems(m_tree->meta).isEmpty())
+        located = m_tree; // a new project needs no sign-in
     const Result<ProjectCopy> copy = ProjectCopy::create(*m_tree->configuration);
     Result<MetaStateUpdate> update = located.and_then([&](const LoadedTree &tree) {
         return copy.and_then([&](const ProjectCopy &one) {

@@ -22,8 +22,7 @@ QString appliedHours(const meta::MetaState &meta, const QString &instance)
 {
     const model::ItemRef item{aws::instancesKind, instance};
     model::InstanceOptions applied;
-    aws::RecordedSettings(meta, item, meta::Resources(meta).find(item.kind, instance), nullptr)
-        .readInto(applied);
+    aws::RecordedSettings(meta::Resources(meta).find(item.kind, instance), nullptr).readInto(applied);
     return applied.schedule ? review::RowText::schedule(*applied.schedule) : QString();
 }
 

@@ -13,6 +13,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/accountdrift.h"
 #include "workers/instances/instanceupdater.h"
+#include "workers/instances/loststates.h"
 #include "workers/instances/storageimport.h"
 #include "workers/process/hints.h"
 #include "workers/runs/events.h"
@@ -361,7 +362,11 @@ CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment
     if (!environment)
         return refusal(u"state: "_s + environment.error().message);
     operations::Reality reality = askReality(*tree->configuration, tree->meta, *environment);
+    const CommandAnswer rebuilt = request.import.storages ? importLostStates(request.tree, *tree, reality) : CommandAnswer();
+    if (rebuilt.exit != 0)
+        return rebuilt;
     CommandAnswer adapted = request.import.storages ? importForeignStorages(request.tree, *tree, reality) : CommandAnswer();
+    adapted.out = rebuilt.out + adapted.out;
     if (!adapted.out.isEmpty())
         tree = loadTree(request.tree, started);
     if (const auto failed = loadFailure(tree))

@@ -44,8 +44,7 @@ public:
         declare();
         config::withdrawRequests(m_edit, aws::resourceId(m_tree.meta, m_item));
         // The entry of an instance brings its implied home volume back.
-        const bool impliesHomes =
-            m_item.kind == aws::instancesKind && m_tree.configuration->defaultsVersion > 0;
+        const bool impliesHomes = m_item.kind == aws::instancesKind && m_tree.configuration->isSingleFile;
         for (const yaml::Node &home :
              impliesHomes ? config::impliedHomes(m_edit.at({model::singleFile})) : QList<yaml::Node>()) {
             const model::ItemRef storage{aws::storagesKind, home.find(u"name").text()};
@@ -76,9 +75,9 @@ private:
         }
         notes.append(tr("No commit has its entry, so it was rebuilt from meta-state. Check it: that lacks "
                         "comments, and settings that were never recorded."));
-        return operations::recordedEntry(
-            *m_tree.configuration, m_tree.meta, m_item,
-            m_tree.configuration->defaultsVersion > 0 ? m_edit.at({model::singleFile}) : yaml::Node());
+        return operations::recordedEntry(*m_tree.configuration, m_tree.meta, m_item,
+                                         m_tree.configuration->isSingleFile ? m_edit.at({model::singleFile})
+                                                                            : yaml::Node());
     }
 
     void declare()

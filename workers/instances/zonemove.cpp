@@ -107,7 +107,7 @@ private:
     Result<void> check() const
     {
         if (aws::viewOf(m_runtime).subnet != "default"_L1 ||
-            !(config::isSingleFile(*m_tree.configuration) || aws::hasInstanceZones(m_runtime)))
+            !(m_tree.configuration->isSingleFile || aws::hasInstanceZones(m_runtime)))
             return rejected(tr("Only an instance in a default subnet can move. With separate files, its "
                                "runtime also needs `networking.instance_zones: true`."));
         if (model::regionOfZone(m_request.zone) != m_runtime.region)

@@ -3,6 +3,7 @@
 #include "workers/live/session.h"
 
 #include "core/base/text.h"
+#include "core/config/examplekeys.h"
 #include "core/config/textmerge.h"
 #include "workers/files/systemrandom.h"
 #include "workers/live/sessionjob.h"
@@ -378,7 +379,8 @@ Result<QString> Session::openSecret(const QString &marker) const
 Result<QString> Session::sealSecret(const QString &plain) const
 {
     const bool judged = m_verdict && m_verdict->loaded.configuration;
-    const auto recipients = secrets::readRecipients(judged ? m_verdict->loaded.configuration->settings.recipients : QStringList());
+    const QStringList texts = judged ? m_verdict->loaded.configuration->settings.recipients : QStringList();
+    const auto recipients = config::rejectExampleRecipient(texts).and_then([&] { return secrets::readRecipients(texts); });
     if (!recipients)
         return std::unexpected(recipients.error());
     files::SystemRandom random;

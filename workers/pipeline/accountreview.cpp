@@ -6,6 +6,7 @@
 #include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/accountchanges.h"
+#include "core/lifecycle/loststate.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/removals.h"
 #include "core/live/refusals.h"
@@ -33,8 +34,8 @@ const model::AwsRuntime &AccountReview::runtimeOf(const Account &account) const
 bool AccountReview::canRepair(const live::Shortfall &shortfall) const
 {
     return shortfall.needsBootstrap() && shortfall.kind != ShortfallKind::AccountId &&
-           (shortfall.kind != ShortfallKind::StateBucket ||
-            lifecycle::deployedItems(m_run.tree.meta).isEmpty() || !m_run.request.migrateState.isEmpty());
+           (shortfall.kind != ShortfallKind::StateBucket || !lifecycle::needsStoredState(m_run.tree.meta) ||
+            !m_run.request.migrateState.isEmpty());
 }
 
 StageResult AccountReview::check()

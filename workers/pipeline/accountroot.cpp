@@ -102,7 +102,7 @@ QList<gate::Block> AccountRoot::reviewPlan()
 {
     for (const QString &note : operations::foreignTagNotes(m_gatedPlan))
         m_session.note(Notice::ForeignTags, note);
-    QList<gate::Block> blocks = policyBlocks() + unverifiedBlocks();
+    QList<gate::Block> blocks = policyBlocks() + networkBlocks() + unverifiedBlocks();
     if (hasChanges()) {
         const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
         m_run.plannedTerms.roots.insert(reviewKey(m_run, m_steps.parent.id), terms);
@@ -139,6 +139,23 @@ QList<gate::Block> AccountRoot::unverifiedBlocks() const
                              sentence + byReader(u' ' + tr("Fix the backend, or pass --allow-change %1=%2.")
                                                             .arg(aws::accountModule, gate::overwriteRule)),
                              aws::accountModule, gate::overwriteRule)};
+}
+
+QList<gate::Block> AccountRoot::networkBlocks() const
+{
+    QList<gate::Block> blocks;
+    for (const auto &[id, harm] : m_survey.planned().sharedNetwork.asKeyValueRange()) {
+        if (gate::isAllowed(m_run.request.allowedChanges, id, gate::sharedNetworkRule))
+            continue;
+        const QString sentence = harm + u' ' + tr("An instance with `internet: true` needs no endpoints.");
+        blocks.append(gate::allowableBlock(
+            u"loss"_s,
+            sentence + u' ' +
+                tr("If the others agree, pass --allow-change %1=%2.").arg(id, gate::sharedNetworkRule),
+            id, gate::sharedNetworkRule));
+        blocks.last().advice.sentence = sentence;
+    }
+    return blocks;
 }
 
 QList<gate::Block> AccountRoot::policyBlocks() const

@@ -38,6 +38,7 @@ private:
     Result<void> record() override;
 
     QList<gate::Block> policyBlocks() const;
+    QList<gate::Block> networkBlocks() const;
     QList<gate::Block> unverifiedBlocks() const;
 
     RunContext &m_run;

@@ -263,6 +263,7 @@ Result<void> AccountSurvey::dropUnusedEndpoints(aws::BootstrapInputs &planned)
 
 Result<void> AccountSurvey::write()
 {
+    m_planned.uuid = m_run.emitted->settings.uuid; // the survey ran before it was known
     QDir().mkpath(m_folder);
     m_lock.setStaleLockTime(0);
     if (!m_lock.tryLock())
@@ -314,6 +315,8 @@ meta::PreparedAccount AccountSurvey::recordAfter(const meta::PreparedAccount &be
         leaveOut(u"budget_email"_s);
     }
     after.project = m_needs.project;
+    if (!m_planned.uuid.isEmpty())
+        after.uuid = m_planned.uuid;
     after.lendsEndpoints = m_keepsEndpointsForOthers;
     if (!m_whyEndpointsStay.isEmpty())
         after.settings.insert(u"internet"_s, listValue(m_planned.interfaceEndpoints));

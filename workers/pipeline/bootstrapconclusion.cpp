@@ -32,7 +32,7 @@ Result<QString> BootstrapConclusion::conclude(bool hasChanges, bool hasFailedAtB
         });
     if (!m_run.request.applies())
         return describePreparation(hasChanges);
-    return m_run.saveAccountId().and_then([this] { return declareClientGroup(); }).transform([&] {
+    return m_run.saveFirstKeys().and_then([this] { return declareClientGroup(); }).transform([&] {
         return describePreparation(hasChanges);
     });
 }

@@ -15,6 +15,7 @@
 #include "core/base/tofustate.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/removals.h"
+#include "core/meta/applied.h"
 #include "core/model/statelessbackend.h"
 #include "core/review/pendingchanges.h"
 #include "core/terraform/backend.h"
@@ -55,8 +56,12 @@ public:
     {
         const QMap<QString, QString> ids = instanceIds();
         QMap<QString, QMap<QString, QString>> parts = schedulesOf(ids);
-        if (m_isThorough || std::ranges::contains(m_pending.items, m_builder.name, &review::Pending::root))
-            addParameters(ids, parts);
+        const bool hasLostState = meta::appliedRoots(m_run.tree.meta).value(m_builder.name).hasLostState;
+        if (hasLostState)
+            findSharedGroup(ids);
+        if (m_isThorough || hasLostState ||
+            std::ranges::contains(m_pending.items, m_builder.name, &review::Pending::root))
+            addParameters(ids, parts, m_isThorough || hasLostState);
         for (const auto &[name, found] : parts.asKeyValueRange())
             importOrDelete(name, ids[name], found);
         if (!m_isThorough)
@@ -258,7 +263,8 @@ private:
     }
 
     // Their names are /csis/PROFILE/accounts/INSTANCE/PART and /csis/PROFILE/accounts/reconciler/LABEL/….
-    void addParameters(const QMap<QString, QString> &ids, QMap<QString, QMap<QString, QString>> &parts)
+    void addParameters(const QMap<QString, QString> &ids, QMap<QString, QMap<QString, QString>> &parts,
+                       bool isStateIncomplete)
     {
         QStringList profiles = aws::bootstrapNeeds(*m_run.emitted, m_runtime).instanceProfiles.keys();
         profiles.append(m_runtime.sessionInstanceProfile);
@@ -273,10 +279,10 @@ private:
                         dynamic_cast<const model::TofuInstanceBuilder &>(m_builder), m_runtime),
             {});
         // A local state is not read here. Its only checkout knows of every unfinished apply.
-        const bool isProgramInState =
-            !m_isThorough && !ids.isEmpty() && std::ranges::none_of(m_run.backends, [this](const auto &one) {
-                return one->root().name == m_builder.name;
-            });
+        const bool isProgramInState = !isStateIncomplete && !ids.isEmpty() &&
+                                      std::ranges::none_of(m_run.backends, [this](const auto &one) {
+                                          return one->root().name == m_builder.name;
+                                      });
         for (const QString &profile : std::as_const(profiles)) {
             const QString prefix = u"/csis/%1/accounts/"_s.arg(profile);
             for (const QString &parameter : ask(cloud::parametersBelow, prefix)) {
@@ -343,6 +349,20 @@ private:
             if (isLeft(address) && (address.association.isEmpty() || !ids.key(address.instance).isEmpty()) &&
                 !adopts(address, aws::sshAddressPart))
                 deleteStray({{}, m_builder.name}, address.id);
+        }
+    }
+
+    // No record has its ID, but the instances are in it.
+    void findSharedGroup(const QMap<QString, QString> &ids)
+    {
+        m_needsAnswers = true;
+        for (const live::Element &listed : ask(cloud::describeInstances, cloud::QueryParameters())) {
+            for (const live::Element &group : listed["groupSet"_L1].children) {
+                if (!ids.key(listed["instanceId"_L1].text).isEmpty() &&
+                    group["groupName"_L1].text.startsWith("csis-instances-"_L1))
+                    m_run.leftovers[{{}, m_builder.name}].parts.insert(u"aws_security_group.csis_instances"_s,
+                                                                       group["groupId"_L1].text);
+            }
         }
     }
 

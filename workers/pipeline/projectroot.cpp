@@ -194,8 +194,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         blocks = duplicates();
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = checks().policyTagBlocks();
-    blocks += checks().otherResourceBlocks(m_context.removals) + checks().startBlocks() +
-              checks().formatBlocks() + checks().homeBlocks() +
+    blocks += checks().otherResourceBlocks(m_context.removals) + checks().unimportedBlocks() +
+              checks().startBlocks() + checks().formatBlocks() + checks().homeBlocks() +
               checks().restorationBlocks(m_context.request.restoredUsers) +
               missingRoleBlocks(m_context, m_root, m_gatedPlan.resources);
     for (gate::Block &block : blocks) {

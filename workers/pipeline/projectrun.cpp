@@ -15,14 +15,17 @@
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/leftoverreview.h"
 #include "workers/pipeline/leftparts.h"
+#include "workers/pipeline/modulecopy.h"
+#include "workers/pipeline/namesakes.h"
 #include "workers/pipeline/oldimages.h"
+#include "workers/pipeline/outcomecheck.h"
 #include "workers/pipeline/pendingreports.h"
 #include "workers/pipeline/preflight.h"
+#include "workers/pipeline/privatestates.h"
 #include "workers/pipeline/restorecheck.h"
 #include "workers/pipeline/rootscheduler.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/runreport.h"
-#include "workers/project/singlefileproject.h"
 #include "workers/runs/commit.h"
 #include "workers/runs/sandboxrecords.h"
 #include "workers/runs/say.h"
@@ -42,17 +45,6 @@ namespace {
 StageResult failUnless(RunContext &run, const auto &result)
 {
     return result ? StageResult::Done : run.fail(result.error());
-}
-
-StageResult copyModules(RunContext &run)
-{
-    if (!lacksImpliedModules(*run.tree.configuration))
-        return StageResult::Done;
-    const Result<void> copied = copyImpliedModules(*run.tree.configuration, run.request.keepsMetaState());
-    if (copied && !run.request.isSpeculative())
-        run.note(Notice::ModulesCopied,
-                 tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
-    return failUnless(run, copied);
 }
 
 StageResult installTool(RunContext &run)
@@ -157,6 +149,7 @@ QList<Stage> ProjectRun::stages()
     const bool plans = loads && r.plans();
     const bool launches = !r.isShutdown && r.lifecycles.contains(lifecycle::Lifecycle::InstanceImage);
     const bool applies = r.applies();
+    const bool cloud = r.target == Target::Cloud;
     // The runs that have a stage. Removing the account's resources gives nobody access, so no team check
     // applies.
     const bool project = !r.bootstrap;
@@ -165,17 +158,20 @@ QList<Stage> ProjectRun::stages()
     constexpr bool all = true;
     // clang-format off
     return {
-        {"modules",    project && loads,             of(copyModules)},
+        {"modules",    project && loads,             of(prepareModules)},
         {"tool",       all     && loads,             of(installTool)},
         {"target",     all     && loads,             own(&ProjectRun::connectTarget)},
         {"project",    project && plans,             of(checkProject)},
         {"accounts",   all     && plans,             of(checkAccounts)},
         {"survey",     all     && plans,             accounts(&AccountReview::check)},
         {"bucket",     project && plans && r.isShutdown, of(checkStateBucket)},
+        {"states",     project && plans && !r.isSpeculative() && !r.isReadOnly, of(movePrivateStates)},
         {"backends",   teams   && plans,             of(openBackends)},
         {"recovery",   project && plans,             of(recoverApplies)},
         {"sync",       teams   && plans,             of(checkBackends)},
         {"project",    teams   && plans,             of(checkProject)}, // against what the backends had
+        {"namesakes",  all     && plans && cloud,    of(checkNamesakes)},
+        {"examples",   project && plans && cloud && launches, of(checkExampleKeys)},
         {"readiness",  project && plans,             accounts(&AccountReview::requireReadiness)},
         {"renames",    project && loads,             of(recordMoves)},
         {"shutdown",   project && plans && r.isShutdown,  removals(&RemovalReview::requestAll)},
@@ -200,6 +196,7 @@ QList<Stage> ProjectRun::stages()
         {"access",     project && plans && launches, access(&AccessRevoker::announce)},
         {"preparation", all    && plans,             accounts(&AccountReview::prepare)},
         {"roots",      project,                      own(&ProjectRun::runRoots)},
+        {"missing",    project && plans,             of(reportLateBlocks), "evidence"},
         {"account",    account,                      own(&ProjectRun::runAccount)},
         {"builds",     project,                      of(runBuildLifecycles)},
         {"records",    project,                      files(&Generation::unlock), "accounts"},
@@ -211,6 +208,8 @@ QList<Stage> ProjectRun::stages()
         {"remaining",  project,                      of(reportRemaining), "evidence"},
         {"review",     project && !r.reviewFile.isEmpty(), own(&ProjectRun::saveReview)},
         {"refresh",    project && applies,           files(&Generation::regenerate)},
+        {"access",     project && applies && launches, of(requireRevocations)},
+        {"held",       project && r.mustApply,       of(requireApplyKeys)},
         {"conclusion", account,                      own(&ProjectRun::concludeBootstrap)},
     };
     // clang-format on

@@ -25,6 +25,7 @@ struct RunRequest : events::RunSettings {
     QList<lifecycle::Lifecycle> lifecycles;
     bool namesBaseImage = false; ///< the user asked for that lifecycle by name, which is how the Python program bakes
     bool stateQuery = true;
+    bool mustApply = false; ///< unlike `run`, `apply` fails if a missing key holds changes back
     Target target = Target::Cloud;
     int recordsTimeoutMs = 60000; ///< how long another program may hold the records before this run fails
     int lockTimeoutSeconds = 120; ///< how long a plan or an apply waits for the state lock

@@ -6,6 +6,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/remedies.h"
+#include "core/config/examplekeys.h"
 #include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/projectchanges.h"
@@ -105,9 +106,7 @@ StageResult checkAccounts(RunContext &context)
     }
     context.events.send(target);
     const QString account = context.accounts.isEmpty() ? QString() : context.accounts.first();
-    return !account.isEmpty() && lacksAccountId(context.tree)
-               ? context.require(context.assumeAccountId(account))
-               : StageResult::Done;
+    return account.isEmpty() ? StageResult::Done : context.require(context.assumeFirstKeys(account));
 }
 
 StageResult recoverApplies(RunContext &context)
@@ -156,6 +155,10 @@ StageResult checkBackends(RunContext &context)
                        context.request.sync ? MetaStateUpdate::Purpose::Sync : MetaStateUpdate::Purpose::Run);
         return update.records();
     });
+    if (update.namesake) {
+        context.isBehind = true;
+        return context.block(*update.namesake);
+    }
     // `destroy` cannot tell what is deployed without the backends, unless it has finished with them.
     if (const meta::AppliedRoots roots = meta::appliedRoots(context.tree.meta);
         context.request.isShutdown && !update.problems.isEmpty() &&
@@ -192,6 +195,19 @@ StageResult checkBackends(RunContext &context)
     return StageResult::Done;
 }
 
+StageResult checkExampleKeys(RunContext &context)
+{
+    const Result<void> checked = config::rejectExampleKeys(*context.emitted);
+    if (checked)
+        return StageResult::Done;
+    // A plan of deployed instances can still show what removing the keys does.
+    if (context.request.applies() ||
+        std::ranges::none_of(context.tree.meta.launchParams, &meta::LaunchParameters::launched))
+        return context.report(checked.error());
+    context.warn(Notice::WouldBlock, checked.error().message);
+    return StageResult::Done;
+}
+
 StageResult checkProject(RunContext &context)
 {
     const auto changes = lifecycle::projectChanges(*context.emitted, context.tree.meta);
@@ -199,6 +215,12 @@ StageResult checkProject(RunContext &context)
 }
 
 namespace {
+
+// A plan goes on, to show the destroy. An apply could change another root module before the gate sees it.
+bool isLeftToGate(const RunContext &context, const lifecycle::Block &block)
+{
+    return block.id == "missing"_L1 && context.request.stopsAtGate() && !context.request.isReadOnly;
+}
 
 bool isTerminated(const RunContext &context, const lifecycle::RemovalDecision &removal)
 {
@@ -260,8 +282,12 @@ StageResult checkIntent(RunContext &context)
     for (const lifecycle::Block &block :
          review.blocks +
              operations::attachmentBlocks(context.emission.roots, *context.emitted, context.tree.meta)) {
-        if (context.request.plans() &&
-            std::ranges::any_of(block.items, std::bind_front(&RunContext::covers, &context)))
+        const bool isCovered =
+            context.request.plans() &&
+            std::ranges::any_of(block.items, std::bind_front(&RunContext::covers, &context));
+        if (isCovered && isLeftToGate(context, block))
+            context.lateBlocks.append(block);
+        else if (isCovered)
             result = context.blockOrWarn(block);
         else if (!context.request.bootstrap)
             context.warn(Notice::WouldBlock, block.message,
@@ -271,10 +297,18 @@ StageResult checkIntent(RunContext &context)
     if (result != StageResult::Done || !context.request.plans() || context.request.isShutdown)
         return result;
     for (const lifecycle::RemovalDecision &removal : review.removals) {
-        if (context.covers(removal.item) && lifecycle::isDeployed(context.tree.meta, removal.item))
+        if (context.covers(removal.item) && lifecycle::isDeployed(context.tree.meta, removal.item) &&
+            removal.outcome != lifecycle::RemovalDecision::Outcome::Undecided)
             context.sendNote(removalNote(context, removal));
     }
     return StageResult::Done;
+}
+
+StageResult reportLateBlocks(RunContext &context)
+{
+    for (const lifecycle::Block &block : std::as_const(context.lateBlocks))
+        context.block(block);
+    return context.lateBlocks.isEmpty() ? StageResult::Done : StageResult::Blocked;
 }
 
 QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &account,

@@ -29,6 +29,10 @@ StageResult checkProject(RunContext &context);
 /// Reports the destroys that need a decision from the user. They fail a run that plans, and are warnings
 /// otherwise.
 StageResult checkIntent(RunContext &context);
+/// The keys of the templates must not reach an instance in AWS.
+StageResult checkExampleKeys(RunContext &context);
+/// Those that checkIntent() has left until after the plans.
+StageResult reportLateBlocks(RunContext &context);
 
 // Checks of a project's plan that ask AWS.
 

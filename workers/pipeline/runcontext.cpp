@@ -8,6 +8,7 @@
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/lifecycle/moves.h"
+#include "core/lifecycle/projectuuid.h"
 #include "core/model/singlefile.h"
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
@@ -18,6 +19,7 @@
 #include "workers/process/aside.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
+#include "workers/runs/firstkeys.h"
 #include "workers/runs/say.h"
 
 #include <QDir>
@@ -180,31 +182,59 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
     return {};
 }
 
-Result<void> RunContext::assumeAccountId(const QString &account)
+Result<void> RunContext::reload(const QMap<QString, QByteArray> &edited)
 {
-    return withAccountId({request.root, request.overlays, request.undeclare, request.target}, tree, account)
-        .and_then([](const TreeOptions &edited) { return loadTree(edited, files::SystemClock().now()); })
+    return loadTree({request.root, request.overlays, request.undeclare, request.target, edited},
+                    files::SystemClock().now())
         .transform([this](const LoadedTree &loaded) {
-            textsOnDisk = tree.texts;
             tree = loaded;
             emitted = configurationForTarget(tree);
         });
 }
 
-Result<void> RunContext::saveAccountId()
+Result<void> RunContext::assumeFirstKeys(const QString &account)
+{
+    const bool mayCreateBucket = !request.skipsReadiness && !request.isSpeculative();
+    return process::aside([&] { return withFirstKeys(tree, account, mayCreateBucket); })
+        .and_then([this](const QByteArray &text) -> Result<void> {
+            if (text == tree.texts.value(model::singleFile))
+                return {};
+            textsOnDisk = tree.texts;
+            return reload({{model::singleFile, text}});
+        });
+}
+
+Result<void> RunContext::saveFirstKeys()
 {
     if (!textsOnDisk)
         return {};
     LoadedTree onDisk = tree;
     onDisk.texts = *textsOnDisk;
-    return saveFiles(onDisk, {{model::singleFile, tree.texts.value(model::singleFile)}}, {})
-        .transform([this] {
-            textsOnDisk.reset();
-            note(Notice::AccountIdAdded,
-                 tr("The account's ID was added to csis.yaml, because the buckets are named after it.") +
-                     byReader(u' ' + tr("Commit that.")),
-                 {.arguments = {{u"digest"_s, tree.configuration->digest}}});
-        });
+    const QByteArray text = tree.texts.value(model::singleFile);
+    QStringList added;
+    for (const QByteArray &line : text.split('\n')) {
+        if (!onDisk.texts.value(model::singleFile).split('\n').contains(line))
+            added.append(u'`' + QString::fromUtf8(line.trimmed()) + u'`');
+    }
+    return saveFiles(onDisk, {{model::singleFile, text}}, {}).transform([&] {
+        textsOnDisk.reset();
+        note(Notice::AccountIdAdded,
+             tr("This apply has added %1 to csis.yaml.").arg(added.join(u", "_s)) +
+                 byReader(u' ' + tr("Commit that.")),
+             {.arguments = {{u"digest"_s, tree.configuration->digest}}});
+    });
+}
+
+// Whatever gets the UUID as a tag must stay this project's, even if the run is killed.
+Result<void> RunContext::saveUuid()
+{
+    if (plannedTerms.uuid.isEmpty() || tree.meta.files.value(meta::file::applied).has(lifecycle::uuidKey))
+        return {};
+    return changeRecord(meta::file::applied, [this] {
+        yaml::Record file = tree.meta.files.value(meta::file::applied);
+        file.set(lifecycle::uuidKey, plannedTerms.uuid);
+        return yaml::writeRecord(file);
+    });
 }
 
 Diagnostic RunContext::locatedOnDisk(Diagnostic problem) const
@@ -236,7 +266,8 @@ Result<void> RunContext::confirmApproval(const lifecycle::Root &root,
     return checkUnedited(root.name)
         .and_then([&] { return checkAccount(root.runtime, {root.name}); })
         .and_then([&] { return check ? check() : Result<void>(); })
-        .and_then([this] { return saveAccountId(); })
+        .and_then([this] { return saveFirstKeys(); })
+        .and_then([this] { return saveUuid(); })
         .transform([&] {
             if (afterApproval)
                 afterApproval(root);

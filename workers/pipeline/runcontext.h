@@ -49,8 +49,9 @@ struct RunContext : RunSession
     QMap<QString, lifecycle::SharedRecords> sharedRecords; ///< as the backends had them at the start
     QMap<model::ItemRef, QString> proofs;
     QList<lifecycle::RemovalDecision> removals;
-    QHash<QString, bool> isStopped; ///< by instance, as AWS reported it before the plans
-    QStringList plannedRoots;       ///< empty until the run begins to plan
+    QList<lifecycle::Block> lateBlocks; ///< reported after the plans
+    QHash<QString, bool> isStopped;     ///< by instance, as AWS reported it before the plans
+    QStringList plannedRoots;           ///< empty until the run begins to plan
     events::Forecast forecast;
     QMap<QString, QString> forecastDigests; ///< by root module
     QSet<QString> changedOutsidePlans;      ///< IDs; what the run itself did to them is no drift
@@ -58,7 +59,7 @@ struct RunContext : RunSession
     std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
     QStringList rolesToCreate; ///< by the plan of an account that is yet to be applied
     QList<events::PendingItem> accountForecast;
-    std::optional<QMap<QString, QByteArray>> textsOnDisk; ///< set while only `tree` has `account_id`
+    std::optional<QMap<QString, QByteArray>> textsOnDisk; ///< set while only `tree` has the first keys
     bool lacksStateBucket = false;                        ///< until this run has created it
     bool needsNewRole = false; ///< a plan that has passed the gate relies on one of `rolesToCreate`
     QMap<model::ItemRef, operations::ValuesInAws> valuesInAws;
@@ -92,10 +93,13 @@ struct RunContext : RunSession
     /// Fails when a runtime's credentials belong to the wrong account.
     Result<void> checkAccount(const QString &runtime, const QStringList &roots);
 
-    /// Goes on as if csis.yaml had the `account_id` that its buckets need. The first approval saves it.
-    Result<void> assumeAccountId(const QString &account);
-    Result<void> saveAccountId();
-    /// Moves a problem to its place in the csis.yaml that does not have that key yet.
+    /// Loads the project again, with these contents in place of those on disk.
+    Result<void> reload(const QMap<QString, QByteArray> &edited = {});
+    /// Goes on as if csis.yaml had the keys of firstkeys.h. The first approval saves them.
+    Result<void> assumeFirstKeys(const QString &account);
+    Result<void> saveFirstKeys();
+    Result<void> saveUuid();
+    /// Moves a problem to its place in the csis.yaml that does not have those keys yet.
     Diagnostic locatedOnDisk(Diagnostic problem) const;
 
     Result<void> checkUnedited(const QString &subject) const;

@@ -35,9 +35,9 @@ QString nameOrCount(const QList<operations::NewUser> &users)
 CommandAnswer saveAddition(const LoadedTree &tree, const UserAddition &addition, const UsersToAdd &request)
 {
     const config::Configuration &project = *tree.configuration;
-    const QString group = project.defaultsVersion > 0 ? QString()
-                          : request.group.isEmpty()   ? operations::usualGroup(project)
-                                                      : safeName(request.group);
+    const QString group = project.isSingleFile      ? QString()
+                          : request.group.isEmpty() ? operations::usualGroup(project)
+                                                    : safeName(request.group);
     config::ProjectEdit edit(tree.loaded(), tree.texts);
     addition.addTo(edit, config::filesFor(tree.loaded(), tree.texts.keys(), u"users"_s).value(0), group);
     const Result<QMap<QString, QByteArray>> files = edit.files();
@@ -82,7 +82,7 @@ CommandAnswer checkAndAdd(const TreeOptions &options, const UsersToAdd &request)
     if (const auto failed = loadFailure(tree))
         return *failed;
     const config::Configuration &project = *tree->configuration;
-    if (!request.group.isEmpty() && project.defaultsVersion > 0)
+    if (!request.group.isEmpty() && project.isSingleFile)
         return {2, {}, {AddText::tr("A project in one file has only one group. Remove --group.")}};
     if (request.list.users.isEmpty() && request.list.problems.isEmpty())
         return nobodyAdded({AddText::tr("The list has no people.")});

@@ -12,6 +12,7 @@
 
 #include <QDir>
 #include <QRegularExpression>
+#include <QUuid>
 
 using namespace Qt::StringLiterals;
 
@@ -130,7 +131,8 @@ CommandAnswer startNewProject(const TreeOptions &options, const QString &id)
     const QString folder = u".csis/former/"_s + runId(now);
     const Result<RecordStore> lock = RecordStore::take(options.root, options.target);
     const auto edited = lock.and_then([&](const RecordStore &) {
-        return config::separateProject(tree->loaded(), tree->texts, change->former, change->id, ownStates);
+        return config::separateProject(tree->loaded(), tree->texts, change->former, change->id,
+                                       QUuid::createUuid().toString(QUuid::WithoutBraces), ownStates);
     });
     const Result<void> done = edited.and_then([&](const config::EditedFiles &files) {
         return saveFiles(*tree, files, [&] { return moveAside(project, paths << u"meta-state"_s, folder); });

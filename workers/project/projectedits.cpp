@@ -97,7 +97,7 @@ Result<void> saveEdit(const LoadedTree &tree, const config::ProjectEdit &edit,
 config::Place listForEntry(const LoadedTree &tree, const model::ItemRef &item)
 {
     QString file = meta::Resources(tree.meta).find(item.kind, item.name).file;
-    if (config::isSingleFile(*tree.configuration))
+    if (tree.configuration->isSingleFile)
         file = model::singleFile;
     else if (!file.startsWith(item.kind + u'/') || file.contains(".."_L1))
         file = u"%1/%1.yaml"_s.arg(item.kind);

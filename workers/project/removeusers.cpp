@@ -109,9 +109,6 @@ std::expected<Leavers, CommandAnswer> leaversOf(const LoadedTree &tree, const QS
     const QStringList spared = UserRemoval::administratorsAmong(project, listed);
     listed.removeIf([&](const QString &name) { return spared.contains(name); });
     Leavers leavers{named + listed};
-    if (!listed.isEmpty() && leavers.names.size() == project.users.size() && project.defaultsVersion == 1)
-        return std::unexpected(nobodyRemoved(
-            2, {RemoveText::tr("The list has every user of the project. Delete your own row from it.")}));
     if (!gone.isEmpty())
         leavers.notes.append(RemoveText::tr("These people were removed earlier, and are skipped: %1.")
                                  .arg(gone.join(u", "_s)));

@@ -12,6 +12,7 @@
 #include "workers/cloud/discovery.h"
 #include "workers/cloud/leftovers.h"
 #include "workers/cloud/resourceactions.h"
+#include "workers/cloud/sharednetwork.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
@@ -110,8 +111,9 @@ Result<QString> SelfTest::networkWarning() const
     return client().and_then([&](const cloud::AwsClient &aws) {
         return cloud::networkOfSubnet(aws, values.subnets.first().id)
             .and_then([&](const cloud::SubnetNetwork &network) {
-                return cloud::s3EndpointWarning(aws, network, values.project);
-            });
+                return cloud::sharedNetworkOf(aws, network, values.project);
+            })
+            .transform([](const QMap<QString, QString> &shared) { return shared.values().join(u' '); });
     });
 }
 

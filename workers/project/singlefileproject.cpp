@@ -52,7 +52,7 @@ Result<QMap<QString, QByteArray>> generatedFrom(const config::SourceTree &source
 
 Result<QMap<QString, QByteArray>> filesWithDefaults(const LoadedTree &tree)
 {
-    if (!config::isSingleFile(*tree.configuration))
+    if (!tree.configuration->isSingleFile)
         return failure(u"project.layout"_s,
                        tr("This is not a single-file project, so it has no implied values to write."));
     Result<QMap<QString, QByteArray>> split = config::splitSingleFile(
@@ -105,7 +105,7 @@ Result<void> replaceSingleFile(const LoadedTree &tree, const QMap<QString, QByte
 
 bool lacksImpliedModules(const config::Configuration &configuration)
 {
-    return config::isSingleFile(configuration) &&
+    return configuration.isSingleFile &&
            QDir::cleanPath(configuration.settings.config.moduleSourceBase) == impliedModuleFolder &&
            !QDir(configuration.root).exists(impliedModuleFolder);
 }

@@ -2,12 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/accountcheck.h"
 
-#include "core/aws/accountsettings.h"
 #include "core/aws/place.h"
 #include "core/base/remedies.h"
-#include "core/config/projectedit.h"
 #include "core/meta/applied.h"
-#include "core/model/singlefile.h"
 #include "workers/cloud/accounts.h"
 #include "workers/runs/say.h"
 
@@ -79,37 +76,6 @@ QStringList rootsOf(const config::Configuration &configuration, const model::Aws
             names.append(builder->name);
     }
     return names;
-}
-
-bool lacksAccountId(const LoadedTree &tree)
-{
-    return tree.target == Target::Cloud &&
-           std::ranges::any_of(aws::accountRuntimes(*tree.configuration),
-                               [&](const model::AwsRuntime *runtime) {
-                                   return aws::bootstrapNeeds(*tree.configuration, *runtime).lacksAccountId;
-                               });
-}
-
-Result<TreeOptions> withAccountId(TreeOptions options, const LoadedTree &tree, const QString &account)
-{
-    config::ProjectEdit file(tree.loaded(), tree.texts);
-    file.addAfter(file.setting(u"account_id"_s), u"region"_s, account);
-    return file.contents(model::singleFile).transform([&](const QByteArray &bytes) {
-        options.edited.insert(model::singleFile, bytes);
-        return options;
-    });
-}
-
-Result<LoadedTree> loadWithAccountId(const TreeOptions &options, Clock::Instant started)
-{
-    Result<LoadedTree> tree = loadTree(options, started);
-    if (!tree || !tree->loads || !lacksAccountId(*tree))
-        return tree;
-    return cloud::askIdentity(*aws::accountRuntimes(*tree->configuration).first(),
-                              QProcessEnvironment::systemEnvironment())
-        .and_then(
-            [&](const live::CallerIdentity &caller) { return withAccountId(options, *tree, caller.account); })
-        .and_then([&](const TreeOptions &edited) { return loadTree(edited, started); });
 }
 
 } // namespace csis::runs

@@ -18,13 +18,4 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
 /// The storage and instance builders of a runtime.
 QStringList rootsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime);
 
-/// Whether csis.yaml needs an `account_id` for the names of its buckets, and has none.
-bool lacksAccountId(const LoadedTree &tree);
-
-/// `options` for loading `tree` again as if it had that key.
-Result<TreeOptions> withAccountId(TreeOptions options, const LoadedTree &tree, const QString &account);
-
-/// Loads a project, and asks AWS for that key if it lacks it. Its state bucket has no name otherwise.
-Result<LoadedTree> loadWithAccountId(const TreeOptions &options, Clock::Instant started);
-
 } // namespace csis::runs

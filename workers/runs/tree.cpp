@@ -6,6 +6,7 @@
 #include "core/lifecycle/moves.h"
 #include "core/rules/finish.h"
 #include "workers/files/diskfiles.h"
+#include "workers/files/moduleupgrade.h"
 #include "workers/files/system.h"
 #include "workers/tools/tool.h"
 
@@ -21,20 +22,12 @@ QMap<QString, QString> textsOf(const config::ConfigurationPtr &configuration)
     return configuration && configuration->opened ? configuration->opened->texts : QMap<QString, QString>();
 }
 
-QMap<QString, QByteArray> moduleVariables(const config::Configuration &configuration)
-{
-    const QDir modules(QDir(configuration.root).absoluteFilePath(configuration.settings.config.moduleSourceBase));
-    QMap<QString, QByteArray> variables;
-    for (const QString &module : {u"aws_instance"_s, u"aws_storage_ebs"_s, u"aws_storage_efs"_s, u"aws_storage_s3"_s}) {
-        for (const QFileInfo &file : QDir(modules.filePath(module)).entryInfoList({u"*.tf"_s}, QDir::Files)) {
-            if (file.dir().exists(u"variables.tf"_s))
-                variables[module] += files::DiskFiles().read(file.filePath()).value_or(QByteArray()) + '\n';
-        }
-    }
-    return variables;
-}
-
 } // namespace
+
+QString moduleDirectory(const config::Configuration &configuration)
+{
+    return QDir(configuration.root).absoluteFilePath(configuration.settings.config.moduleSourceBase);
+}
 
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
 {
@@ -87,7 +80,7 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
     if (tree.configuration) {
         const live::ExecutableLook executables = tools::askExecutables(*tree.configuration, environment);
         const rules::Subject subject{*tree.configuration, tree.meta, dryRun, tree.stateReport, migrating, &executables, account, nullptr,
-                                     moduleVariables(*tree.configuration), nullptr, tree.loads, false, tree.documents};
+                                     files::moduleTexts(moduleDirectory(*tree.configuration)), nullptr, tree.loads, false, tree.documents};
         found += rules::validate(subject);
         result.silenced = rules::finish(found, subject, tree.texts, tree.documents);
     }

@@ -37,6 +37,9 @@ struct TreeOptions {
     QMap<QString, QByteArray> edited = {}; ///< contents that take the place of those on disk
 };
 
+/// Where the project's modules are, if they are local.
+QString moduleDirectory(const config::Configuration &configuration);
+
 /// Reads and loads a tree. Errors: those of config::readTree.
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started);
 /// The same for files that have been read already.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/team/accesshistory.h"
 
+#include "core/config/defaultsupgrade.h"
+#include "core/model/singlefile.h"
 #include "workers/files/system.h"
 
 namespace csis::runs {
@@ -10,8 +12,11 @@ std::optional<bool> AccessHistory::gives(const QString &commit, const meta::Gran
 {
     const QString id = m_work.configurationId(commit);
     if (!id.isEmpty() && !m_access.contains(id)) {
-        const LoadedTree earlier = loadFiles({m_tree.configuration->root, m_work.filesOf(commit), {}}, {},
-                                             files::SystemClock().now());
+        QMap<QString, QByteArray> texts = m_work.filesOf(commit);
+        if (const auto single = texts.find(model::singleFile); single != texts.end())
+            *single = config::upgradeDefaults(*single).value_or(*single);
+        const LoadedTree earlier =
+            loadFiles({m_tree.configuration->root, texts, {}}, {}, files::SystemClock().now());
         if (auto &access = m_access[id]; earlier.loads)
             access.emplace(*earlier.configuration, m_tree.meta);
     }

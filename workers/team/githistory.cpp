@@ -19,7 +19,8 @@ QString committedConfiguration(const LoadedTree &tree)
     const Result<QByteArray> head = git.call({u"rev-parse"_s, u"--verify"_s, u"HEAD"_s});
     // Unlike `git diff`, this does not refresh the index, whose entries are evidence.
     if (!head || git.call({u"status"_s, u"--porcelain"_s, u"--untracked-files=no"_s, u"--"_s, u"."_s,
-                           u":!meta-state"_s, u":!.gitignore"_s, u":!"_s + generated}) != QByteArray())
+                           u":!meta-state"_s, u":!.gitignore"_s, u":!tfmodules"_s, u":!"_s + generated}) !=
+                     QByteArray())
         return {};
     const QStringList names = process::namesIn(git.call({u"ls-files"_s, u"-z"_s}).value_or(QByteArray()));
     const QSet<QString> tracked(names.begin(), names.end());

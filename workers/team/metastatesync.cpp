@@ -2,15 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/team/metastatesync.h"
 
+#include "core/aws/accountsettings.h"
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/lifecycle/accountchanges.h"
+#include "core/lifecycle/projectuuid.h"
 #include "core/lifecycle/rootname.h"
 #include "core/meta/applied.h"
 #include "core/meta/reread.h"
 #include "core/rules/rules.h"
 #include "workers/files/system.h"
-#include "workers/runs/accountcheck.h"
+#include "workers/runs/firstkeys.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -57,6 +59,13 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, Purpos
     qsizetype denials = 0;
     for (qsizetype i = 0; i < m_backends.size(); ++i) {
         const lifecycle::Root &root = m_backends[i]->root();
+        if (const auto block = namesakeIn(root, m_views[i].value_or(lifecycle::BackendView()))) {
+            namesake = block;
+            problems = {block->message};
+            m_files.clear();
+            m_tree = tree;
+            return;
+        }
         const Result<void> updated =
             m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
         lacksBucket |= !updated && updated.error().code == "NoSuchBucket"_L1;
@@ -72,6 +81,21 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, Purpos
         updateAccount(*runtime);
     if (!m_history.problem().isEmpty() && (hasUnseen || !blocks.isEmpty()))
         (blocks.isEmpty() ? reports : blocks).append(m_history.problem());
+}
+
+// If only one side has a UUID, it takes an earlier apply, the git history or the user's word.
+std::optional<gate::Block> MetaStateUpdate::namesakeIn(const lifecycle::Root &root,
+                                                       const lifecycle::BackendView &view)
+{
+    const QString own = lifecycle::projectUuid(*m_tree.configuration, m_tree.meta);
+    const QString stored = view.records ? lifecycle::uuidIn(*view.records, root.name) : own;
+    const bool isCertain = !own.isEmpty() && !stored.isEmpty();
+    if (own == stored ||
+        (!isCertain && (m_purpose == Purpose::Sync || !meta::appliedRoots(m_tree.meta).isEmpty() ||
+                        m_history.contains(*view.records))))
+        return std::nullopt;
+    return lifecycle::namesakeBlock(tr("The state at %1 belongs to another project.").arg(root.location),
+                                    isCertain ? QList<Remedy>() : QList{Remedies::sync()});
 }
 
 QMap<QString, lifecycle::SharedRecords> MetaStateUpdate::records() const
@@ -235,7 +259,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
 {
     constexpr int lockTimeoutSeconds = 0; // reading takes no lock
     const Clock::Instant started = files::SystemClock().now();
-    Result<LoadedTree> tree = loadWithAccountId(options, started);
+    Result<LoadedTree> tree = loadWithFirstKeys(options, started);
     if (const auto failed = loadFailure(tree))
         return *failed;
     if (options.target == Target::Sandbox)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/gate/block.h"
 #include "core/lifecycle/catchup.h"
 #include "workers/runs/machines.h"
 #include "workers/team/githistory.h"
@@ -42,6 +43,8 @@ public:
     QMap<model::ItemRef, QString> changedItems; ///< the recorded ones among them, each with its sentence
     QStringList blocks;
     QStringList problems;
+    std::optional<gate::Block>
+        namesake; ///< a backend has the state of another project; that is a problem too
     bool hasUnseen = false;
     bool isDenied = false;    ///< every problem is that the user may not read a backend
     bool lacksBucket = false; ///< S3 has answered that it does not exist
@@ -50,6 +53,7 @@ private:
     bool isRequested() const { return m_purpose != Purpose::Run; }
     static QString listed(const QString &heading, const QStringList &lines);
     Result<void> update(const lifecycle::Root &root, const lifecycle::BackendView &view);
+    std::optional<gate::Block> namesakeIn(const lifecycle::Root &root, const lifecycle::BackendView &view);
     void updateAccount(const model::AwsRuntime &runtime);
     void take(const lifecycle::RecordFiles &changed);
     QList<std::shared_ptr<SharedBackend>> m_backends;

@@ -38,6 +38,8 @@ public:
             .excludes("--no-endpoints");
         options.list("--allow-change", m_allowChange,
                      "ADDRESS=RULE: allow a change that this gate rule blocks");
+        options.list("--adopt", m_request.adopted,
+                     "Use this role, although another project seems to have created it");
         options.flag("--sync", m_request.sync, "First update meta-state, as `state sync` does");
         options.list("--restore-access", m_request.restoredUsers,
                      "Confirm that this withdrawn location or policy is granted again");

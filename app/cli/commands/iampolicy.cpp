@@ -11,8 +11,10 @@
 #include "core/aws/policydocument.h"
 #include "core/aws/roledocuments.h"
 #include "core/live/awstables.h"
+#include "core/model/singlefile.h"
 #include "core/model/statelessbackend.h"
 #include "workers/files/system.h"
+#include "workers/runs/firstkeys.h"
 
 using namespace Qt::StringLiterals;
 
@@ -55,7 +57,8 @@ public:
     int execute(const GlobalOptions &global) override
     {
         using enum config::BuilderClass;
-        const Result<runs::LoadedTree> tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+        const Result<runs::LoadedTree> tree =
+            runs::loadWithFirstKeys(treeOptions(global), files::SystemClock().now(), runs::AccountId::Omit);
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
         const config::Configuration &configuration = *tree->configuration;
@@ -64,7 +67,9 @@ public:
                                 : configuration.builder(Runtime, m_runtime));
         if (!runtime)
             return tell(global, runs::refusal(tr("iam-policy: select an AWS runtime with --runtime")));
-        if (aws::bootstrapNeeds(configuration, *runtime).lacksAccountId)
+        if (std::ranges::any_of(configuration.storages, [](const model::Storage &storage) {
+                return storage.bucketName.startsWith(model::placeholderBucketPrefix);
+            }))
             return tell(global, runs::refusal(tr("iam-policy: the project's buckets are named after its "
                                                  "account. Add `account_id` to csis.yaml.")));
         aws::PolicyScope scope =

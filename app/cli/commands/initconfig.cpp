@@ -17,22 +17,25 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 namespace {
 
-class InitConfigCommand : public Command
+/// `init-config` is the Python program's name, and keeps its defaults.
+template<bool isInit> class InitCommand : public Command
 {
 public:
     CommandInfo info() const override
     {
-        return {"init-config", "Create a project from a template", CommandGroup::Main,
-        DryRun::rejected(tr("To look at a template, create the project in a temporary directory.")), {Globals::Json},
-        "init my-project\ninit demo --from minimal\ninit lab --from lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
+        const DryRun dryRun = DryRun::rejected(tr("To look at a template, create the project in a temporary directory."));
+        if (!isInit)
+            return {"init-config", "Create a project in separate files from a template", CommandGroup::Scripts, dryRun, {Globals::Json}, "init-config my-project --from standard-aws"};
+        return {"init", "Create a project", CommandGroup::Main, dryRun, {Globals::Json},
+        "init my-project\ninit lab --from lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
     }
 
     void declare(OptionSet &options) override
     {
-        options.text("dest", m_destination, "The new project's directory; on a terminal, init asks for it").takesDirectory();
+        options.text("dest", m_destination, isInit ? "The new project's directory; on a terminal, init asks for it" : "The new project's directory").takesDirectory();
         options.text("--from", m_template,
-                     "The template. In one file: minimal, lab, class, database, europe, gpu or jupyter. In separate files: quickstart, standard-aws, "
-                     "standard-aws-posix or complete. Default: minimal if init asks, standard-aws with --profile, --user or --ssh-key, else quickstart").takes(Takes::Template);
+                     isInit ? "The template (default: minimal). In one file: minimal, lab, class, database, europe, gpu or jupyter. In separate files: quickstart, standard-aws, standard-aws-posix or complete"
+                            : "A template of `init` (default: standard-aws with --profile, --user or --ssh-key, else quickstart)").takes(Takes::Template);
         options.flag("--force", m_force, "Overwrite existing files");
         options.text("--profile", m_profile,
                      "Fill in the account, region, VPC and subnets of this AWS profile").takes(Takes::Profile);
@@ -44,21 +47,20 @@ public:
 
     QString validate(const GlobalOptions &global) const override
     {
-        return m_destination.isNull() && !asksQuestions(global) ? u"Error: dest is required\nTry 'cs-image-system init --help'."_s : QString();
+        return m_destination.isNull() && !asksQuestions(global) ? u"Error: dest is required\nTry 'cs-image-system %1 --help'."_s.arg(fullName()) : QString();
     }
 
     int execute(const GlobalOptions &global) override
     {
-        const auto reject = [](const QString &message, int code) {
-            complain(u"init-config: "_s + message);
+        const auto reject = [this](const QString &message, int code) {
+            complain(fullName() + u": "_s + message);
             return code;
         };
         if (asksQuestions(global) && !takeAnswers())
             return reject(tr("The input ended, and nothing was created."), 1);
         const bool fills = !(m_profile + m_user + m_keyFile).isEmpty();
-        const bool isDefault = m_template.isEmpty();
-        if (isDefault)
-            m_template = fills ? u"standard-aws"_s : u"quickstart"_s;
+        if (m_template.isEmpty())
+            m_template = isInit ? u"minimal"_s : fills ? u"standard-aws"_s : u"quickstart"_s;
         const Result<QString> data = files::dataFolder();
         if (!data)
             return reject(data.error().message, 1);
@@ -85,9 +87,6 @@ public:
         const bool isTerminal = ::isatty(STDOUT_FILENO) != 0;
         complain(isTerminal ? tr("Created %1 from the template %2.").arg(m_destination, m_template)
                             : tr("%1 file(s) of %2 copied to %3").arg(copied->size()).arg(m_template, destination));
-        if (isDefault)
-            complain(m_template == "quickstart"_L1 ? tr("This project is in separate files, and lacks the safeguards against deletion. For one file with them, use --from minimal.")
-                                                   : tr("This project is in separate files. For one file, use --from minimal."));
         if (!m_profile.isEmpty())
             complain(tr("Using account %1, region %2, %3.").arg(values->account, values->region, values->subnets.first().vpc));
         complain(tr("Next: %1").arg(nextStep(destination, isOneFile)));
@@ -99,7 +98,7 @@ public:
 private:
     bool asksQuestions(const GlobalOptions &global) const
     {
-        return Streams::current().isTyped && Streams::current().isTerminal && !global.json && !m_force
+        return isInit && Streams::current().isTyped && Streams::current().isTerminal && !global.json && !m_force
             && (m_template + m_profile + m_region + m_user + m_keyFile).isEmpty()
             && (m_destination.isNull() || Streams::current().leadsForeground);
     }
@@ -110,7 +109,6 @@ private:
         if (!answers) // without any answer, `init DEST` does what it does in a script
             return answers.error() == InputEnded::BeforeFirstAnswer && !m_destination.isNull();
         m_destination = answers->directory;
-        m_template = u"minimal"_s;
         m_profile = answers->profile;
         m_region = answers->region;
         m_user = answers->user;
@@ -162,7 +160,8 @@ private:
     bool m_force = false;
 };
 
-const RegisterCommand<InitConfigCommand> registerInitConfig;
+const RegisterCommand<InitCommand<true>> registerInit;
+const RegisterCommand<InitCommand<false>> registerInitConfig;
 
 } // namespace
 } // namespace csis::cli

@@ -170,7 +170,7 @@ public:
     {
         return {"state", "Check for drift, or update meta-state", CommandGroup::Resources,
                 {{"query", "Check whether AWS differs from what was last applied", DryRun::readOnly(), {Globals::Project | Globals::Json}, Deployed::Records},
-                 {"import", "Add the project's unrecorded images and storages to meta-state",
+                 {"import", "Add the project's unrecorded images and storages to meta-state, and rebuild a lost state",
                   DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}, Deployed::Requests},
                  {"sync", "Update meta-state with what other checkouts have applied",
                   DryRun::supported(tr("Only lists what has changed.")), {Globals::Project | Globals::Json}}},

@@ -245,6 +245,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.namesBaseImage = arguments.lifecycles.contains(u"base-image"_s, Qt::CaseInsensitive);
     request.mode = modeOf(arguments, global);
     request.approval = arguments.ask ? events::Approval::Ask : events::Approval::Unattended;
+    request.mustApply = arguments.kind == RunKind::Apply && request.applies();
     request.noTool = arguments.noTool;
     request.stateQuery = arguments.stateQuery && arguments.kind != RunKind::Generate;
     request.target = global.target;

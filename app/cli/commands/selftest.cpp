@@ -55,9 +55,10 @@ public:
         const Result<QString> warning = test.resumes() ? QString() : test.networkWarning();
         if (!warning)
             return tell(global, runs::refusal(u"self-test: "_s + warning.error().message));
-        announce(test);
         if (!warning->isEmpty())
-            complain(*warning + u' ' + tr("To avoid that, choose another VPC with --vpc."));
+            return tell(global, runs::refusal(u"self-test: "_s + *warning + u' ' +
+                                              tr("Choose another VPC with --vpc.")));
+        announce(test);
         if (global.dryRun)
             return 0;
         RunConsole console;

@@ -64,7 +64,7 @@ private:
         if (const auto failed = runs::loadFailure(tree))
             return *failed;
         const QString base = tree->configuration->settings.config.moduleSourceBase;
-        const QString copy = QDir(options.root).absoluteFilePath(base);
+        const QString copy = runs::moduleDirectory(*tree->configuration);
         if (!QDir(copy).exists() && !runs::lacksImpliedModules(*tree->configuration))
             return runs::refusal(
                 tr("module_source_base (%1) is not a local directory, so there is no copy to upgrade.")

@@ -129,7 +129,7 @@ public:
             printJson(list);
             return code();
         }
-        if (tree && config::isSingleFile(*tree->configuration)) // JSON keeps every rule
+        if (tree && tree->configuration->isSingleFile) // JSON keeps every rule
             rules::dropRepeatedProblems(found, tree->loaded().documents.value(model::singleFile).root);
         if (!tree)
             complain(u"Error reading config file : "_s + tree.error().message);

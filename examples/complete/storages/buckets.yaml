@@ -10,7 +10,6 @@ storages:
     lifecycle:
       transition_days: 30
       storage_class: STANDARD_IA
-      expire_days: 365
       prefix: incoming/
 
   - name: handbook

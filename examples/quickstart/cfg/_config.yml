@@ -19,9 +19,6 @@ config:
   # SSH public keys of csisadmin, an emergency account with sudo on every instance.
   admin_public_keys:
     - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG admin@example.org
-  # Here, removing an entry deletes its resource without a snapshot. Set both to true before you store real data.
-  explicit_removal: false
-  final_snapshots: false
 
 # Extra patterns for the .gitignore files in generated/.
 gitignore:

@@ -32,7 +32,7 @@ storages:
     backup:
       enabled: true
 
-  # An S3 bucket. Objects move to a cheaper class after 30 days and are DELETED after a year.
+  # An S3 bucket. Objects move to a cheaper class after 30 days.
   - name: exports
     type: buckets
     protect: true
@@ -44,4 +44,3 @@ storages:
     lifecycle:
       transition_days: 30
       storage_class: STANDARD_IA
-      expire_days: 365

@@ -11,7 +11,7 @@ storages:
     backup:
       keep_days: 14
 
-  # An S3 bucket. Objects move to a cheaper class after 30 days and are DELETED after a year.
+  # An S3 bucket. Objects move to a cheaper class after 30 days.
   - name: exports
     type: buckets
     protect: true
@@ -23,4 +23,3 @@ storages:
     lifecycle:
       transition_days: 30
       storage_class: STANDARD_IA
-      expire_days: 365

@@ -45,7 +45,6 @@ storages:
     current_state: null
     generation: 1
     lifecycle:
-      expire_days: 365
       prefix: incoming/
       storage_class: STANDARD_IA
       transition_days: 30

@@ -43,7 +43,6 @@ storages:
     current_state: null
     generation: 1
     lifecycle:
-      expire_days: 365
       storage_class: STANDARD_IA
       transition_days: 30
     plugin: tf-aws-s3

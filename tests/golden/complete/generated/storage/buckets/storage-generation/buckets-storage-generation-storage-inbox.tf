@@ -6,7 +6,7 @@ module "storage_inbox" {
   force_destroy = false
   bucket_name   = "complete-example-inbox"
   lifecycle_rules = [{
-    "expire_days"     = 365
+    "expire_days"     = 0
     "id"              = "csis"
     "prefix"          = "incoming/"
     "storage_class"   = "STANDARD_IA"

@@ -5,7 +5,7 @@ module "storage_exports" {
   providers   = { aws = aws.buckets }
   bucket_name = "standard-aws-example-exports"
   lifecycle_rules = [{
-    "expire_days"     = 365
+    "expire_days"     = 0
     "id"              = "csis"
     "prefix"          = ""
     "storage_class"   = "STANDARD_IA"

@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/rules/nearmisses.h"
+
+#include "core/model/registry.h"
+#include "core/model/safeguards.h"
+#include "core/rules/facts.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+
+bool triesToEndAccess(const model::User &user, const yaml::Entry &entry)
+{
+    static const QRegularExpression ends(
+        u"disab|inactiv|deactiv|expir|(^|[-_b])lock|suspend|revo[kc]|remov|delet|banned|den(y|ied)|left|leav|until|offboard|terminat|retired|departed|archived|no_?login|(^|_)ends?($|_)|last_day"_s);
+    static const QRegularExpression grants(
+        u"enab|activ|access|login|allow|ssh|present|ensure|^stat(e|us)$|shell"_s);
+    static const QRegularExpression refusal(u"^(false|no|off|0|none|absent|gone|former)$|/false$"_s);
+    const bool isIgnoredShell = entry.key.text() == "shell"_L1 && user.shell.isEmpty();
+    if (!user.isEnabled || (model::userKind().field(entry.key.text()) && !isIgnoredShell))
+        return false;
+    const QString key = entry.key.text().toLower();
+    const QString value = entry.value.text().toLower();
+    const bool saysNo = value.contains(refusal);
+    if (key.contains(ends))
+        return !saysNo && value != "never"_L1 && !entry.value.isNull();
+    const auto isLike = [&](const QString &name) { return model::userKind().keysLike(key).contains(name); };
+    return (key.contains(grants) || isLike(u"is_enabled"_s) || isLike(u"managed"_s)) &&
+           (saysNo || (!value.contains(u' ') && value.contains(ends)));
+}
+
+bool looksLikeSafeguard(const QString &key)
+{
+    const QStringList near = model::configMapKind().keysLike(key) + model::storageKind().keysLike(key) +
+                             model::instanceKind().keysLike(key) + model::userKind().keysLike(key);
+    return std::ranges::any_of(near, model::isSafeguard);
+}
+
+void checkNearMisses(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &project = subject.configuration;
+    for (const model::User &user : project.users) {
+        if (!project.builderAs<model::PosixUserBuilder>(config::BuilderClass::User, user.type))
+            continue; // other identity systems have keys of their own
+        for (const yaml::Entry &entry : user.node.entries()) {
+            if (triesToEndAccess(user, entry))
+                findings.add(user, entry.key,
+                             RuleText::tr("`%1` has no effect, so %2 would keep access. To end it, write "
+                                          "`is_enabled: false`. Otherwise remove the key.")
+                                 .arg(entry.key.text(), user.name));
+        }
+    }
+    for (const model::Storage &storage : project.storages) {
+        const model::StorageTraits *traits = subject.facts->of(storage).traits;
+        if (storage.finalSnapshot == true && traits && traits->capability != "ebs"_L1)
+            findings.add(
+                storage.ref(), u"final_snapshot"_s,
+                RuleText::tr("Only EBS volumes get a final snapshot, so no copy of '%1' would remain. "
+                             "Write `protect: true` or `on_remove: retain` instead.")
+                    .arg(storage.name));
+    }
+}
+
+} // namespace csis::rules

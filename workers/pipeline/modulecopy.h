@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// Gives a new project its copy of the modules, and upgrades the copies that match an earlier release.
+StageResult prepareModules(RunContext &run);
+
+} // namespace csis::runs

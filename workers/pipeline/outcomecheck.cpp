@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/outcomecheck.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/place.h"
+#include "core/base/remedies.h"
+#include "core/lifecycle/sharedrecords.h"
+#include "core/review/changetext.h"
+#include "workers/instances/instanceupdater.h"
+#include "workers/runs/say.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const review::Pending &item)
+{
+    const config::Configuration &project = *run.emitted;
+    const Remedy replace = Remedies::replace(item.name);
+    if (!root.mayApply)
+        return {tr("Allow its builder in `config.apply_instances`, and apply again.")};
+    if (item.inside.isLive && run.isStopped.value(item.name))
+        return {tr("It is stopped, and does not fetch its accounts at boot. Start it, and apply again."),
+                {Remedies::start(item.name)}};
+    if (item.inside.isLive)
+        return {tr("It has not confirmed the change. Apply again, or replace it."), {replace}};
+    if (project.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime)
+            ->sessionMechanism.isEmpty())
+        return {tr("Set `session_mechanism: ssm` on its runtime and apply again, or replace it."), {replace}};
+    if (!project.modules.publishesAccounts && !project.settings.configNode.entry(u"live_updates"))
+        return {tr("That takes live updates. Upgrade the modules, and apply again."),
+                {Remedies::upgradeModules()}};
+    return {tr("Set `config.live_updates: true` and apply again, or replace it."), {replace}};
+}
+
+} // namespace
+
+StageResult requireRevocations(RunContext &run)
+{
+    const lifecycle::RunOptions options = run.options();
+    const LaunchScripts scripts = readLaunchScripts(*run.emitted, run.tree.meta, run.target.environment);
+    StageResult result = StageResult::Done;
+    for (const review::Pending &item :
+         review::pendingChanges(*run.emitted, run.tree.meta, {&options, run.isStopped, scripts.byId}).items) {
+        const auto root = std::ranges::find(run.emission.roots, item.root, &lifecycle::Root::name);
+        if (item.inside.revoked.isEmpty() || root == run.emission.roots.end() ||
+            (root->mayApply && item.updatesAtBoot && run.isStopped.value(item.name)))
+            continue;
+        Advice advice = wayToRevoke(run, *root, item);
+        advice.sentence = run.conceal(tr("Access to instance %1 is not revoked for %2.")
+                                          .arg(item.name, review::ChangeText::list(item.inside.revoked))) +
+                          u' ' + advice.sentence;
+        result = run.report(Error{u"access.not-revoked"_s, offering(advice), {}, advice});
+    }
+    return result;
+}
+
+StageResult requireApplyKeys(RunContext &run)
+{
+    const model::ConfigMap &keys = run.emitted->settings.config;
+    QStringList missing;
+    for (const lifecycle::Root &root : std::as_const(run.emission.roots)) {
+        if (root.mayApply ||
+            !std::ranges::contains(run.forecast.items, root.name, &events::PendingItem::root))
+            continue;
+        const bool isStorage = lifecycle::itemKindOf(root) == aws::storagesKind;
+        if (!(isStorage ? keys.applyStorage : keys.applyInstances).isSet)
+            missing.append(isStorage ? u"`apply_storage: true`"_s : u"`apply_instances: true`"_s);
+    }
+    missing.removeDuplicates();
+    return missing.isEmpty() ? StageResult::Done
+                             : run.report(tr("The project does not allow these changes to be applied. Under "
+                                             "`config`, write %1.")
+                                              .arg(review::ChangeText::list(missing)));
+}
+
+} // namespace csis::runs

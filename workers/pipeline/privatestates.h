@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// A root module without a backend has its state in its working copy. This moves it once there is a backend,
+/// and keeps the file as a backup.
+StageResult movePrivateStates(RunContext &run);
+
+} // namespace csis::runs
