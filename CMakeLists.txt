@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 string(CONCAT CSIS_BUILD_ADVICE "On Debian or Ubuntu, ./run installs everything that the build needs. Elsewhere, "
   "packaging/Containerfile builds the portable bundle. See docs/guides/install.md.")
-if(CMAKE_VERSION VERSION_LESS 3.31)
-  message(FATAL_ERROR "The build needs CMake 3.31 or later, and this is ${CMAKE_VERSION}.\n${CSIS_BUILD_ADVICE}")
+if(CMAKE_VERSION VERSION_LESS 4.4)
+  message(FATAL_ERROR "The build needs CMake 4.4 or later, and this is ${CMAKE_VERSION}.\n${CSIS_BUILD_ADVICE}")
 endif()
-cmake_minimum_required(VERSION 3.31)
+cmake_minimum_required(VERSION 4.4)
 project(csis-studio VERSION 0.7.0 DESCRIPTION "AWS instances and storage, described in YAML" LANGUAGES CXX)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/packaging/cmake)

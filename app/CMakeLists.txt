@@ -32,7 +32,7 @@ csis_program(csis-state-server stateserver csis_workers_stateserver CLI11::CLI11
 # For packaging/make-bundle. It does not use csis_flags, because a static program cannot have sanitizers.
 add_executable(csis-launcher EXCLUDE_FROM_ALL launcher/main.cpp)
 target_compile_options(csis-launcher PRIVATE -Wall -Wextra -Wpedantic)
-target_link_options(csis-launcher PRIVATE -static-pie -Wl,--gc-sections)
+set_property(TARGET csis-launcher PROPERTY LINK_OPTIONS -static-pie -Wl,--gc-sections) # -static-libstdc++ would leave libc shared
 set_target_properties(csis-launcher PROPERTIES SKIP_BUILD_RPATH ON) # a static program with a run path crashes at its start
 
 # A program that runs from the build folder finds the examples here; an installed one looks below share/.

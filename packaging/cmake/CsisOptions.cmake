@@ -11,7 +11,7 @@ set(CMAKE_OPTIMIZE_DEPENDENCIES ON)
 set(CMAKE_ADD_CUSTOM_COMMAND_DEPENDS_EXPLICIT_ONLY ON)
 set(CMAKE_AUTOMOC_COMPILER_PREDEFINES OFF)
 # CMake passes these directories to moc, which would spend a third of its time reading the standard library.
-list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c[+][+]/")
+list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c[+][+](/|$)")
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
@@ -60,15 +60,29 @@ if(CSIS_SANITIZE)
   csis_optional_flags(--param=asan-globals=0)
   # Relocating the sanitizers' tables would take half of each program's start.
   target_link_options(csis_flags INTERFACE -fsanitize=${CSIS_SANITIZE} -no-pie)
+  # The sanitizers need shared runtimes, and those of this compiler may be newer than the system's.
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libasan.so OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE)
+  file(REAL_PATH ${runtime} runtime)
+  cmake_path(GET runtime PARENT_PATH runtimes)
+  list(APPEND CMAKE_BUILD_RPATH ${runtimes})
+else()
+  # The programs must start on Debian 13, whose libstdc++ is older than GCC 16.
+  add_link_options(-static-libstdc++)
 endif()
 if(CSIS_COVERAGE)
   target_compile_options(csis_flags INTERFACE --coverage)
   target_link_options(csis_flags INTERFACE --coverage)
 endif()
 
-check_linker_flag(CXX -fuse-ld=mold CSIS_HAS_MOLD)
+# mold 2.37 cannot read the linker script through which GCC adds libatomic, and nothing here needs that library.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  set(without_libatomic -fno-link-libatomic)
+endif()
+check_linker_flag(CXX "-fuse-ld=mold;${without_libatomic}" CSIS_HAS_MOLD)
 if(CSIS_HAS_MOLD AND NOT CMAKE_LINKER_TYPE)
   set(CMAKE_LINKER_TYPE MOLD)
+  add_link_options(${without_libatomic})
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " ${without_libatomic}") # for the checks that follow
 endif()
 
 find_program(CSIS_CCACHE ccache)

@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 # Checks the compiler and finds the libraries, and names all that is missing at once. The dependencies page says why each is used.
-include(CheckCXXSourceCompiles)
 set(missing)
 
 # csis_find(<package> <oldest version> <find_package argument>...)
@@ -31,14 +30,11 @@ macro(csis_find_module name requirement)
   endif()
 endmacro()
 
-check_cxx_source_compiles([[
-  #include <version>
-  static_assert(__cpp_lib_expected >= 202211 && __cpp_lib_ranges_to_container && __cpp_lib_ranges_contains && __cpp_lib_jthread);
-  int main() {}
-]] CSIS_HAS_CXX23)
-if(NOT CSIS_HAS_CXX23)
-  unset(CSIS_HAS_CXX23 CACHE)
-  list(APPEND missing "GCC 14 or later, or Clang 19 with its library (found ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION})")
+# Clang serves the fuzz targets and the static checks.
+set(oldest_GNU 16)
+set(oldest_Clang 19)
+if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS "${oldest_${CMAKE_CXX_COMPILER_ID}}")
+  list(APPEND missing "GCC 16 or later, or Clang 19 or later (found ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION})")
 endif()
 
 set(qt_modules Core Concurrent Network Test)
@@ -59,7 +55,8 @@ csis_find(OpenSSL 3)
 csis_find(ZLIB 1.2)
 csis_find(CURL 8 COMPONENTS HTTPS SSL)
 csis_find(nlohmann_json 3.11)
-csis_find(Python3 3.11 COMPONENTS Interpreter)
+set(Python3_FIND_UNVERSIONED_NAMES FIRST)
+csis_find(Python3 3.15 COMPONENTS Interpreter)
 find_package(PkgConfig QUIET)
 csis_find_module(libzip libzip>=1.11)
 csis_find_module(libpq libpq)

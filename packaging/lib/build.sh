@@ -11,8 +11,10 @@ csis_build() {
     shift
     cd -- "$CSIS_TOP" || exit 1
     # ./run can be native on a system where ./test needs the private root, and the two have different libraries.
-    local system=root
+    # CMake also remembers where its tools are. It must not find the emulator's Python, which moves with each new pin.
+    local system=root CSIS_SANDBOX_PYTHON=''
     [ "$CSIS_ENTRY" != native ] || system=native
+    system+=" $CSIS_BUILD_PATH"
     if [ -e "$folder/csis-system" ] && [ "$(<"$folder/csis-system")" != "$system" ]; then rm -rf -- "$folder"; fi
     mkdir -p -- "$folder" && echo "$system" >"$folder/csis-system"
     # The setting stays in the cache, so that ./test does not build everything again after each CI run.

@@ -19,6 +19,7 @@ csis_expose_desktop() {
         SSH_AUTH_SOCK; do
         csis_mount_named "${!name:-}"
     done
+    CSIS_BUILD_PATH=
     # The user's programs come last: they may need libraries that only the host has.
     CSIS_PATH=/run/csis/bin:$CSIS_CACHE/host-bin:/usr/bin:/usr/sbin
     IFS=: read -ra entries <<<"$PATH"

@@ -118,7 +118,9 @@ csis_in() {
 
 # What is set and unset: nothing of the host's own tool chain may reach into the root.
 csis_environment() {
-    local name unset=() set=()
+    local name unset=() set=() first=${CSIS_BUILD_PATH:-}
+    # The emulator's Python has the libraries that the tests use, too.
+    [[ ${CSIS_SANDBOX_PYTHON:-} != "$CSIS_CACHE"/sandbox-venv-* ]] || first=${CSIS_SANDBOX_PYTHON%/*}:$first
     if [ -n "${TF_CLI_CONFIG_FILE:-}" ] && [ ! -r "$TF_CLI_CONFIG_FILE" ]; then unset+=(-u TF_CLI_CONFIG_FILE); fi
     if [ "$CSIS_ENTRY" != native ]; then
         for name in LD_LIBRARY_PATH LD_PRELOAD PYTHONHOME PYTHONPATH VIRTUAL_ENV QT_PLUGIN_PATH QML2_IMPORT_PATH \
@@ -134,10 +136,11 @@ csis_environment() {
             esac
         done
         # the root has no locale but C; Qt takes the language of its texts from LANG all the same
-        set+=("PATH=$CSIS_PATH" "TZ=${TZ:-$(csis_time_zone)}" SHELL=/bin/bash "CSIS_STUDIO_INSIDE=$CSIS_ENTRY"
+        set+=("PATH=$first$CSIS_PATH" "TZ=${TZ:-$(csis_time_zone)}" SHELL=/bin/bash "CSIS_STUDIO_INSIDE=$CSIS_ENTRY"
             "LANG=${LC_ALL:-${LANG:-C.UTF-8}}" LC_CTYPE=C.UTF-8)
     fi
     if [ "$CSIS_ENTRY" = native ]; then
+        set+=("PATH=$first$PATH")
         # where no locale of UTF-8 is set, every program of Qt would say so among its own messages
         case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
         *[Uu][Tt][Ff]-8* | *[Uu][Tt][Ff]8*) ;;

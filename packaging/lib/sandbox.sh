@@ -7,10 +7,11 @@
 CSIS_REQUIREMENTS=${CSIS_REQUIREMENTS:-$CSIS_TOP/packaging/sandbox/requirements.txt}
 
 # csis_python_fits VERSION: whether every package in requirements.txt accepts this Python.
+# The Debian packages and the bundle run the emulator with Debian 13's Python, which is 3.13.
 csis_python_fits() {
     case $1 in
     3.14.1) return 1 ;;
-    3.12.* | 3.13.* | 3.14.*) ;;
+    3.13.* | 3.14.* | 3.15.*) ;;
     *) return 1 ;;
     esac
 }
@@ -18,7 +19,7 @@ csis_python_fits() {
 # csis_choose_python: sets CSIS_PYTHON and CSIS_PYTHON_VERSION. The first python3 on PATH may belong to pyenv or conda.
 csis_choose_python() {
     local found=''
-    for CSIS_PYTHON in python3 "${CSIS_SYSTEM_PYTHON:-/usr/bin/python3}" python3.13 python3.12 python3.14; do
+    for CSIS_PYTHON in python3 "${CSIS_SYSTEM_PYTHON:-/usr/bin/python3}" python3.15 python3.14 python3.13; do
         CSIS_PYTHON_VERSION=$(csis_in "$CSIS_PYTHON" -c 'import sys; print("%d.%d.%d" % sys.version_info[:3])' 2>/dev/null) || continue
         if ! csis_python_fits "$CSIS_PYTHON_VERSION"; then
             found+="${found:+, }$CSIS_PYTHON is $CSIS_PYTHON_VERSION"
@@ -28,7 +29,7 @@ csis_choose_python() {
             return 0
         fi
     done
-    csis_die "the sandbox needs Python 3.12, 3.13 or 3.14 (not 3.14.1) with pip, but ${found:-there is no python3}." \
+    csis_die "the sandbox needs Python 3.13, 3.14 or 3.15 (not 3.14.1) with pip, but ${found:-there is no python3}." \
         "Put one on PATH; on Debian 13, install python3-venv and python3-pip."
 }
 

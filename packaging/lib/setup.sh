@@ -17,6 +17,7 @@ source "$CSIS_LIB/mirror.sh"
 source "$CSIS_LIB/sandbox.sh"
 source "$CSIS_LIB/opentofu.sh"
 source "$CSIS_LIB/toolchain.sh"
+source "$CSIS_LIB/buildtools.sh"
 source "$CSIS_LIB/build.sh"
 source "$CSIS_LIB/testdata.sh"
 
@@ -70,6 +71,7 @@ csis_setup_tools() {
     if [ "$platform" = root ]; then
         csis_plan_mounts "$@"
     fi
+    csis_ensure_build_tools
 }
 
 csis_ensure_native() {

@@ -9,7 +9,7 @@ CSIS_AWS_PROVIDER_VERSION=6.46.0
 CSIS_PROVIDERS=("aws=$CSIS_AWS_PROVIDER_VERSION" archive=2.8.0 external=2.4.0 local=2.9.0 null=3.3.0 random=3.9.0)
 CSIS_CURRENT_TOOLS=(terraform=1.15.5 vault=2.0.1)
 CSIS_OLDEST_TOOLS=(terraform=1.11.2 terraform-provider-aws=5.100.0)
-CSIS_NODE=nodejs=24.16.0
+CSIS_NODE=nodejs=26.10.0
 CSIS_AWS_CLI_PACKAGE=awscli=2.36.47
 CSIS_GUEST_PYTHON=python=3.9 # that of Amazon Linux 2023
 CSIS_KUBERNETES=(kubernetes-server=1.34.3 etcd terraform-provider-kubernetes=3.1.0)

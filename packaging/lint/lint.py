@@ -11,6 +11,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import venv
 from collections import defaultdict
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -18,7 +19,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[1]
-RUFF_VERSION = "0.15.9"
+PYTHON_TOOLS = {"ruff": "0.17.8", "mypy": "2.5.0"}
 DATA_FOLDERS = {"golden", "data", "corpus", "fixtures"}
 ENTRY_POINTS = ["main", "testMain", "testRegistered"]
 # These folders use names that others use too, so tidy parses each of them alone.
@@ -117,14 +118,20 @@ def check_tidy(files: list[Path], fix: bool) -> bool:
     return not report
 
 
+def python_tool(name: str) -> Path:
+    """Installs the pinned release on first use, and returns the program."""
+    folder = TOP / "build" / f"{name}-{PYTHON_TOOLS[name]}"
+    program = folder / "bin" / name
+    if not program.exists():
+        venv.create(folder, clear=True, symlinks=True, with_pip=True)
+        subprocess.run([folder / "bin/pip", "install", "--quiet", f"{name}=={PYTHON_TOOLS[name]}"], check=True)
+    return program
+
+
 def check_ruff(files: list[Path], fix: bool) -> bool:
     if not (files := with_suffix(files, ".py")):
         return True
-    folder = TOP / "build" / f"ruff-{RUFF_VERSION}"
-    ruff = folder / "bin" / "ruff"
-    install = ["-m", "pip", "install", "--quiet", "--root-user-action=ignore", "--upgrade", f"--target={folder}", f"ruff=={RUFF_VERSION}"]
-    if not ruff.exists() and not succeeds(sys.executable, *install):
-        return False
+    ruff = python_tool("ruff")
     common = ["--quiet", "--no-cache", f"--config={HERE / 'ruff.toml'}", *map(str, files)]
     if fix:
         succeeds(ruff, "check", "--fix-only", *common)
@@ -135,7 +142,7 @@ def check_ruff(files: list[Path], fix: bool) -> bool:
 def check_types(files: list[Path], _fix: bool) -> bool:
     files = [file for file in with_suffix(files, ".py") if file.parts[0] != "tests"]
     options = ["--strict", "--ignore-missing-imports", "--follow-imports=silent", "--no-error-summary", "--cache-dir=build/mypy"]
-    return not files or succeeds("mypy", *options, *files)
+    return not files or succeeds(python_tool("mypy"), *options, *files)
 
 
 def check_shell(files: list[Path], _fix: bool) -> bool:

@@ -33,6 +33,7 @@ from caching import cache_lookups  # noqa: E402
 from discovery_fixes import support_discovery  # noqa: E402
 from mending import mend_moto, profiles_on_demand, steady_backends  # noqa: E402
 from missing_apis import MissingApis  # noqa: E402
+from processes import open_process  # noqa: E402
 from rejections import reject_like_aws, rules  # noqa: E402
 from s3_control import foreign_host, keep_creation_tags, use_path_style  # noqa: E402
 from seeding import SeedError, Seeder, read_seed  # noqa: E402
@@ -334,7 +335,7 @@ def serve(options, say):
     parent = None
     if options.parent_pid:
         try:
-            parent = os.pidfd_open(options.parent_pid)
+            parent = open_process(options.parent_pid)
         except ProcessLookupError:
             say(f"process {options.parent_pid} is gone already")
             return EXIT_OK

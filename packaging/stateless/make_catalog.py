@@ -121,7 +121,7 @@ class Operation:
         try:
             paginator = SESSION.get_paginator_model(self.service).get_paginator(self.name)
             inputs, outputs = paginator["input_token"], paginator["output_token"]
-        except (ValueError, importlib.import_module("botocore.exceptions").DataNotFoundError):
+        except ValueError, importlib.import_module("botocore.exceptions").DataNotFoundError:
             inputs = outputs = [name for name in ("NextToken", "nextToken", "NextMarker") if name in getattr(self.output, "members", {})]
             if "NextContinuationToken" in getattr(self.output, "members", {}):
                 inputs, outputs = "ContinuationToken", "NextContinuationToken"
@@ -179,7 +179,7 @@ def compile_listing(source: Json, tagged: bool) -> Json:
     if tagged and service == "ec2":
         member = "Filters" if "Filters" in operation.model.input_shape.members else "Filter"
         parameters[member] = [{"Name": "tag:tofu-estate", "Values": ["{@estate}"]}]
-    listing = {key: source[key] for key in ("within", "inline", "blocking", "document", "fallback", "unless") if key in source}
+    listing: Json = {key: source[key] for key in ("within", "inline", "blocking", "document", "fallback", "unless") if key in source}
     listing |= {key: rewrite(source[key], translate) for key in ("id", "indexId", "set", "unique", "match") if key in source}
     listing |= {"request": operation.request(parameters), "items": items}
     if items and service in ("ec2", "efs") and source.get("id"):  # other services omit an empty list

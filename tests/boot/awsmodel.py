@@ -6,7 +6,7 @@ import functools
 import pathlib
 import re
 import sys
-from urllib.parse import parse_qsl
+from urllib.parse import parse_qsl, unquote
 
 from support import EMULATOR, SOURCE
 
@@ -83,7 +83,7 @@ def violations(request, method, headers):
         "headers": Headers(list(headers.items())),
         "body": b"" if operation.has_streaming_input else request.body,
         "url_path": request.path,
-        "url_params": re.match(route, request.path).groupdict(),
+        "url_params": {name: unquote(value) for name, value in re.match(route, request.path).groupdict().items()},
     }
     parameters = PROTOCOL_PARSERS[protocol](operation).parse(parts)
     for member, shape in operation.input_shape.members.items():

@@ -27,7 +27,8 @@ def endpoint(service, region, fips, bucket=""):
     config = Config(use_fips_endpoint=fips, s3={"us_east_1_regional_endpoint": "regional"}, ignore_configured_endpoint_urls=True)
     client = SESSION.create_client(service, region, config=config, aws_access_key_id="a", aws_secret_access_key="b")
     model = client.meta.service_model
-    operation = {"s3": "HeadBucket", "kinesis": "ListStreams"}.get(service, model.operation_names[-1])
+    # These services send some operations elsewhere.
+    operation = {"s3": "HeadBucket", "kinesis": "ListStreams", "acm": "ListCertificates"}.get(service, model.operation_names[-1])
     row = {"service": service, "region": region, "fips": fips, "bucket": bucket, "signingName": model.signing_name}
     try:
         found = client._ruleset_resolver.construct_endpoint(model.operation_model(operation), {"Bucket": bucket}, {})

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 # The commands and their parts, tested with stand-ins for what takes minutes.
-foreach(part shellcheck packages platform root enter sandbox host treecopy mainjob commands)
+foreach(part shellcheck packages platform root enter sandbox host treecopy mainjob commands buildtools)
   csis_test(packaging-${part} COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/tst_${part}.sh)
 endforeach()
 set_tests_properties(packaging-commands packaging-shellcheck PROPERTIES LABELS slow TIMEOUT 600)

@@ -42,7 +42,7 @@ cat >"$work/bin/fake-program" <<'FAKE'
 [ "$3" != run ] || echo '{"event": "plan", "root": "disks", "counts": {}}' >"${!#}"
 FAKE
 cat >CMakeLists.txt <<'PROJECT'
-cmake_minimum_required(VERSION 3.31)
+cmake_minimum_required(VERSION 4.4)
 project(sample NONE)
 enable_testing()
 add_library(Qt6::Test INTERFACE IMPORTED)

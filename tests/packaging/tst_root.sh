@@ -98,6 +98,7 @@ source "$1/packaging/lib/setup.sh"
 csis_has_micromamba() { :; }
 csis_choose_entry() { :; }
 csis_plan_mounts() { :; }
+csis_ensure_build_tools() { :; }
 csis_ensure_toolchain() { echo "$1" >>"$CSIS_CACHE/tools"; }
 csis_ensure_root() { until [ -e "$CSIS_CACHE/tools" ]; do sleep 0.1; done; }
 csis_setup_tools

@@ -51,11 +51,11 @@ holds "it is made again if its Python is gone" test -x "$(ensure)"
 echo 'boto3==1 --hash=sha256:00' >>"$work/pins"
 lacks "other pins, another environment" test "$python" = "$(ensure)"
 same "a given Python is taken as it is" /my/python "$(CSIS_SANDBOX_PYTHON=/my/python ensure)"
-for name in system python3.12 python3.13 python3.14; do cp "$work/bin/python3" "$work/bin/$name"; done
+for name in system python3.13 python3.14 python3.15; do cp "$work/bin/python3" "$work/bin/$name"; done
 export CSIS_SYSTEM_PYTHON=$work/bin/system
-holds "the system's Python is used when the one on PATH is too old" test -x "$(FIRST_PYTHON=3.11.7 SYSTEM_PYTHON=3.12.3 ensure)"
-for version in 3.11.7 3.14.1 3.15.0; do
+holds "the system's Python is used when the one on PATH is too old" test -x "$(FIRST_PYTHON=3.11.7 SYSTEM_PYTHON=3.15.1 ensure)"
+for version in 3.12.3 3.14.1 3.16.0; do
     FIRST_PYTHON=$version SYSTEM_PYTHON=$version ensure >/dev/null
-    holds "Python $version is rejected by name" grep -q "needs Python 3.12.*python3 is $version" "$work/messages"
+    holds "Python $version is rejected by name" grep -q "needs Python 3.13.*python3 is $version" "$work/messages"
 done
 finish

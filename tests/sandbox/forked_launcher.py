@@ -18,6 +18,10 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 SANDBOX = os.path.join(HERE, "../../packaging/sandbox")
 FORWARDED = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP)
 
+sys.dont_write_bytecode = True
+sys.path.append(SANDBOX)
+from processes import open_process, send_signal
+
 
 def server_address():
     """A server that has loaded other code is never used."""
@@ -63,13 +67,13 @@ def run_forked():
         if not is_own(connection):
             return None
         socket.send_fds(connection, [json.dumps(request).encode()], [0, 1, 2])
-        emulator = os.pidfd_open(int(connection.recv(16)))
-    except (OSError, ValueError):
+        emulator = open_process(int(connection.recv(16)))
+    except OSError, ValueError:
         return None
 
     def forward(number, _):
         with contextlib.suppress(ProcessLookupError):
-            signal.pidfd_send_signal(emulator, number)
+            send_signal(emulator, number)
 
     for number in FORWARDED:
         signal.signal(number, forward)

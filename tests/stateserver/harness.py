@@ -61,7 +61,7 @@ def request(port, method, target, body=None, headers=None, tls=None):
         connection.request(method, target, body, headers or {})
         response = connection.getresponse()
         return response.status, response.read()
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return 0, b""
     finally:
         connection.close()

@@ -54,7 +54,7 @@ void csis::fuzz::tryOne(const QByteArray &bytes)
     test::CountingRandom random(3);
     const auto identity = age::Identity::generate(random);
     require(!age::decrypt(bytes, {&*identity, 1}), "no file of others is for this key");
-    age::readHeader(*std::make_unique<age::Input>(age::readFrom(bytes)));
+    std::ignore = age::readHeader(*std::make_unique<age::Input>(age::readFrom(bytes)));
     const auto armor = age::decrypt(csis::test::armored(bytes), {&*identity, 1});
     require(!armor && armor.error().id != "age.armor"_L1, "an armor of ours is sound");
     if (const auto word = decodeBech32(bytes))

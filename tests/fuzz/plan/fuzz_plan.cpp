@@ -64,11 +64,11 @@ void csis::fuzz::tryOne(const QByteArray &bytes)
     tryPlan(bytes);
     if (const auto guards = gate::readGuards(bytes))
         require(gate::readGuards(gate::encodeGuards(*guards)).has_value(), "guards that were read can be written");
-    gate::readPlanState(bytes);
+    std::ignore = gate::readPlanState(bytes);
     gate::missingReceipt(u"a:b"_s, bytes);
     gate::notJudged(bytes, u"x"_s);
     const gate::GateRecord record = gate::recordFrom(QJsonDocument::fromJson(bytes).object());
     require(gate::recordFrom(gate::recordObject(record)) == record, "a record is kept");
-    gate::decodeTerms(bytes);
+    std::ignore = gate::decodeTerms(bytes);
     gate::readSanctionFile(bytes);
 }
