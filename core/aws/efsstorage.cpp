@@ -28,7 +28,8 @@ public:
     {
         if (mount.isPlainNfs())
             return {u'/' + instance.group, mount.shareMode, mount.nfsDomain};
-        return {u"-"_s, instance.identity && !instance.identity->iamRole.isEmpty() ? u"iam"_s : u"-"_s};
+        return {usesPublicAccessPoint(instance, mount) ? u"-"_s : mount.shareMode,
+                instance.identity && !instance.identity->iamRole.isEmpty() ? u"iam"_s : u"-"_s};
     }
 
     bool declaresPart(const StorageView &storage, const QString &part) const override

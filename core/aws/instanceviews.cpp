@@ -384,6 +384,8 @@ terraform::SourceList mountSources(const InstanceView &instance, const MountView
         sources.append(instance.key(u"home"_s));
     if (mount.mountPoint.endsWith(u'/' + mount.storage))
         sources.append(instance.key(u"mount_root"_s));
+    if (mount.type == "efs"_L1) // these choose the access point
+        sources += terraform::SourceList{{storage, u"public_read"_s}, {storage, u"groups"_s}};
     if (mount.type == "efs"_L1 && instance.firstBoot) // the image decides how it is mounted
         sources += instance.firstBoot->sources;
     return sources;

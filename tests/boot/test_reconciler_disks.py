@@ -122,6 +122,12 @@ class Disks(Throwaway):
         self.reboot()
         self.assertEqual(self.output("bob", "cat /data/research/file /copy/research/file"), "new\nold")
 
+    def test_a_stricter_share_mode_reaches_an_existing_directory_on_efs(self):
+        self.mounts = {"open": "/open", "closed": "/closed"}
+        self.storages = {"open": EFS | {"share_mode": "2775"}, "closed": EFS}
+        self.launch(image="mkdir -p /efs/fs-open /efs/fs-closed; chmod 2775 /efs/fs-*")
+        self.assertEqual(self.sh("stat -c %a /open /closed").split(), ["2775", "2770"])
+
     def test_stale_lines_of_fstab_are_replaced(self):
         self.mounts, self.storages = {"new": "/mnt/a b", "data": "/data"}, {"new": EFS}
         stale = r"fs-old:/ /mnt/a\040b efs accesspoint=fsap-old 0 0"

@@ -72,7 +72,8 @@ void removeReconciler(QByteArray &script)
 {
     static const QRegularExpression ours(uR"((?m)^(.*/csis-reconcile.*|mounts 1|owner \S+ \S+|END_OF_LAUNCH)\n|(?<= 277\d) (new|used))"_s);
     static const QRegularExpression program(uR"re((?s)user_data(?:_base64)? *= (?:base64gzip\()?sensitive\((.*?)"program" *=[^\n]*\n(.*?\}\))\)+)re"_s);
-    script = QString::fromUtf8(script).remove(ours).replace(program, uR"(user_data = \1\2)"_s).toUtf8();
+    static const QRegularExpression efsMode(uR"((?<=access_point_id\} )277\d)"_s); // the reference has it only in the access point
+    script = QString::fromUtf8(script).remove(ours).replace(efsMode, u"-"_s).replace(program, uR"(user_data = \1\2)"_s).toUtf8();
 }
 
 } // namespace

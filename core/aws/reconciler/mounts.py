@@ -132,6 +132,9 @@ def set_up(state: State, declaration: Declaration, mount: Mount) -> None:
     if WITH_ACCOUNTS and state.first_boot and path == "/home" and declaration.entries("accounts"):
         restore_keys_of_image(state, declaration)
     if WITH_EFS and mount.kind == "efs":
+        # An access point gives its mode only to a directory that it creates.
+        if mount.mode == "2770" and os.stat(path).st_mode & 0o777 == 0o775:
+            run("chmod", "o=", path)
         if path == "/home":
             run("chmod", "o+x", path)  # for administrators outside the group
             try_run("setsebool", "-P", "use_nfs_home_dirs", 1)

@@ -27,4 +27,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 96161327553e69cfd6a3cbcee27f4df993a3a018332192e057a6819dbb9f2ba8
+    user_data_sha256: 96c331e4951350d09c5516d207c712bee3b0daecf75857a8b2e931a7b3bd6454

@@ -41,7 +41,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 951ac0a14d49c6fb2540060d71745b71e28b0837fa1c0a6e4294d013e5e5dbd3
+    user_data_sha256: 5ce78ba403e4b57d9062e7debf03dc71be56984efb37ff149f899ce67c39fee9
     userdata: '# Shell variables are written as in any script.
 
       echo "results at ${HOSTNAME:-here}" > /etc/motd'
@@ -101,4 +101,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 39e991741bd14b6819c3eed43b38af0ece0339067256c31a0fe28e826a2c16c5
+    user_data_sha256: 97bbfd14511c8abc46b4d5fddbdc2b92c1d58d8cd27849b95b96a02c9c34692f

@@ -28,7 +28,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: af5c121ea636b70ef4b73b3349b644859d81892ad0116581a4095a8a12f9bb9d
+    user_data_sha256: 8de9e877ee6bd3f62dae6cfe001a0b39ac85a6f8b1e5dfff262ea710e5d54630
   notebook:
     build: unbound
     enrollment: {}
@@ -50,5 +50,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 996cd4f22135a17c44df9af278465dfad6bf5454e157674f410056de2e4d43e8
+    user_data_sha256: 696e53c0450b9b0bc4f7c4c30da9d3d98643b40303aa86d36c8366b7c5bc8dc3
     userdata: echo "welcome to $(hostname)" > /etc/motd

@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: cf9e3f53ad647e20239822e1d14bea6d0098430377a3e0e911b777e6b9a381b4
+    user_data_sha256: 8c0de73916dc5ff51496a1f574d5d8b8017acc0bdd7476d0403b5c6c6b62c99d
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -57,7 +57,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 577a2701fff7aed007aa366016296bfacc390df2b99bd69dae3ac75a536dfaa3
+    user_data_sha256: 8f19368b5e52d5cdf61bb9dc64ffefa39efa04ba6c2285dcc56113432183b496
   db:
     build: unbound
     enrollment: {}
@@ -87,4 +87,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 96d7805611676bfd04164f2c1714109a265ba02e4ab98ccecc25afa9dde363ed
+    user_data_sha256: 387c9e34f91f7479291eb737fd18a4174d5248fb0ff28b896da438ae7a3a9cbd

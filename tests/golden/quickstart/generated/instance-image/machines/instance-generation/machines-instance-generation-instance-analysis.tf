@@ -56,6 +56,6 @@ module "instance_analysis" {
     "package unattended-upgrade unattended-upgrades",
     "updates security",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_results.volume_id, "/dev/xvdf 2770 new /mnt/results"]),
-    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["research"], "- - /mnt/homes"]),
+    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["research"], "2770 - /mnt/homes"]),
   ]
 }

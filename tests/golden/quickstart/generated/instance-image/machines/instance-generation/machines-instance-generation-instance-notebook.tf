@@ -43,6 +43,6 @@ module "instance_notebook" {
     "package mount.efs amazon-efs-utils",
     "package unattended-upgrade unattended-upgrades",
     "updates security",
-    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["research"], "- - /mnt/homes"]),
+    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["research"], "2770 - /mnt/homes"]),
   ]
 }

@@ -42,8 +42,8 @@ module "instance_analysis" {
     "package mount.nfs4 nfs-utils",
     "package mount.efs amazon-efs-utils",
     "updates security",
-    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["analysts"], "- - /mnt/homes"]),
-    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_datasets.file_system_id, data.terraform_remote_state.shares.outputs.storage_datasets.access_point_ids["analysts"], "- - /mnt/datasets"]),
+    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["analysts"], "2770 - /mnt/homes"]),
+    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_datasets.file_system_id, data.terraform_remote_state.shares.outputs.storage_datasets.access_point_ids["analysts"], "2775 - /mnt/datasets"]),
   ]
 }
 data "aws_ssm_parameter" "ami_analysis" {

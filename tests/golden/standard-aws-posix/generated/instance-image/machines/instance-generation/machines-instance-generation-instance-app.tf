@@ -39,7 +39,7 @@ module "instance_app" {
     "package mount.efs amazon-efs-utils",
     "package aws awscli",
     "updates security",
-    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["engineering"], "- - /mnt/homes"]),
+    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["engineering"], "2770 - /mnt/homes"]),
   ]
 }
 data "aws_ssm_parameter" "ami_app" {

@@ -51,7 +51,7 @@ module "instance_db" {
     "package mount.efs amazon-efs-utils",
     "updates security",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_database.volume_id, "/dev/xvdf 2770 new /var/lib/database"]),
-    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["engineering"], "- - /mnt/homes"]),
+    join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["engineering"], "2770 - /mnt/homes"]),
   ]
 }
 data "aws_ssm_parameter" "ami_db" {
