@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/plannedchange.h"
 
+#include "core/aws/policytag.h"
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
@@ -43,8 +44,9 @@ bool changesOnlyTags(const PlannedInstance &instance, const events::EstateChange
     const auto isOwnershipTag = [&instance](const gate::Attribute &one) {
         if (one.path.section(u'[', 0, 0) == "tag"_L1)
             return ownTagBlocks(instance.before) == ownTagBlocks(instance.after);
+        const QString key = one.path.section(u'.', 1);
         return (one.path.startsWith("tags."_L1) || one.path.startsWith("tags_all."_L1)) &&
-               isMarkerTag(one.path.section(u'.', 1));
+               (isMarkerTag(key) || key == aws::policyTag);
     };
     return (change.action == "update"_L1 || change.action == "no-op"_L1) &&
            std::ranges::all_of(change.attributes, isOwnershipTag);
