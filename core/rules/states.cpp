@@ -6,6 +6,7 @@
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
 #include "core/identity/identity.h"
+#include "core/lifecycle/projectchanges.h"
 #include "core/meta/applied.h"
 #include "core/packer/collector.h"
 #include "core/rules/areas.h"
@@ -213,6 +214,9 @@ QList<Move> movesOf(const Subject &subject)
 
 void judgeMoves(const Subject &subject, Findings &findings)
 {
+    // The state's location follows the ID and the region, and a change of those has its own remedies.
+    if (!lifecycle::projectChanges(subject.configuration, subject.meta).isEmpty())
+        return;
     QList<Move> moves = movesOf(subject);
     moves.removeIf([](const Move &move) { return move.to.isEmpty() || move.standing.isEmpty(); });
     QStringList roots = subject.migrating;
