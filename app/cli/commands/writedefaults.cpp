@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "core/lifecycle/loststate.h"
 #include "core/model/singlefile.h"
 #include "workers/files/system.h"
 #include "workers/project/singlefileproject.h"
+#include "workers/runs/firstkeys.h"
 
 using namespace Qt::StringLiterals;
 
@@ -35,7 +37,11 @@ private:
         const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return *failed;
-        const auto replacements = runs::filesWithDefaults(*tree);
+        // The state may be in the bucket already, if the keys of the first apply were never committed.
+        const auto located = runs::lacksStateKey(*tree) && lifecycle::needsStoredState(tree->meta)
+                                 ? runs::loadWithFirstKeys(treeOptions(global), files::SystemClock().now())
+                                 : tree;
+        const auto replacements = located.and_then(runs::filesWithDefaults);
         if (!replacements)
             return runs::refusal(replacements.error().message);
         if (global.dryRun) {
