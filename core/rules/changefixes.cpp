@@ -51,7 +51,8 @@ void fixNearMiss(Mending &m)
         m.offer(title, [&](ProjectEdit &edit) {
             const config::Place entry = edit.entry(m.item()->ref());
             edit.setYaml(entry / key, flagValue(value));
-            edit.remove(entry / m.path().last().key);
+            if (m.path().last().key != key)
+                edit.remove(entry / m.path().last().key);
         });
     };
     if (m.item()->kind == "users"_L1)

@@ -44,6 +44,19 @@ bool looksLikeSafeguard(const QString &key)
 void checkNearMisses(const Subject &subject, Findings &findings)
 {
     const config::Configuration &project = subject.configuration;
+    const auto checkEmpty = [&](const model::Item &item) {
+        static const QStringList keys{u"protect"_s, u"on_remove"_s, u"is_enabled"_s};
+        for (const yaml::Entry &entry : item.node.entries()) {
+            if (entry.value.isNull() && keys.contains(entry.key.text()))
+                findings.add(
+                    item, entry.key,
+                    RuleText::tr("`%1` is empty, so it has no effect. Write a value, or remove the key.")
+                        .arg(entry.key.text()));
+        }
+    };
+    std::ranges::for_each(project.users, checkEmpty);
+    std::ranges::for_each(project.storages, checkEmpty);
+    std::ranges::for_each(project.instances, checkEmpty);
     for (const model::User &user : project.users) {
         if (!project.builderAs<model::PosixUserBuilder>(config::BuilderClass::User, user.type))
             continue; // other identity systems have keys of their own

@@ -62,6 +62,10 @@ private Q_SLOTS:
         row("id: lab\n", "config: {budget: 5}\n", "`budget` has no effect", "Remove it");
         row("id: lab\n", "config:\n  member_tags:\n", "`member_tags` is empty", "Remove it");
         row("name: web,", " home: ,", "remove the key to get web-home", "Remove it");
+        row("name: web,", " protect: ,", "`protect` is empty, so it has no effect", "Write `protect: true`");
+        row("name: web,", " on_remove: ,", "`on_remove` is empty, so it has no effect");
+        row("name: member,", " is_enabled: ,", "`is_enabled` is empty, so it has no effect",
+            "End the access");
         row("name: web,", " internet: ,", "remove the key to get true", "Remove it");
         row("name: web,", " config: {size: 5},", "`size` has no effect", "Remove it");
         const QByteArray key =
@@ -85,7 +89,11 @@ private Q_SLOTS:
         QFETCH(const QByteArray, fix);
         const SimulatedProject lab(labProject().replace(after, after + added));
         VERIFY_HAS(problemsOf(lab), warning);
-        QCOMPARE(lab.validate().count(Severity::Error), warning.contains("keep access") || added.contains("home: ,") ? 1 : 0);
+        QCOMPARE(lab.validate().count(Severity::Error), warning.contains("keep access") ||
+                                                                warning.contains("empty, so it has no") ||
+                                                                added.contains("home: ,")
+                                                            ? 1
+                                                            : 0);
         if (fix.isEmpty())
             return;
         QVERIFY(useFix(lab, fix));
