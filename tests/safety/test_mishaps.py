@@ -12,6 +12,7 @@ from support import key_of
 
 # A method causes each mishap, and returns what it has observed.
 OUTCOMES = {
+    "deleted_entry_of_a_mount": {"names the remedy": True, "changes after it": 0},
     "deleted_entry": {
         "plan": ["missing"],
         "destroys in the plan": True,
@@ -56,6 +57,17 @@ class Mishaps(Lab):
     def snapshots_of(self, volume):
         return len(self.ec2.describe_snapshots(Filters=[{"Name": "volume-id", "Values": [volume]}])["Snapshots"])
 
+    def deleted_entry_of_a_mount(self):
+        written = self.read(self.layout.storages)
+        file = yaml.safe_load(written)
+        name = file["storages"].pop(1)["name"]
+        self.write(self.layout.storages, yaml.safe_dump(file, sort_keys=False, width=200))
+        stopped = self.cli("apply", "--yes", code=1).text
+        self.cli("undelete", "storage", name)
+        changes = self.plan().count("create", "update", "replace", "destroy")
+        self.write(self.layout.storages, written)
+        return {"names the remedy": f"cs-image-system undelete storage {name}" in stopped, "changes after it": changes}
+
     def deleted_entry(self):
         before, volume = self.deployed(), self.volumes()["scratch"]["VolumeId"]
         file = yaml.safe_load(self.read(self.layout.storages))
@@ -92,7 +104,7 @@ class Mishaps(Lab):
         for one in s3.list_objects_v2(Bucket=bucket)["Contents"]:
             s3.delete_object(Bucket=bucket, Key=one["Key"])
         shutil.rmtree(self.project / "_private")
-        lost = self.apply(code=1)
+        lost = self.cli("apply", "--yes", code=1)
         self.cli("state", "import")
         self.apply()
         return observed | {

@@ -94,6 +94,7 @@ private:
             const auto mount = std::ranges::find(launch.mounts, m_item.name, &meta::LaunchMount::storage);
             // `home` says what is mounted there, even if that is `none`.
             if (m_item.kind == aws::storagesKind && launch.launched && mount != launch.mounts.end() &&
+                !std::ranges::contains(instance.storages, m_item.name, &model::StorageMapping::storage) &&
                 (mount->mountPoint != model::homeMountPoint || instance.home.isEmpty()))
                 m_edit.append(m_edit.entry(instance.ref()) / u"storages", operations::mountEntry(*mount),
                               mount - launch.mounts.begin());
@@ -104,6 +105,14 @@ private:
     model::ItemRef m_item;
     config::ProjectEdit m_edit;
 };
+
+// What refers to a missing entry keeps the project from loading until that is restored.
+bool lacksOnlyEntries(const LoadedTree &tree)
+{
+    return tree.configuration && std::ranges::all_of(tree.diagnostics, [](const Diagnostic &problem) {
+               return problem.severity != Severity::Error || problem.id == "reference.unresolved"_L1;
+           });
+}
 
 Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString &name)
 {
@@ -206,9 +215,10 @@ QByteArray withArchives(const meta::MetaState &meta, const QStringList &storages
 CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &item, const QString &snapshot)
 {
     const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
-    if (const auto failed = loadFailure(tree))
+    const bool restoresEntry = tree && snapshot.isEmpty() && lifecycle::isRecorded(tree->meta, item);
+    if (const auto failed = loadFailure(tree); failed && !(restoresEntry && lacksOnlyEntries(*tree)))
         return *failed;
-    if (snapshot.isEmpty() && lifecycle::isRecorded(tree->meta, item)) {
+    if (restoresEntry) {
         EntryRestorer restorer(*tree, item);
         const Result<QStringList> saved = restorer.restore();
         if (!saved)

@@ -190,8 +190,9 @@ CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item,
     const Result<QStringList> edited = deleteEntry(*tree, item, *requests);
     if (!edited)
         return refusal(edited.error());
-    CommandAnswer answer{
-        0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(item), edited->join(u", "_s))}, {}};
+    const QString done =
+        tree->configuration->item(item) ? tr("Removed %1 in %2.") : tr("Recorded the request for %1 in %2.");
+    CommandAnswer answer{0, {done.arg(lifecycle::describeItem(item), edited->join(u", "_s))}, {}};
     for (const model::RemovalRequest &request : *requests)
         answer.out.append(
             (request.keep ? tr("The next apply stops managing %1, which stays in AWS.")

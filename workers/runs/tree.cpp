@@ -4,6 +4,7 @@
 
 #include "core/config/sandboxsources.h"
 #include "core/lifecycle/moves.h"
+#include "core/lifecycle/undeclaredmounts.h"
 #include "core/rules/finish.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/moduleupgrade.h"
@@ -64,6 +65,8 @@ LoadedTree loadFiles(const config::SourceTree &source, const TreeOptions &option
     tree.meta = loaded.configuration ? lifecycle::withDeclaredMoves(*loaded.configuration, records.state) : records.state;
     tree.stateReport = source.files.value(config::stateReportFile);
     tree.diagnostics = loaded.diagnostics + records.diagnostics;
+    if (loaded.configuration && !loaded.loads)
+        lifecycle::explainUndeclaredMounts(tree.diagnostics, *loaded.configuration, tree.meta);
     tree.documents = loaded.documents;
     tree.rendered = loaded.rendered;
     tree.texts = source.files;
