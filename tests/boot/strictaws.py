@@ -270,9 +270,11 @@ class StrictAccount(ProjectTest):
             disable_nagle_algorithm = True
 
             def forward(self):
-                status, headers, body = respond(
-                    self.command, self.path, self.headers, self.rfile.read(int(self.headers.get("Content-Length", 0)))
-                )
+                length = int(self.headers.get("Content-Length", 0))
+                if len(sent := self.rfile.read(length)) < length:  # its client was interrupted
+                    self.close_connection = True
+                    return
+                status, headers, body = respond(self.command, self.path, self.headers, sent)
                 body = body.encode() if isinstance(body, str) else body
                 self.send_response_only(status)
                 for name, value in ({"Content-Length": len(body)} | headers).items():
