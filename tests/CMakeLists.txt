@@ -27,7 +27,9 @@ set(unpooled "^(providers_.*|safety_reuse_.*|sandbox[.]terraform_.*|stateless_(l
 # CI runs only the broadest scenarios of these parts. The others get the label `extended`, for .ci/full.
 set(finished_parts "^(stateless_|stateserver_|providers_|safety_reuse_|sandbox[.]terraform_|okta_|example_)")
 set(broadest stateless_sample stateless_life stateless_upgrade stateless_values stateless_records stateless_builder
-  stateserver_terraform providers_plans safety_reuse_sandbox sandbox.terraform_1_15 okta_gids)
+  stateserver_terraform safety_reuse_sandbox sandbox.terraform_1_15 okta_gids)
+# So do these long ones, to keep a cold run under an hour.
+set(long_variants review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins)
 
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
 function(csis_set_test_environment directory)
@@ -55,7 +57,7 @@ function(csis_set_test_environment directory)
         CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1
         CSIS_SANDBOX_LAUNCHER=${CMAKE_CURRENT_SOURCE_DIR}/sandbox/forked_launcher.py)
     endif()
-    if(labels MATCHES "e2e|long" AND test MATCHES "${finished_parts}" AND NOT test IN_LIST broadest)
+    if((labels MATCHES "e2e|long" AND test MATCHES "${finished_parts}" AND NOT test IN_LIST broadest) OR test IN_LIST long_variants)
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY LABELS extended)
     endif()
     if(test MATCHES "^boot_qemu") # with half a core, an emulated guest does not boot in time
