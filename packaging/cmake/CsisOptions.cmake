@@ -46,6 +46,8 @@ target_compile_definitions(csis_flags INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CONTEXTLESS_CONNECT QT_NO_KEYWORDS QT_NO_URL_CAST_FROM_STRING
   QT_WARN_DEPRECATED_UP_TO=0x060800 # the oldest supported Qt lacks the replacements of what later ones deprecate
   CSIS_VERSION="${PROJECT_VERSION}")
+# GCC 16 reports this for a braced list in a branch of `?:`, although the list outlives its use.
+csis_optional_flags(-Wno-dangling-pointer)
 # GCC spends a tenth of its time collecting garbage unless it may use 1 GB first.
 csis_optional_flags(--param=ggc-min-heapsize=1048576)
 if(CSIS_HARDENING)
