@@ -4,6 +4,8 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/firstboot.h"
+#include "core/aws/recordedsettings.h"
+#include "core/identity/accounts.h"
 #include "core/meta/resources.h"
 
 #include <algorithm>
@@ -11,6 +13,18 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::lifecycle {
+namespace {
+
+// It is a stock image or one of our bakes, so its accounts are not part of the AMI.
+bool hasOwnImage(const meta::MetaState &meta, const meta::LaunchParameters &launch)
+{
+    return std::ranges::any_of(meta.lineage, [&](const meta::BuildRecord &build) {
+        return build.series == launch.image &&
+               (aws::originOf(build) == "stock"_L1 || build.raw.has(u"fingerprint_scheme"_s));
+    });
+}
+
+} // namespace
 
 bool hasForeignImage(const meta::MetaState &meta, const meta::LaunchParameters &launch)
 {
@@ -24,7 +38,7 @@ InheritedRoster InheritedRoster::of(const meta::MetaState &meta, const QString &
     const auto isUnmanaged = [&](const auto &instance) {
         const auto &[name, launch] = instance;
         return launch.launched && launch.group == group && launch.identityType != "okta"_L1 &&
-               hasForeignImage(meta, launch) &&
+               (hasForeignImage(meta, launch) || !hasOwnImage(meta, launch)) &&
                !meta::Resources(meta).find(aws::instancesKind, name).contents.managesAccounts;
     };
     if (std::ranges::none_of(meta.launchParams.asKeyValueRange(), isUnmanaged))
@@ -39,6 +53,21 @@ InheritedRoster InheritedRoster::of(const meta::MetaState &meta, const QString &
         roster.members.append(name.text());
     roster.members.removeDuplicates();
     return roster;
+}
+
+QStringList InheritedRoster::revokedIn(const config::Configuration &configuration,
+                                       const model::Group &group) const
+{
+    QStringList names = members;
+    for (const identity::Account &account : identity::accountsOf(configuration, group)) {
+        if (account.admin || !admins.contains(account.user->name))
+            names.removeAll(account.user->name);
+    }
+    names.removeIf([&](const QString &name) {
+        const model::User *user = configuration.user(name);
+        return aws::hasEncryptedPart(name) || (user && user->managed == false);
+    });
+    return names;
 }
 
 bool InheritedRoster::isWithin(const identity::Roster &roster) const

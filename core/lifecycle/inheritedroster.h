@@ -7,16 +7,19 @@
 
 namespace csis::lifecycle {
 
-/// Whom the Python program gave access to the instances of a group, according to its identity.yaml. That file
-/// keeps the people who have left the group, until each of those instances has had a live update.
+/// Who may have an account that the Python program or an AMI brought to the instances of a group.
+/// identity.yaml keeps the people who have left the group, until the project manages the accounts of each of
+/// those instances.
 struct InheritedRoster
 {
     QStringList members; ///< the administrators too
     QStringList admins;
 
-    /// Empty if no instance of the group has accounts that only the Python program has managed.
+    /// Empty if no instance of the group has such accounts.
     static InheritedRoster of(const meta::MetaState &meta, const QString &group);
 
+    /// Those whose login or sudo the configuration has taken away.
+    QStringList revokedIn(const config::Configuration &configuration, const model::Group &group) const;
     bool isWithin(const identity::Roster &roster) const;
     yaml::Record record() const;
 };

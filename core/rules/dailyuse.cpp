@@ -92,12 +92,15 @@ void checkUnmanagedAccounts(const Subject &subject, Findings &findings)
         const model::Group *group = project.group(view.group);
         if (!view.firstBoot && group && !group->unmanaged && !(group->members + group->admins).isEmpty() &&
             project.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group->type)) {
-            findings.add(
-                view.ref(), u"image"_s,
-                RuleText::tr(
-                    "instance '%1' has only the accounts of its AMI, so changes to group '%2' neither grant "
-                    "nor revoke access there; name the AMI under `stock_image`, and replace the instance")
-                    .arg(view.name, view.group));
+            findings
+                .add(
+                    view.ref(), u"image"_s,
+                    RuleText::tr(
+                        "instance '%1' has only the accounts of its AMI, so changes to group '%2' neither "
+                        "grant "
+                        "nor revoke access there; name the AMI under `stock_image`, and replace the instance")
+                        .arg(view.name, view.group))
+                .arguments = {{u"instance"_s, view.name}};
             findings.rewordForSingleFile(
                 RuleText::tr("Instance '%1' has only the accounts of its AMI, so changes to `users` neither "
                              "grant nor revoke access there. Replace the instance.")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Taking access away comes first, and lasts. Git is real; OpenTofu and AWS are simulated.
 #include "tests/simulation/lab.h"
+#include "tests/simulation/setups.h"
 
 using namespace csis;
 using namespace csis::test;
@@ -219,6 +220,27 @@ private Q_SLOTS:
             QCOMPARE(published("gpu"), declaration);
             QVERIFY(writeBytes(project.path(), original));
         }
+    }
+
+    void theAccountsOfARegisteredAmiAreNotRevokedInSilence()
+    {
+        const SimulatedProject project;
+        copyQuickstart(project);
+        const QString instances = u"instances/instances.yaml"_s;
+        project.edit("stock_image:", "# stock_image:", u"cfg/builders.yml"_s);
+        QVERIFY(writeBytes(project.path(u"storages/storages.yaml"_s), "storages: []\n"));
+        QVERIFY(writeBytes(project.path(instances), "instances:\n  - {name: web, image: workbench}\n"));
+        CSIS_ENDS_WITH(project.command("image register workbench --ami ami-0123456789abcdef0"), 0);
+        CSIS_ENDS_WITH(project.apply(), 0);
+        CSIS_ENDS_WITH(project.command("remove user bob"), 0);
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            const SimulatedRun run = project.apply();
+            CSIS_ENDS_WITH(run, 1);
+            QVERIFY2(run.error.contains("Access to instance web is not revoked for bob"_L1),
+                     qPrintable(run.error));
+        }
+        project.edit("  - {", "  # csis: ignore instance.unmanaged-accounts LDAP has them\n  - {", instances);
+        CSIS_ENDS_WITH(project.apply(), 0);
     }
 
     void aReviewedJobRevokesAndAddsAnInstance()

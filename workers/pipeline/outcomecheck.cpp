@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
 #include "core/base/remedies.h"
+#include "core/lifecycle/inheritedroster.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/review/changetext.h"
 #include "workers/instances/instanceupdater.h"
@@ -14,6 +15,11 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
+
+QString notRevoked(const QString &instance, const QStringList &people)
+{
+    return tr("Access to instance %1 is not revoked for %2.").arg(instance, review::ChangeText::list(people));
+}
 
 Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const review::Pending &item)
 {
@@ -35,13 +41,42 @@ Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const rev
     return {tr("Set `config.live_updates: true` and apply again, or replace it."), {replace}};
 }
 
+// No apply reaches the accounts of an AMI. Silencing that warning says that they are managed in another way.
+StageResult requireRevocationsInImages(RunContext &run)
+{
+    const config::Configuration &project = *run.emitted;
+    QMap<QString, QStringList> revoked;
+    for (const model::Group &group : project.groups) {
+        if (const QStringList names =
+                lifecycle::InheritedRoster::of(run.tree.meta, group.name).revokedIn(project, group);
+            !names.isEmpty())
+            revoked.insert(group.name, names);
+    }
+    StageResult result = StageResult::Done;
+    if (revoked.isEmpty())
+        return result;
+    for (const Diagnostic &problem : validateTree(run.tree, true, run.target.environment).found) {
+        const QString name = problem.arguments.value(u"instance"_s);
+        const QStringList names = revoked.value(run.tree.meta.launchParams.value(name).group);
+        if (problem.id != "instance.unmanaged-accounts"_L1 || names.isEmpty())
+            continue;
+        const QString sentence = notRevoked(name, names) + u' ' +
+                                 tr("Its accounts come from its AMI. Name the AMI under `stock_image` and "
+                                    "replace the instance. If "
+                                    "you revoke access there in another way, suppress the warning %1.")
+                                     .arg(problem.id);
+        result = run.report(Error{u"access.not-revoked"_s, run.conceal(sentence)});
+    }
+    return result;
+}
+
 } // namespace
 
 StageResult requireRevocations(RunContext &run)
 {
     const lifecycle::RunOptions options = run.options();
     const LaunchScripts scripts = readLaunchScripts(*run.emitted, run.tree.meta, run.target.environment);
-    StageResult result = StageResult::Done;
+    StageResult result = requireRevocationsInImages(run);
     for (const review::Pending &item :
          review::pendingChanges(*run.emitted, run.tree.meta, {&options, run.isStopped, scripts.byId}).items) {
         const auto root = std::ranges::find(run.emission.roots, item.root, &lifecycle::Root::name);
@@ -49,9 +84,7 @@ StageResult requireRevocations(RunContext &run)
             (root->mayApply && item.updatesAtBoot && run.isStopped.value(item.name)))
             continue;
         Advice advice = wayToRevoke(run, *root, item);
-        advice.sentence = run.conceal(tr("Access to instance %1 is not revoked for %2.")
-                                          .arg(item.name, review::ChangeText::list(item.inside.revoked))) +
-                          u' ' + advice.sentence;
+        advice.sentence = run.conceal(notRevoked(item.name, item.inside.revoked)) + u' ' + advice.sentence;
         result = run.report(Error{u"access.not-revoked"_s, offering(advice), {}, advice});
     }
     return result;
