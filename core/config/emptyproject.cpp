@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/config/emptyproject.h"
 
+#include "core/config/projectids.h"
 #include "core/config/say.h"
 #include "core/model/singlefile.h"
 #include "core/yaml/edits.h"
 #include "core/yaml/textmap.h"
-
-#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -22,9 +21,7 @@ void offerStart(QList<Diagnostic> &problems, const SourceTree &tree, const yaml:
                             [](const QString &file) { return file.startsWith("meta-state/"_L1); }))
         return;
     const QByteArray bytes = tree.files.value(model::singleFile);
-    static const QRegularExpression separators(u"[^a-z0-9]+"_s);
-    const QString id =
-        tree.root.section(u'/', -1).toLower().left(24).split(separators, Qt::SkipEmptyParts).join(u'-');
+    const QString id = shortProjectId(tree.root.section(u'/', -1));
     QString text =
         u"defaults: %1\nid: %2\nregion: us-east-1\n\ninstances:\n  - name: web\n    machine_type: t3.micro\n    updates: security\n"_s
             .arg(QString::number(model::newestDefaults), yaml::writeScalar(id.isEmpty() ? u"project"_s : id));

@@ -39,7 +39,7 @@ schema::Expansion expandHome(const yaml::Node &scalar)
     if (scalar.style() == yaml::Style::Plain && scalar.tag().isEmpty() &&
         schema::lookOf(scalar.text()) == schema::Look::Boolean && !meansOff(scalar.text()))
         return std::unexpected(schema::ShorthandError{
-            Say::tr("the name of a storage (with `defaults: 2`, omit it to get a home volume)")});
+            Say::tr("the name of a storage (in csis.yaml, omit it to get a home volume)")});
     return expandOff(scalar);
 }
 

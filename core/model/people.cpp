@@ -177,7 +177,7 @@ const Kind &userKind()
                                      .form = {Say::tr("SSH public keys"), Section::Access, 0, {}, Control::PublicKeys}})
             // Earlier versions ignored this key, so no value is an error here and it grants nothing by itself.
             .custom({.name = u"admin"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Identity,
-                     .doc = Say::tr("With `defaults: 2`, gives sudo and an account on every instance. Other projects list the `admins` of a group."),
+                     .doc = Say::tr("In csis.yaml, gives sudo and an account on every instance. Separate files list the `admins` of a group."),
                      .synonyms = {u"sudo"_s, u"is_admin"_s, u"administrator"_s},
                      .form = {Say::tr("Administrator (sudo)"), Section::Access, Traits::ImpliedAdmins}},
                     [](User &user, const yaml::Node &node, const Field &, schema::Binder &) { user.admin = node; })

@@ -130,6 +130,10 @@ void checkAdminKeys(const Subject &subject, Findings &findings)
         } else if (!schema::booleanWord(text) && text != u'0' && text != u'1') {
             findings.add(user.ref(), u"admin"_s,
                          RuleText::tr("user '%1': `admin` must be true or false").arg(user.name));
+        } else if (subject.configuration.overlays.contains(user.placeOf(user.admin).file)) {
+            findings.add(user.ref(), u"admin"_s,
+                         RuleText::tr("user '%1': `admin` has no effect in an overlay; set it in csis.yaml")
+                             .arg(user.name));
         }
     }
 }

@@ -42,7 +42,7 @@ void checkFormerNameClaims(const Subject &subject, Findings &findings)
 QList<Rule> formerNameRules()
 {
     return {
-        {u"item.moved-twice"_s, Severity::Warning, checkFormerNameClaims},
+        {u"item.moved-twice"_s, Severity::Error, checkFormerNameClaims},
     };
 }
 

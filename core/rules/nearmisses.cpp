@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/nearmisses.h"
 
+#include "core/aws/efsoptions.h"
 #include "core/model/registry.h"
 #include "core/model/safeguards.h"
 #include "core/rules/facts.h"
@@ -75,6 +76,19 @@ void checkNearMisses(const Subject &subject, Findings &findings)
                 storage.ref(), u"final_snapshot"_s,
                 RuleText::tr("Only EBS volumes get a final snapshot, so no copy of '%1' would remain. "
                              "Write `protect: true` or `on_remove: retain` instead.")
+                    .arg(storage.name));
+        if (!traits || traits->capability != "efs"_L1 || storage.fileSystemId.isEmpty())
+            continue;
+        if (aws::adoptedFileSystem(storage, subject.meta).isEmpty())
+            findings.add(storage, storage.config.find(u"file_system_id"),
+                         RuleText::tr("'%1' already has its own file system, which the instances would go on "
+                                      "using. Adopt the other one under a new storage name.")
+                             .arg(storage.name));
+        else if (storage.backup && storage.backup->enabled)
+            findings.add(
+                storage.ref(), u"backup"_s,
+                RuleText::tr("'%1' is adopted, so `backup` would take no backups. Remove the key, and "
+                             "turn them on in EFS.")
                     .arg(storage.name));
     }
 }

@@ -133,11 +133,6 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
     } else if (!aws::adoptedFileSystem(storage, subject.meta).isEmpty()) {
         warn(u"lifecycle", RuleText::tr("an adopted file system keeps its own lifecycle policy"));
         warn(u"throughput_mode", RuleText::tr("an adopted file system keeps its own"));
-        warn(u"backup", RuleText::tr("an adopted file system keeps its own backup policy"));
-    } else if (!storage.fileSystemId.isEmpty()) {
-        warnIfSet(findings, storage, storage.config, u"file_system_id",
-                  RuleText::tr("this storage already has its own file system; adopt the other one under a "
-                               "new storage name"));
     }
 }
 
