@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/configuration.h"
 #include "core/meta/records.h"
-#include "core/model/storages.h"
 
 namespace csis::aws {
 
@@ -14,6 +14,9 @@ struct EfsOptions
     bool requiresAccessPoints = false;
     bool admitsAttachedOnly = false; ///< its clients are the members of its own security group
 
+    /// The value of `mount_targets`.
+    QString mountTargets() const;
+
     friend bool operator==(const EfsOptions &, const EfsOptions &) = default;
 };
 
@@ -21,6 +24,9 @@ struct EfsOptions
 /// destroy that one.
 QString adoptedFileSystem(const model::Storage &storage, const meta::MetaState &meta);
 
-EfsOptions efsOptionsOf(const model::Storage &storage, bool adopted);
+/// Without `mount_targets`, a deployed file system keeps its clients, and a new one admits only the instances
+/// that attach it.
+EfsOptions efsOptionsOf(const config::Configuration &configuration, const meta::MetaState &meta,
+                        const model::Storage &storage);
 
 } // namespace csis::aws

@@ -183,7 +183,7 @@ QList<MountView> InstanceViews::mountsOf(const model::Instance &instance, const 
         mounts.append({storage->name, hclLabel(storage->name), owner.capability, owner.builder->name, mapping.mountPoint,
                        storage->shareMode, storage->publicRead, owner.capability == "ebs"_L1 ? deviceName(devices++) : QString(),
                        storage->groups.contains(group)});
-        mounts.last().joinsSecurityGroup = owner.capability == "efs"_L1 && efsOptionsOf(*storage, false).admitsAttachedOnly;
+        mounts.last().joinsSecurityGroup = owner.capability == "efs"_L1 && efsOptionsOf(m_scope.configuration, m_scope.meta, *storage).admitsAttachedOnly;
     }
     return mounts;
 }

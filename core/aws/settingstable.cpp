@@ -297,9 +297,10 @@ bool isInDefaultSubnet(const StorageCall &c)
 
 Value mountTargetSubnetsArgument(const StorageCall &c)
 {
-    if (c.item.efs.admitsAttachedOnly)
-        return onlyIf(!isInDefaultSubnet(c), Value::texts({c.root.runtime.subnet}));
-    return onlyIf(hasMountTargets(c), Value::texts(c.root.runtime.privateSubnets));
+    const RuntimeView &runtime = c.root.runtime;
+    if (c.item.efs.admitsAttachedOnly && !runtime.privateSubnets.contains(runtime.subnet))
+        return onlyIf(!isInDefaultSubnet(c) && !runtime.subnet.isEmpty(), Value::texts({runtime.subnet}));
+    return onlyIf(c.item.efs.admitsAttachedOnly || hasMountTargets(c), Value::texts(runtime.privateSubnets));
 }
 
 SourceList mountTargetKeys(const StorageCall &c)
@@ -713,7 +714,7 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
         {u"availability_zone"_s, "more_default_subnet_zones", [](auto &c) { return ifSet(Value::texts(c.item.clientZones)); }, clientZoneKeys,
          {{.key = u"mount_target_zones"_s, .plan = mountTargets}}},
         {u"mount_targets"_s, "admit_own_group", [](auto &c) { return onlyIf(c.item.efs.admitsAttachedOnly); }, {},
-         {{.declared = [](auto &c) { return c.item.efs.admitsAttachedOnly ? u"attached"_s : c.item.efs.createsMountTargets ? u"create"_s : u"existing"_s; },
+         {{.declared = [](auto &c) { return c.item.efs.mountTargets(); },
            .plan = mountTargets, .consequence = Access}}},
         {u"mount_targets"_s, "client_security_group_ids",
          [](auto &c) { return onlyIf(hasMountTargets(c), Value::texts(c.root.runtime.additionalGroups)); }, networkKeys,

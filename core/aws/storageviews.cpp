@@ -60,8 +60,9 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
     for (const yaml::Entry &entry : storage.lifecycle.entries())
         view.lifecycle.insert(entry.key.text(), entry.value.text());
     view.fileSystemId = adoptedFileSystem(storage, scope.meta);
-    view.efs = efsOptionsOf(storage, !view.fileSystemId.isEmpty());
     const model::Builder *builder = scope.configuration.builder(config::BuilderClass::Storage, storage.type);
+    if (dynamic_cast<const model::EfsBuilder *>(builder))
+        view.efs = efsOptionsOf(scope.configuration, scope.meta, storage);
     if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder))
         view.volume = volumeSettingsOf(*ebs, storage);
     view.encrypted = isEncrypted(builder, storage);

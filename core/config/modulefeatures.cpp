@@ -27,12 +27,17 @@ ModuleFeatures moduleFeatures(const Files &files, const SourceTree &tree)
             base = value.text();
     }
     static const QRegularExpression notLocal(uR"([:{\[]|^\w+\.\w.*/)"_s);
-    const Result<QByteArray> variables =
-        files.read(QDir::cleanPath(QDir(tree.root).filePath(base) + u"/aws_instance/variables.tf"_s));
+    const auto variablesOf = [&](QStringView module) {
+        return files.read(
+            QDir::cleanPath(u"%1/%2/variables.tf"_s.arg(QDir(tree.root).filePath(base), module)));
+    };
+    const Result<QByteArray> variables = variablesOf(u"aws_instance");
     if (!variables)
         return {.compresses = !base.contains(notLocal)};
     static const QRegularExpression accounts(uR"(\bvariable\s+"?accounts\b)"_s);
-    return {variables->contains("user_data_base64"), QString::fromUtf8(*variables).contains(accounts), true};
+    const Result<QByteArray> efs = variablesOf(u"aws_storage_efs");
+    return {variables->contains("user_data_base64"), QString::fromUtf8(*variables).contains(accounts), true,
+            !efs || efs->contains("admit_own_group")};
 }
 
 } // namespace csis::config

@@ -10,7 +10,7 @@ namespace csis::config {
 
 struct SourceTree;
 
-/// What the project's instance module can do. One that is still to be copied will be current.
+/// What the project's modules can do. One that is still to be copied will be current.
 struct ModuleFeatures
 {
     /// It takes a compressed launch script. A remote module may be of any age, so it counts as one that does
@@ -18,7 +18,8 @@ struct ModuleFeatures
     bool compresses = true;
     /// It can put the accounts in Parameter Store. A remote module counts as one that can.
     bool publishesAccounts = true;
-    bool isRead = false; ///< it is local, and exists
+    bool isRead = false;        ///< it is local, and exists
+    bool admitsAttached = true; ///< the EFS module has `mount_targets: attached`
 
     friend bool operator==(const ModuleFeatures &, const ModuleFeatures &) = default;
 };

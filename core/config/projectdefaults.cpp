@@ -21,6 +21,22 @@ bool hasOurModules(const Configuration &configuration)
                                [&](const BuilderPtr &builder) { return hasStockImage(*builder); });
 }
 
+// An adopted file system keeps its own policy, and the Python program's EFS module has no backups.
+void backUpHomes(Configuration &configuration)
+{
+    QSet<QString> homes;
+    for (const model::Instance &instance : std::as_const(configuration.instances)) {
+        if (!instance.ephemeral && !instance.storages.isEmpty() && instance.storages.last().isHome)
+            homes.insert(instance.storages.last().storage);
+    }
+    for (model::Storage &storage : configuration.storages) {
+        if (homes.contains(storage.name) && !storage.backup && storage.fileSystemId.isEmpty() &&
+            (configuration.modules.admitsAttached ||
+             !configuration.builderAs<model::EfsBuilder>(BuilderClass::Storage, storage.type)))
+            storage.backup.emplace();
+    }
+}
+
 } // namespace
 
 void setProjectDefaults(Configuration &configuration)
@@ -38,6 +54,9 @@ void setProjectDefaults(Configuration &configuration)
         keys.liveUpdates = hasOurModules(configuration);
     if (isUnset(u"csis_config_tag"))
         keys.csisConfigTag = hasOurModules(configuration);
+    configuration.modules.admitsAttached &= hasOurModules(configuration);
+    if (hasOurModules(configuration))
+        backUpHomes(configuration);
 }
 
 } // namespace csis::config

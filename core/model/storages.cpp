@@ -226,7 +226,7 @@ const Kind &storageKind()
                                             .doc = Say::tr("EBS only. If the storage has the volume with this ID, an apply takes a snapshot of it and replaces it by one from `snapshot_id`."),
                                             .form = {Say::tr("Volume to replace"), Section::Other, Traits::Ebs}})
             .object(&Storage::backup, {.name = u"backup"_s, .type = FieldType::Object,
-                                       .doc = Say::tr("Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3."),
+                                       .doc = Say::tr("Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3. It is on by default for a storage that is an instance's `home`."),
                                        .shorthand = backupShorthand(), .synonyms = {u"snapshots"_s},
                                        .form = {Say::tr("Automatic backups"), Section::Backups, 0, {}, Control::Backup}},
                     backupKind)
@@ -238,7 +238,7 @@ const Kind &storageKind()
                                        .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix."),
                                        .form = {Say::tr("Lifecycle rules"), Section::Other, Traits::Efs | Traits::S3}})
             .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s, u"attached"_s},
-                      .doc = Say::tr("EFS only. Whether to create mount targets. With separate files, the default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances' subnet, and only the instances that attach the storage can reach it."),
+                      .doc = Say::tr("EFS only. With attached, only the instances that attach the storage can reach it. With create, all in the runtime's `addl_security_groups` can. With existing, no mount target is created. In separate files, the default is existing with config.file_system_id, and create with the Python program's module; a deployed file system keeps its value, and any other gets attached."),
                       .form = {Say::tr("Mount targets"), Section::Other, Traits::Efs}})
             .add(&Storage::throughputMode, {.name = u"throughput_mode"_s, .type = FieldType::Choice, .choices = {u"bursting"_s, u"elastic"_s}, .mayBeEncrypted = false,
                       .doc = Say::tr("EFS only. Bursting slows down under steady load, and elastic is billed by the data moved. By default it is bursting, or elastic with `archive_days`."),

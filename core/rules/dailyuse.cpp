@@ -201,7 +201,7 @@ void checkGroupCount(const Subject &subject, Findings &findings)
         return std::ranges::any_of(subject.facts->mounted(instance), [&](const model::Storage *storage) {
             const model::StorageTraits *traits = storage ? subject.facts->of(*storage).traits : nullptr;
             return traits && traits->capability == "efs"_L1 &&
-                   aws::efsOptionsOf(*storage, false).admitsAttachedOnly;
+                   aws::efsOptionsOf(subject.configuration, subject.meta, *storage).admitsAttachedOnly;
         });
     };
     forEachView(subject, joinsAny, [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {

@@ -228,9 +228,7 @@ std::optional<EffectiveValue> EffectiveValues::ofStorage(const model::Storage &s
         return ofModule(aws::isEncrypted(m_builder, storage).transform(booleanText).value_or(QString()),
                         u"true"_s, key);
     if (key == "mount_targets"_L1) {
-        const bool isAdopted = !aws::adoptedFileSystem(storage, m_meta).isEmpty();
-        return EffectiveValue{aws::efsOptionsOf(storage, isAdopted).createsMountTargets ? u"create"_s
-                                                                                        : u"existing"_s,
+        return EffectiveValue{aws::efsOptionsOf(m_configuration, m_meta, storage).mountTargets(),
                               tr("Default")};
     }
     if (const auto *s3 = dynamic_cast<const model::S3Builder *>(m_builder); s3 && key == "bucket_name"_L1)

@@ -176,7 +176,8 @@ private:
             const model::Storage *storage = m_subject.configuration.storage(mapping.storage);
             if (!storage || !dynamic_cast<const model::EfsBuilder *>(m_subject.facts->of(*storage).builder))
                 continue;
-            const bool hasPolicy = aws::efsOptionsOf(*storage, false).requiresAccessPoints;
+            const bool hasPolicy =
+                aws::efsOptionsOf(m_subject.configuration, m_subject.meta, *storage).requiresAccessPoints;
             if (hasPolicy || (storage->publicRead && !storage->groups.contains(group)))
                 m_findings.add(instance, mapping.node,
                                RuleText::tr("instance '%1' cannot mount EFS storage '%2': `%4` needs an "

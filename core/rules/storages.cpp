@@ -195,7 +195,7 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
     QSet<QString> told;
     for (const Facts::Owner &owner : subject.facts->owners()) {
         const auto *builder = dynamic_cast<const model::EfsBuilder *>(owner.builder);
-        const auto hasOwnTarget = [](const model::Storage *storage) { return aws::efsOptionsOf(*storage, false).admitsAttachedOnly; };
+        const auto hasOwnTarget = [&](const model::Storage *storage) { return aws::efsOptionsOf(subject.configuration, subject.meta, *storage).admitsAttachedOnly; };
         if (!builder || told.contains(builder->name) || (subject.configuration.isSingleFile && owner.storages.empty())
             || (!owner.storages.empty() && std::ranges::all_of(owner.storages, hasOwnTarget)))
             continue;

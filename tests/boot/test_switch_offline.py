@@ -69,6 +69,9 @@ class Offline(BakingProject):
         self.assertNotRegex(self.generate(), "accounts =|aws_ssm_parameter")
         self.write(INSTANCES, "instances: [{name: analysis, image: workbench, packages: [git]}]")
         self.cli("validate")
+        self.write("storages/storages.yaml", "storages: [{name: homes, groups: [research]}]")
+        self.write(INSTANCES, "instances: [{name: analysis, image: workbench, home: homes}]")
+        self.assertIn("has no backups", self.cli("validate", code=None).text)
 
     def test_an_instance_that_the_accounts_do_not_reach_is_named(self):
         self.write("meta-state/lineage.yaml", json.dumps({"builds": [{"build_id": "ami-0c1", "series": "workbench"}]}))

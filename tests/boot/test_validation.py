@@ -39,7 +39,6 @@ CASES = [
     (BUILDERS, "type: debian", "type: alpine", "error", "image.first-boot", "source_image"),
     (BUILDERS, "type: debian", "type: debian\n    admin_user: bob", "error", "image.first-boot", "name: bob"),
     (PEOPLE, "public_keys: []", "public_keys: [nonsense]", "error", "image.first-boot", "nonsense"),
-    ("cfg/aws.yml", "- sg-0a1b2c3d4e5f60011", "[sg-1, sg-2, sg-3, sg-4, sg-5]", "warning", "limits.security-groups", "addl_"),
     ("cfg/aws.yml", "QuickstartSession", "lab+ssm", "warning", "limits.profile-name", "lab+ssm"),
     (STORAGES, "storages:\n", "storages:\n" + BACKED_UP, "warning", "limits.backup-policies", "v100,"),
     (INSTANCES, MOTD, "echo " + NOISE, "error", "limits.userdata-size", "userdata"),
@@ -148,6 +147,7 @@ class Validation(ProjectTest):
 
     def test_default_network_keeps_security_groups_and_mount_targets(self):
         self.edit("cfg/aws.yml", "vpc-0a1b2c3d4e5f60001", "default")
+        self.edit(STORAGES, "type: shares", "type: shares\n    mount_targets: create")
         text = self.generate()
         for expected in [
             "data.aws_subnet.csis_instances.vpc_id",
@@ -165,8 +165,37 @@ class Validation(ProjectTest):
         self.edit(STORAGES, "type: shares", "type: shares\n    mount_targets: create")
         self.assertIn("mount_target_subnet_ids", self.generate())
         self.write("meta-state/storage-state.yaml", "storages: {homes: {state: active, facts: {builder: shares, type: efs}}}")
-        self.assertNotIn("existing_file_system_id", self.generate())
-        self.assertIn("already has its own file system", self.cli("validate").text)
+        self.assertIn("already has its own file system", self.cli("validate", code=1).text)
+
+    def test_an_adopted_file_system_takes_no_backups(self):
+        self.edit(STORAGES, "type: shares", "type: shares\n    backup: true\n    config: {file_system_id: fs-12345678}")
+        self.assertIn("`backup` would take no backups", self.cli("validate", code=1).text)
+
+    def test_a_new_file_system_admits_only_the_instances_that_attach_it(self):
+        self.assertIn("admit_own_group = true", self.generate("*homes.tf"))
+        self.assertNotIn("client_security_group_ids", self.generate("*homes.tf"))
+        self.write("meta-state/storage-state.yaml", "storages: {homes: {state: active, facts: {builder: shares, type: efs}}}")
+        self.assertIn("client_security_group_ids", self.generate("*homes.tf"))
+        self.write("meta-state/resources.yaml", "storages: {homes: {root: shares, settings: {mount_targets: attached}}}")
+        self.assertIn("admit_own_group = true", self.generate("*homes.tf"))
+
+    def test_a_file_system_takes_one_of_the_five_security_groups(self):
+        self.edit("cfg/aws.yml", "- sg-0a1b2c3d4e5f60011", "[sg-1, sg-2, sg-3, sg-4, sg-5]")
+        self.assertIn("needs 7 security groups", self.cli("validate", code=1).text)
+        self.edit(STORAGES, "type: shares", "type: shares\n    mount_targets: create")
+        self.assertIn("exceed AWS's default quota of five", self.cli("validate").text)
+
+    def test_a_home_has_backups(self):
+        self.write(INSTANCES, "instances: [{name: analysis, image: workbench, home: homes}]")
+        self.assertIn("backup = true", self.generate("*homes.tf"))
+        self.edit(STORAGES, "type: shares", "type: shares\n    backup: false")
+        self.assertNotIn("backup = true", self.generate("*homes.tf"))
+
+    def test_an_overlay_cannot_seem_to_take_sudo_away(self):
+        self.project = self.home / "one"
+        self.write("csis.yaml", f"defaults: 2\nid: one\nregion: us-east-2\nusers: [{{name: alice, admin: true, public_keys: [{KEY}]}}]\n")
+        self.write("less.yaml", "users: [{name: alice, admin: false}]")
+        self.assertIn("no effect in an overlay", self.cli("--overlay", "less.yaml", "validate", code=1).text)
 
     def test_a_change_to_gp3_gets_valid_iops(self):
         self.write(

@@ -77,8 +77,6 @@ private Q_SLOTS:
         row("id: lab\n", "availability_zone: us-east-1a\n", "is not a zone of the region");
         row("name: web,", " userdata: ./setup.sh,", "would be run as a command");
         row("storages:\n", "  - {name: big, size: 1.000 GB}\n", "`1.000 GB` is 1 GiB");
-        row("instances:\n", "  - {name: desk, home: shared}\n",
-            "holds the homes of 'desk', and has no backups", "Turn on backups");
     }
 
     void aKeyHasAnEffectOrAWarning()
