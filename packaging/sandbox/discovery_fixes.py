@@ -320,6 +320,13 @@ def fix_route53() -> None:
 def fix_s3() -> None:
     moto("s3.exceptions.MissingInventoryConfig").code = "NoSuchConfiguration"
 
+    @wraps("s3.models.FakeBucket")
+    def get_permission(original: Any, bucket: Any, action: str, resource: str) -> Any:
+        """moto would deny everyone what a policy denies only to some roles. No request here comes from a role."""
+        if b"aws:PrincipalArn" in (bucket.policy or b""):
+            return moto("iam.access_control.PermissionResult").NEUTRAL
+        return original(bucket, action, resource)
+
     @wraps("s3.responses.S3Response")
     def _bucket_response_delete(original: Any, response: Any, bucket_name: str, query: Any) -> Any:
         if "inventory" not in query:

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Reads {policies, checks} from standard input, and prints the decision of iam-simulate for each check.
+// Reads {policies, buckets, checks} from standard input, and prints the decision of iam-simulate for each check.
 const { runSimulation } = require("@cloud-copilot/iam-simulate");
 
 const account = "123456789012";
@@ -10,15 +10,17 @@ const keyPolicy = {
   Statement: [{ Effect: "Allow", Principal: { AWS: `arn:aws:iam::${account}:root` }, Action: "kms:*", Resource: "*" }],
 };
 
-async function decide(policies, [action, resource, contextVariables]) {
+async function decide(policies, buckets, [action, resource, contextVariables]) {
+  const [, instance] = contextVariables["aws:userid"].split(":");
+  const role = contextVariables["aws:PrincipalArn"]?.split("/").at(-1);
   const response = await runSimulation(
     {
       identityPolicies: policies.map((policy, index) => ({ name: `part${index + 1}`, policy })),
       serviceControlPolicies: [],
       resourceControlPolicies: [],
-      resourcePolicy: action.startsWith("kms:") ? keyPolicy : undefined,
+      resourcePolicy: action.startsWith("kms:") ? keyPolicy : buckets[resource.split(":::")[1]?.split("/")[0]],
       request: {
-        principal: `arn:aws:iam::${account}:user/test`,
+        principal: instance ? `arn:aws:sts::${account}:assumed-role/${role}/${instance}` : `arn:aws:iam::${account}:user/test`,
         action,
         resource: { resource, accountId: account },
         contextVariables,
@@ -33,9 +35,9 @@ async function decide(policies, [action, resource, contextVariables]) {
 }
 
 async function main() {
-  const { policies, checks } = JSON.parse(require("node:fs").readFileSync(0, "utf8"));
+  const { policies, buckets, checks } = JSON.parse(require("node:fs").readFileSync(0, "utf8"));
   const decisions = [];
-  for (const check of checks) decisions.push(await decide(policies, check));
+  for (const check of checks) decisions.push(await decide(policies, buckets, check));
   console.log(JSON.stringify(decisions));
 }
 

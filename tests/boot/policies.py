@@ -28,14 +28,21 @@ def node_command(script):
     return ["env", f"NODE_PATH={NODE_TOOLS}/node_modules", f"{NODE_TOOLS}/bin/node", str(pathlib.Path(__file__).with_name(script))]
 
 
-def decisions(policies, checks):
-    """Returns Allowed, ImplicitlyDenied or ExplicitlyDenied for each check. Fails for a policy that IAM would not store."""
+def decisions(policies, checks, buckets=None):
+    """Returns Allowed, ImplicitlyDenied or ExplicitlyDenied for each check. Fails for a policy that IAM would not store.
+
+    `buckets` has the policies of buckets by name.
+    """
     policies = [policies] if isinstance(policies, dict) else policies
     for policy in policies:
         size = len(json.dumps(policy, separators=(",", ":")))
         assert size <= LARGEST_POLICY, f"a policy has {size} characters"
     defaults = {"aws:RequestedRegion": "us-east-2", "aws:userid": CALLER, "aws:PrincipalAccount": "123456789012"}
-    question = {"policies": policies, "checks": [(one.action, one.resource, defaults | dict(one.context)) for one in checks]}
+    question = {
+        "policies": policies,
+        "buckets": buckets or {},
+        "checks": [(one.action, one.resource, defaults | dict(one.context)) for one in checks],
+    }
     answers = json.loads(subprocess.check_output(node_command("evaluate_policies.js"), input=json.dumps(question), text=True))
     errors = [answer for answer in answers if answer not in ("Allowed", "ImplicitlyDenied", "ExplicitlyDenied")]
     assert not errors, "\n".join(errors)

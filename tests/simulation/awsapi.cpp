@@ -329,6 +329,14 @@ Reply simulatedAwsReply(const QByteArray &request)
     }
     if (request.contains("/lifecycle-configuration "))
         return {200, R"({"LifecyclePolicies": []})"};
+    if (const QByteArray path = request.split(' ').value(1); path.endsWith("?policy=")) {
+        const QString bucket = QString::fromUtf8(path.sliced(1).split('?').first());
+        if (request.startsWith("PUT "))
+            SimulatedAccount().put(u"bucket_policy"_s, bucket, QJsonDocument::fromJson(body).object());
+        const QJsonObject policy = SimulatedAccount().find(u"bucket_policy"_s, bucket);
+        return policy.isEmpty() ? Reply{404, "<Error><Code>NoSuchBucketPolicy</Code></Error>"}
+                                : Reply{200, QJsonDocument(policy).toJson()};
+    }
     if (request.startsWith("GET /policies "))
         return {200, R"({"Policies": []})"};
     if (action == "GetCallerIdentity"_L1)
