@@ -196,9 +196,12 @@ def configure_sshd(state: State) -> None:
         if KEYS not in key_files():
             write("/etc/ssh/sshd_config", line + read("/etc/ssh/sshd_config"), 0o600)
     if not state.sshd:
-        unit = "ssh" if os.path.exists("/lib/systemd/system/ssh.service") else "sshd"
-        run("systemctl", "--no-block", "reload-or-try-restart", unit)
+        reload_sshd()
         state.sshd = True
+
+
+def reload_sshd() -> None:
+    run("systemctl", "--no-block", "reload-or-try-restart", "ssh" if os.path.exists("/lib/systemd/system/ssh.service") else "sshd")
 
 
 def reserve_ids(key: str, lowest: int) -> None:
@@ -235,6 +238,10 @@ def create_agent_account() -> None:
         run("useradd", "-mb", "/var/lib/csis-home", "ssm-user")
 
 
+def lacks_filter(state: State) -> bool:
+    return any(problem["kind"] == "filter" for problem in state.problems)
+
+
 def reconcile_accounts(state: State, declaration: Declaration) -> None:
     users = declaration.users.values()
     if WITH_LIVE:
@@ -256,6 +263,8 @@ def reconcile_accounts(state: State, declaration: Declaration) -> None:
             if run("getent", "group", name, ok=(0, 2)).split(":")[2:3] != [gid]:
                 run("groupadd", "-g", gid, name)
     for user in users:
+        if WITH_LIVE and not user.sudo and lacks_filter(state) and expiry(user.name) in ([], ["1"]):
+            continue
         with state.step("user", user.name):
             create(state, declaration, user)
         with state.step("user", user.name):

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from .hold import hold_command
 from .idle import watch_idle
 from .launch import begin_first_boot, save_launch_input
+from .metadataproxy import serve_metadata
 from .parts import WITH_LIVE
 from .reconcile import converge, describe, reconcile, refresh
 from .request import REQUEST, serve_request
@@ -64,6 +65,7 @@ def main(command: str = "", *arguments: str) -> int | None:
     if WITH_LIVE:
         commands["first-boot"] = first_boot
         commands["watch"] = watch_idle
+        commands["metadata"] = serve_metadata
         commands["hold"] = lambda: hold_command(list(arguments))
         commands["updates"] = lambda: ask_for_work() if are_updates_due() else None
     return commands[command]() if command in commands else settle(0)

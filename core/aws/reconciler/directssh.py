@@ -27,7 +27,8 @@ def foreign_sshd_text() -> str:
 
 def sshd_settings(user: str) -> list[str]:
     os.makedirs("/run/sshd", exist_ok=True)
-    return run("sshd", "-T", "-C", f"user={user},host=csis,addr=192.0.2.1").split("\n")
+    text = run("sshd", "-T", "-C", f"user={user},host=csis,addr=192.0.2.1")
+    return re.sub(r"(?m)^\S+", lambda name: name[0].lower(), text).split("\n")  # OpenSSH 10.4 prints mixed case
 
 
 def overridden_setting(declaration: Declaration, wanted: dict[str, str]) -> str:

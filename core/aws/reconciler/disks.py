@@ -104,7 +104,7 @@ def make_uuid_unique(device: str, facts: dict[str, str], path: str) -> None:
     try_run("udevadm", "trigger", "-w", device)
 
 
-def grow(state: State, key: str, path: str, kind: str) -> None:
+def grow(state: State, key: str, path: str, kind: str, *runner: str) -> None:
     """Grows a file system to fill its disk, and remembers that size in GiB. It is -1 if that must be done by hand."""
     number = os.stat(path).st_dev
     node = os.path.realpath(f"/sys/dev/block/{os.major(number)}:{os.minor(number)}")
@@ -118,5 +118,5 @@ def grow(state: State, key: str, path: str, kind: str) -> None:
     if volume.get("size") != size:
         if partition:  # the root volume may be full, and code 1 means that there is nothing to grow
             run("env", "TMPDIR=/dev/shm", "growpart", "/dev/" + os.path.basename(disk), partition, ok=(0, 1))
-        run(*(["xfs_growfs", "-d", path] if kind == "xfs" else ["resize2fs", "/dev/" + os.path.basename(node)]))
+        run(*runner, *(["xfs_growfs", "-d", path] if kind == "xfs" else ["resize2fs", "/dev/" + os.path.basename(node)]))
         volume["size"] = size

@@ -13,8 +13,12 @@ from typing import Any
 from .system import Problem, Waiting, digest
 
 
+def metadata_url() -> str:
+    return os.environ.get("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://169.254.169.254")
+
+
 def metadata(path: str) -> str:
-    base = os.environ.get("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://169.254.169.254") + "/latest/"
+    base = metadata_url() + "/latest/"
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     request = urllib.request.Request(base + "api/token", b"", {"X-aws-ec2-metadata-token-ttl-seconds": "60"}, method="PUT")
     token = direct.open(request, timeout=5).read()

@@ -10,7 +10,7 @@ import time
 
 from .accounts import as_user, find_account, managed_account
 from .declaration import Declaration, User
-from .parts import WITH_EFS
+from .parts import WITH_EFS, WITH_LIVE
 from .state import State
 from .system import STATE, Problem, is_full, is_within, read, remove, try_run, write, write_keys
 
@@ -100,6 +100,8 @@ def reconcile_home(state: State, declaration: Declaration, user: User, mounted: 
         origins = {mount.kind for mount in above} | ({"bake"} if user.name in state.from_image else set())
         if not as_user(account, lambda: remove_managed_keys(home, declared, earlier, origins)):
             fix = "its disk is full, so delete files or raise its size" if is_full(home) else "make it writable"
+            if WITH_LIVE and declaration.entries("limit home"):
+                fix += ", and check that the home is below `limits.home`"
             raise Problem(f"cannot check the keys in {home}/.ssh; {fix}")
         state.notices[home + "/.ssh/authorized_keys.unverified"] = UNVERIFIED
         if WITH_EFS and "umask=002" in account.pw_gecos:

@@ -10,9 +10,11 @@ from contextlib import suppress
 
 from .activity import Sample, is_being_maintained, is_gpu_busy, machine_load, terminals, work_of_people
 from .declaration import Declaration
+from .filters import restore_filter
 from .hold import IDLE, held_until, utc
 from .memory import remember_kills
 from .revocation import revoke_grants
+from .slices import move_strays_for
 from .state import State
 from .system import is_full, run, write
 
@@ -99,4 +101,5 @@ def watch_idle() -> None:
         watch.check()
         if is_full("/"):  # the SSM agent fails then, so this makes room for it and fetches what it could not deliver
             revoke_grants([])
-        time.sleep(float(os.environ.get("CSIS_IDLE_MINUTE", 60)))
+        restore_filter()
+        move_strays_for(float(os.environ.get("CSIS_IDLE_MINUTE", 60)))

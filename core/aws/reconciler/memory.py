@@ -21,15 +21,23 @@ PROTECTIONS = {
     "ssh.service sshd.service": "[Service]\nMemoryMin=24M\n" + GOES_ON,
     "csis-idle.service csis-reconcile.service": "[Service]\nMemoryMin=32M\n" + GOES_ON,
     "amazon-ssm-agent.service snap.amazon-ssm-agent.amazon-ssm-agent.service": "[Service]\nMemoryMin=96M\nOOMScoreAdjust=-200\n" + GOES_ON,
+    "csis-session-.scope": "[Scope]\n" + GOES_ON,
+    "user-.slice": "[Slice]\nCPUWeight=100\n",  # people share the CPU equally, however many programs each has
 }
+PROTECTION_FILE = "/etc/systemd/system/{}.d/50-csis-memory.conf"
+
+
+def are_services_protected() -> bool:
+    return all(read(PROTECTION_FILE.format(unit)) == settings for units, settings in PROTECTIONS.items() for unit in units.split())
 
 
 def protect_services() -> None:
     """Without swap, the kernel would drop their code from memory again and again before it ends a program."""
+    is_new = not are_services_protected()
     for units, settings in PROTECTIONS.items():
         for unit in units.split():
-            write(f"/etc/systemd/system/{unit}.d/50-csis-memory.conf", settings)
-    if "yes" in run("systemctl", "show", "-p", "NeedDaemonReload", "system.slice"):
+            write(PROTECTION_FILE.format(unit), settings)
+    if is_new or "yes" in run("systemctl", "show", "-p", "NeedDaemonReload", "system.slice"):
         run("systemctl", "daemon-reload")
 
 

@@ -11,9 +11,10 @@ from contextlib import suppress
 from .declaration import Declaration, Mount
 from .disks import find_file_system, grow, make_uuid_unique, probe
 from .homes import prepare_mount_in_home, restore_keys_of_image
+from .mountoptions import prepare_options, switch_read_only, writable_runner
 from .mounttable import fstab_line, has_efs_line, is_mounted, mounted_at, set_fstab_line
 from .nfs import mount_helper, run_on_efs, set_up_nfs
-from .parts import WITH_ACCOUNTS, WITH_EBS, WITH_EFS
+from .parts import WITH_ACCOUNTS, WITH_EBS, WITH_EFS, WITH_LIVE
 from .state import State
 from .system import Problem, Waiting, is_within, read, run, try_run
 
@@ -83,6 +84,8 @@ def attach(state: State, declaration: Declaration, mount: Mount) -> None:
         if facts["UUID"] not in fstab_line(path):
             make_uuid_unique(device, facts, path)
         options = ensure_volume_line(path, facts)
+    if WITH_LIVE:
+        options = prepare_options(state, declaration, mount)
     try:
         if WITH_EFS and mount.kind == "efs":
             run_on_efs("mount", path)
@@ -167,9 +170,15 @@ def reconcile_mount(state: State, declaration: Declaration, mount: Mount) -> Non
             raise Waiting("it is not mounted")
     if volume["stage"] != "formatted":
         volume["stage"] = "used"
-    if volume.get("ready") != mount.path:
+    if WITH_EBS and mount.kind == "ebs":
+        ensure_volume_line(mount.path, probe(mounted_at(mount.path)[1]))
+    if WITH_LIVE:
+        switch_read_only(state, declaration, mount)
+    if volume.get("ready") != mount.path and not (WITH_LIVE and volume.get("read_only")):
         set_up(state, declaration, mount)
         volume["ready"] = mount.path
+        if WITH_LIVE:
+            switch_read_only(state, declaration, mount)
     # The group can write to /home, so only the sticky bit keeps its members from renaming each other's homes.
     if WITH_EFS and mount.kind == "efs" and mount.path == "/home" and not volume.get("sticky"):
         run("chmod", "+t", "/home")
@@ -177,9 +186,7 @@ def reconcile_mount(state: State, declaration: Declaration, mount: Mount) -> Non
     if state.stopped.get(mount.path):
         run("systemctl", "start", "--no-block", *state.stopped.pop(mount.path))
     if WITH_EBS and mount.kind == "ebs":
-        kind, device = mounted_at(mount.path)
-        ensure_volume_line(mount.path, probe(device))
-        grow(state, mount.source, mount.path, kind)
+        grow(state, mount.source, mount.path, mounted_at(mount.path)[0], *(writable_runner(state, mount) if WITH_LIVE else []))
 
 
 def reconcile_mounts(state: State, declaration: Declaration) -> None:

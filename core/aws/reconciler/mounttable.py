@@ -14,8 +14,8 @@ def unescape(field: str) -> str:
     return re.sub(r"\\(\d{3})", lambda match: chr(int(match[1], 8)), field)
 
 
-def mounted_at(path: str) -> list[str]:
-    """The type and source of the mount that a path really leads to. Empty unless the path is its mount point."""
+def mount_entry(path: str) -> list[str]:
+    """The fields of the mount that a path really leads to. Empty unless the path is its mount point."""
     try:
         descriptor = os.open(path, os.O_PATH)
     except FileNotFoundError:
@@ -25,8 +25,13 @@ def mounted_at(path: str) -> list[str]:
     for line in read("/proc/self/mountinfo").split("\n"):
         words = line.split(" ")
         if words[:1] == number and unescape(words[4]) == path:
-            return words[-3:-1]
+            return words
     return []
+
+
+def mounted_at(path: str) -> list[str]:
+    """Its type and source."""
+    return mount_entry(path)[-3:-1]
 
 
 def is_line_for(line: str, path: str) -> bool:

@@ -7,12 +7,15 @@ import signal
 from contextlib import suppress
 
 from .accounts import configure_sshd, reconcile_accounts
+from .crowds import admit_crowds
 from .declaration import Declaration
 from .directssh import CURRENT, reconcile_ssh
 from .docker import reconcile_docker, reconcile_docker_group
 from .efsnames import pin_efs_names
 from .fetch import fetch
+from .filters import reconcile_filter
 from .homes import link_agent_home, reconcile_home
+from .limits import SLICE_LIMITS, reconcile_limit
 from .mounts import reconcile_mounts
 from .mounttable import is_mounted
 from .packages import AGENT, is_installed, start_agent
@@ -58,11 +61,19 @@ def converge(state: State, with_mounts: bool = True) -> None:
             state.save()
             if declaration.entries("partial"):
                 raise Waiting("the accounts have not been fetched yet")
+    if WITH_LIVE:
+        with state.step("filter"):
+            reconcile_filter(state, declaration)
     # A section that is absent is not managed. It does not mean "remove everything".
     if WITH_ACCOUNTS and declaration.entries("accounts") and not state.has_fixed_accounts():
         reconcile_accounts(state, declaration)
     if WITH_LIVE:
+        for kind in SLICE_LIMITS:
+            with state.step("limit", kind):
+                reconcile_limit(state, declaration, kind)
         reconcile_ssh(state, declaration)
+        with state.step("sshd"):
+            admit_crowds()
     if WITH_LIVE and declaration.entries("ssh") or WITH_ACCOUNTS and declaration.users:
         with state.step("sshd"):
             configure_sshd(state)
@@ -73,6 +84,8 @@ def converge(state: State, with_mounts: bool = True) -> None:
         reconcile_mounts(state, declaration)
         if WITH_LIVE:
             pin_efs_names(state, declaration)
+            with state.step("quota"):
+                reconcile_limit(state, declaration, "home")
             with state.step("docker"):
                 reconcile_docker(declaration)
     if WITH_ACCOUNTS:

@@ -23,7 +23,8 @@ def without_grants(text: str, grants: list[list[str]]) -> str:
 
 def revoke_grants(grants: list[list[str]]) -> State:
     with locked_state() as state:
-        state.problems = [problem for problem in state.problems if problem["kind"] not in ("user", "ssh", "sshd", "fetch", "declaration")]
+        repeated = ("user", "ssh", "sshd", "fetch", "declaration", "filter", "limit")
+        state.problems = [problem for problem in state.problems if problem["kind"] not in repeated]
         refresh(state)
         text = without_grants(state.text, grants)
         if text != state.text:

@@ -37,6 +37,7 @@ class State:
         self.stopped: dict[str, list[str]] = {}  # the services that wait for a mount, by its path
         self.attempt = 0.0  # identifies the apply that last asked for the packages
         self.docker: list[str] = []  # the users whom this program has added to the group docker
+        self.limits: list[str] = []  # the kinds that this program has set
         self.notices: dict[str, str] = {}  # by the path that each is about
         vars(self).update(json.loads(read(STATE + "state.json") or "{}"))
 

@@ -1,16 +1,20 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Installs the systemd units of idle stop and updates, and describes what they do."""
+"""Installs the systemd units of idle stop, updates and the filters, and describes what they do."""
 
 import json
 import os
 from contextlib import suppress
 from typing import Any
 
+from .crowds import missing_crowd_settings
 from .declaration import Declaration
 from .directssh import confirm_ssh
+from .filters import FILTER_UNIT, filters_in_effect
 from .hold import IDLE, held_until, utc
-from .memory import last_kill, protect_services
+from .limits import limit_in_effect
+from .memory import are_services_protected, last_kill, protect_services
+from .mountoptions import mount_options, read_only_storages
 from .packages import is_installed
 from .state import State
 from .system import PROGRAM, Problem, is_active, read, run, write
@@ -19,6 +23,9 @@ from .updates import last_update, needs_reboot
 
 HOLD = "/usr/local/bin/csis-hold"
 UNITS = {
+    "csis-filter.service": FILTER_UNIT,
+    "csis-metadata.service": f"[Unit]\nStartLimitIntervalSec=0\n[Service]\nExecStart={PROGRAM} metadata\nRestart=always\n"
+    "TasksMax=512\nMemoryMax=128M\n[Install]\nWantedBy=multi-user.target\n",
     "csis-idle.service": f"[Service]\nExecStart={PROGRAM} watch\nRestart=always\nRestartSec=60\n[Install]\nWantedBy=multi-user.target\n",
     "csis-updates.service": f"[Service]\nExecStart={PROGRAM} updates\nKillMode=process\n",
     "csis-updates.timer": "[Timer]\nOnActiveSec=1h\nOnUnitActiveSec=1h\n[Install]\nWantedBy=timers.target\n",
@@ -38,13 +45,29 @@ def install_upkeep(is_new: bool) -> None:
         write("/etc/systemd/system/" + name, text)
     protect_services()
     if is_new or not all(map(is_unit_running, UNIT_OF_ENTRY.values())):
-        enable(*UNIT_OF_ENTRY.values())
+        enable("csis-filter.service", *UNIT_OF_ENTRY.values())
         run("systemctl", "restart", *UNIT_OF_ENTRY.values())
+        run("systemctl", "try-restart", "csis-metadata.service")
+
+
+def guards_in_effect(state: State, declaration: Declaration) -> list[str]:
+    entries = []
+    with state.step("guards"):
+        if declaration.entries("guards") and are_services_protected() and is_unit_running("csis-idle") and not missing_crowd_settings():
+            entries.append("guards 1")
+    with state.step("filter"):
+        entries += filters_in_effect(declaration)
+    for kind, _ in declaration.entries("limit", 2):
+        with state.step("quota") if kind == "home" else state.step("limit", kind):
+            entries.append(limit_in_effect(state, declaration, kind))
+    return entries + [
+        "readonly " + name for name, mount in read_only_storages(declaration).items() if mount_options(mount.path)[:1] == ["ro"]
+    ]
 
 
 def describe_upkeep(state: State, declaration: Declaration) -> dict[str, Any]:
     """`entries` are the lines of the declaration that are in effect."""
-    entries = []
+    entries = guards_in_effect(state, declaration)
     for name, source in declaration.entries("package", 2):
         with state.step("package", name):
             if source == "-" and is_installed(name, source):
