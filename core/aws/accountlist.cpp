@@ -134,8 +134,16 @@ void AccountList::addFormerNames(const UsageHistory &history)
     }
 }
 
-void AccountList::limitTo(const std::optional<QStringList> &users, const model::ItemRef &instance)
+void AccountList::adaptTo(const model::InstanceOptions &options, const model::ItemRef &instance)
 {
+    // The list is shared with the other instances of the image until something changes.
+    for (qsizetype i = 0; !options.admins.isEmpty() && i < logins.size(); ++i) {
+        Login &login = logins[i];
+        login.sudoSources.append({instance, u"admins"_s});
+        if (!login.uid.isEmpty() && options.admins.contains(login.name))
+            login.sudo = login.isAdmin = true;
+    }
+    const std::optional<QStringList> &users = options.users;
     if (!users)
         return;
     logins.removeIf([&](const Login &login) { return !login.isAdmin && !users->contains(login.name); });

@@ -42,8 +42,8 @@ struct AccountList
     /// Adds the names under which the uids were applied, so that a rename also reaches an instance that
     /// missed it.
     void addFormerNames(const UsageHistory &history);
-    /// Applies the `users` of an instance.
-    void limitTo(const std::optional<QStringList> &users, const model::ItemRef &instance);
+    /// Applies the `users` and `admins` of an instance.
+    void adaptTo(const model::InstanceOptions &options, const model::ItemRef &instance);
     /// The lines of the declaration.
     QList<ScriptPart> entries() const;
     /// What an instance reports if it has this list.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/bootstraproot.h"
 
+#include "core/aws/instancegrants.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/projecttag.h"
 #include "core/aws/roledocuments.h"
@@ -107,18 +108,12 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
                  view.machineType, profile, view.internet, false, view.zone, needsRepositories(view),
                  !view.sshFrom.isEmpty()});
             QStringList &locations = needs.instanceProfiles[profile];
-            for (const MountView &mount : view.mounts) {
-                needs.usesEfs = needs.usesEfs || mount.type == "efs"_L1;
-                const auto *builder =
-                    configuration.builderAs<model::S3Builder>(config::BuilderClass::Storage, mount.builder);
-                if (!builder)
-                    continue;
-                const QString own = configuration.storage(mount.storage)->bucketName;
-                const QString bucket = own.isEmpty() ? builder->bucketName : own;
-                if (mount.groupAllowed)
-                    locations.append(bucket + u'/' + view.group);
-                if (mount.publicRead && !needs.readableBuckets[profile].contains(bucket))
-                    needs.readableBuckets[profile].append(bucket);
+            needs.usesEfs |= std::ranges::contains(view.mounts, u"efs"_s, &MountView::type);
+            for (const BucketGrant &grant : InstanceGrants::of(view).buckets) {
+                if (!grant.prefix.isEmpty())
+                    locations.append(grant.bucket + u'/' + grant.prefix);
+                else if (!needs.readableBuckets[profile].contains(grant.bucket))
+                    needs.readableBuckets[profile].append(grant.bucket);
             }
             locations.removeDuplicates();
         }

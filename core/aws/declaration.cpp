@@ -57,6 +57,47 @@ hcl::Value enrollmentToken(const InstanceView &instance)
                            ')');
 }
 
+QString limitEntry(const model::LimitKey &key)
+{
+    return u"limit %1 "_s.arg(key.name);
+}
+
+terraform::SourceList filterSources(const InstanceView &instance)
+{
+    return groupSources(instance) + firstBootSources(instance) + liveSources(instance) +
+           terraform::SourceList{instance.key(u"storages"_s), instance.key(u"userdata"_s)};
+}
+
+QList<ScriptPart> guardEntries(const InstanceView &instance)
+{
+    if (!instance.isLive)
+        return {};
+    QList<ScriptPart> entries{{guardsEntry, liveSources(instance)}};
+    for (const QString &filter : instance.filters)
+        entries.append({filterEntry + filter, {instance.key(filter == "nfs"_L1 ? u"storages"_s : filter)}});
+    for (const model::LimitKey &key : model::limitKeys) {
+        if (const int value = instance.limits.*key.member; value > 0)
+            entries.append({limitEntry(key) + QString::number(value), {instance.key(u"limits"_s)}});
+    }
+    for (const QString &storage : instance.readOnlyStorages(false))
+        entries.append({readOnlyEntry + storage, {instance.key(u"storages"_s)}});
+    return entries;
+}
+
+// What those entries need. A report does not repeat it, because a mount point can be a secret.
+QList<ScriptPart> guardPrerequisites(const InstanceView &instance)
+{
+    QList<ScriptPart> entries;
+    if (instance.isLive && !instance.filters.isEmpty())
+        entries.append({u"package nft nftables"_s, filterSources(instance)});
+    for (const MountView &mount : instance.mounts) {
+        if (instance.isLive && mount.isReadOnly && mount.bucket.isEmpty())
+            entries.append({oneLine(u"storage %1 %2"_s.arg(mount.storage, mount.mountPoint)),
+                            mountSources(instance, mount)});
+    }
+    return entries;
+}
+
 } // namespace
 
 hcl::Expression storageOutput(const MountView &mount)
@@ -83,7 +124,7 @@ QList<ScriptPart> upkeepEntries(const InstanceView &instance)
         entries.append({idleEntry + QString::number(instance.idleMinutes), {instance.key(u"idle_stop"_s)}});
     if (!instance.sshFrom.isEmpty())
         entries.append({keysOnlyEntry, {instance.key(model::sshFromKey)}});
-    return entries;
+    return entries + guardEntries(instance);
 }
 
 void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &instance)
@@ -92,7 +133,12 @@ void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &insta
     instance.securityUpdates = entries.contains(updatesEntry);
     instance.docker = entries.contains(dockerEntry);
     instance.idleMinutes = 0;
+    instance.limits = {};
     for (const QString &entry : entries) {
+        for (const model::LimitKey &key : model::limitKeys) {
+            if (entry.startsWith(limitEntry(key)))
+                instance.limits.*key.member = entry.section(u' ', 2).toInt();
+        }
         if (entry.startsWith(idleEntry))
             instance.idleMinutes = entry.section(u' ', 1).toInt();
         else if (entry.startsWith("package "_L1))
@@ -110,7 +156,7 @@ QList<ScriptPart> settingEntries(const InstanceView &instance)
         entries.append({u"owner %1 %2"_s.arg(instance.group, gid).simplified(), groupSources(instance)});
     }
     if (!instance.firstBoot)
-        return entries + upkeepEntries(instance);
+        return entries + guardPrerequisites(instance) + upkeepEntries(instance);
     QStringList types;
     terraform::SourceList why =
         instance.firstBoot->sources + terraform::SourceList{instance.key(u"storages"_s)};
@@ -142,7 +188,7 @@ QList<ScriptPart> settingEntries(const InstanceView &instance)
         why.append(instance.key(u"updates"_s));
         add(u"unattended-upgrade"_s, u"unattended-upgrades"_s, {});
     }
-    return entries + upkeepEntries(instance);
+    return entries + guardPrerequisites(instance) + upkeepEntries(instance);
 }
 
 QString mountIdsTemplate(const InstanceView &instance, const MountView &mount)

@@ -16,12 +16,14 @@ QList<ScriptPart> settingEntries(const InstanceView &instance);
 
 inline constexpr QLatin1StringView updatesEntry{"updates security"};
 inline constexpr QLatin1StringView dockerEntry{"docker 1"};
-inline constexpr QLatin1StringView idleEntry{"idle "}; ///< followed by the minutes
+inline constexpr QLatin1StringView idleEntry{"idle "};         ///< followed by the minutes
+inline constexpr QLatin1StringView guardsEntry{"guards 1"};    ///< what keeps the users of any instance apart
+inline constexpr QLatin1StringView filterEntry{"filter "};     ///< followed by one of InstanceView::filters
+inline constexpr QLatin1StringView readOnlyEntry{"readonly "}; ///< followed by the storage
 QString packageEntry(const QString &name);
-/// Those that come from `packages`, `docker`, `updates`, `idle_stop` and `ssh_from`. A report lists the ones
-/// in effect.
+/// Those of which a report lists the ones in effect.
 QList<ScriptPart> upkeepEntries(const InstanceView &instance);
-/// The inverse: sets `packages`, `docker`, `securityUpdates` and `idleMinutes`.
+/// The inverse: sets `packages`, `docker`, `securityUpdates`, `idleMinutes` and `limits`.
 void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &instance);
 
 /// The IDs of a mount in that template, each followed by a space. A bucket has none.

@@ -3,6 +3,7 @@
 #include "core/aws/iampolicy.h"
 
 #include "core/aws/bootstraproot.h"
+#include "core/aws/instancegrants.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/policydocument.h"
 #include "core/aws/serviceroles.h"
@@ -99,6 +100,10 @@ public:
               "ssm:PutParameter ssm:RemoveTagsFromResource",
               arns(u"ssm:%1:%2:parameter/csis/"_s.arg(m_scope.region, m_scope.account), m_scope.roles,
                    u"/accounts/*"_s));
+        if (m_scope.hasSecrets)
+            allow("SecretReaders", "ssm:AddTagsToResource ssm:ListTagsForResource ssm:RemoveTagsFromResource",
+                  arns(u"ssm:%1:%2:parameter/csis/"_s.arg(m_scope.region, m_scope.account), m_scope.roles,
+                       u"/*"_s));
         allowInRegion("DescribeParameters", "ssm:DescribeParameters");
         allowInRegion("Verify", "ssm:CancelCommand ssm:GetCommandInvocation ssm:SendCommand");
         allowInRegion("Connect",
@@ -279,7 +284,7 @@ void addBuilder(PolicyScope &scope, const config::Configuration &configuration, 
     const auto *buckets = dynamic_cast<const model::S3Builder *>(&builder);
     for (const model::Storage &storage : configuration.storages) {
         if (buckets && storage.type == builder.name)
-            scope.buckets.append(storage.bucketName.isEmpty() ? buckets->bucketName : storage.bucketName);
+            scope.buckets.append(bucketOf(configuration, storage));
     }
 }
 
@@ -298,6 +303,8 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     scope.hasRoleSettings = !needs.boundary.isEmpty() || !needs.access.isEmpty();
     scope.budget = needs.budget ? needs.name : QString();
     scope.hasFixedAddresses = std::ranges::any_of(needs.instances, &InstanceNeeds::hasFixedAddress);
+    scope.hasSecrets = std::ranges::any_of(InstanceGrants::all(configuration, {}),
+                                           [](const InstanceGrants &one) { return !one.secrets.isEmpty(); });
     scope.bakes = configuration.settings.config.bakeImages;
     scope.bakeRole = runtime.iamInstanceProfile;
     scope.usesSsm = !runtime.sessionMechanism.isEmpty();

@@ -29,6 +29,7 @@ struct PolicyScope
     bool hasTags = false;
     bool hasRoleSettings = false; ///< a boundary, or `access`
     QString budget = {};
+    bool hasSecrets = false;
     bool hasFixedAddresses = false;
 };
 

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/directssh.h"
 #include "core/aws/imagevariables.h"
+#include "core/aws/instancegrants.h"
 #include "core/aws/instanceparts.h"
 #include "core/aws/publishedprogram.h"
 #include "core/aws/removalrecords.h"
@@ -432,6 +433,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     }
     if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
         gated.effects.append({terraform::EffectKind::UpdateInstances, gated.root, liveSources(root.instances.first()->view)});
+    if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return !made->view.profile.isEmpty(); }) && needsGrants(scope, owner.instances))
+        gated.effects.append({terraform::EffectKind::GrantAccess, gated.root, result.sources});
     leftGroup.insert(scope.leftovers.value({{}, gated.root}).parts);
     changes.import({}, leftGroup, u"a killed apply created it"_s, {root.view.builder, u"name"_s});
     SourceList moved;

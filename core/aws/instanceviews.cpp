@@ -5,6 +5,7 @@
 #include "core/aws/efsoptions.h"
 #include "core/aws/hostname.h"
 #include "core/aws/imagearchitecture.h"
+#include "core/aws/instancegrants.h"
 #include "core/aws/liveupdates.h"
 #include "core/aws/membertags.h"
 #include "core/aws/policytag.h"
@@ -184,8 +185,27 @@ QList<MountView> InstanceViews::mountsOf(const model::Instance &instance, const 
                        storage->shareMode, storage->publicRead, owner.capability == "ebs"_L1 ? deviceName(devices++) : QString(),
                        storage->groups.contains(group)});
         mounts.last().joinsSecurityGroup = owner.capability == "efs"_L1 && efsOptionsOf(m_scope.configuration, m_scope.meta, *storage).admitsAttachedOnly;
+        mounts.last().isReadOnly = mapping.isReadOnly;
+        mounts.last().bucket = bucketOf(m_scope.configuration, *storage);
     }
     return mounts;
+}
+
+// Its security groups may let it reach a file system that it does not mount. Another system's accounts may lack sudo.
+QStringList InstanceViews::filtersOf(const InstanceView &view)
+{
+    if (view.ephemeral || (view.firstBoot && view.identityType != "okta"_L1 && std::ranges::all_of(view.firstBoot->accounts.logins, &Login::sudo)))
+        return {};
+    if (!m_hasFileSystems) {
+        m_hasFileSystems = std::ranges::any_of(m_scope.configuration.storages,
+                                               [this](const model::Storage &storage) { return owner(storage.type).capability == "efs"_L1; });
+    }
+    QStringList filters;
+    if (*m_hasFileSystems)
+        filters.append(u"nfs"_s);
+    if (!view.userdata.isEmpty() || view.identityType == "okta"_L1)
+        filters.append(u"userdata"_s);
+    return filters;
 }
 
 qsizetype InstanceViews::accountScriptSize(const QString &image)
@@ -211,7 +231,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
         view.identityType = view.identity->type;
     view.firstBoot = image.firstBoot;
     if (view.firstBoot)
-        view.firstBoot->accounts.limitTo(instance.users, instance.ref());
+        view.firstBoot->accounts.adaptTo(instance, instance.ref());
     // Adding a stock or registered image must not replace an instance whose AMI was found by name. `upgrade instance` does that.
     const auto record = m_scope.meta.launchParams.constFind(instance.name);
     const bool foundByName = record != m_scope.meta.launchParams.constEnd() && record->launched && record->build == "unbound"_L1
@@ -230,6 +250,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
         view.schedule.reset();
     view.teardown = (instance.onFailure.isEmpty() ? m_runtime.onFailure : instance.onFailure) == "teardown"_L1;
     view.userdata = instance.userdata.trimmed();
+    view.filters = filtersOf(view);
     if (const auto &opened = m_scope.configuration.opened) {
         QString texts = view.userdata;
         for (const MountView &mount : std::as_const(view.mounts))
@@ -349,7 +370,19 @@ terraform::SourceList liveSources(const InstanceView &instance)
 bool InstanceView::canFetchProgram() const
 {
     static const QRegularExpression usable(uR"(\A([\w.-]+\z|ENC\[))"_s);
-    return isLive && (publishesAccounts || idleMinutes > 0 || securityUpdates) && usable.match(profile).hasMatch();
+    return isLive && (publishesAccounts || idleMinutes > 0 || securityUpdates || !filters.isEmpty() || !readOnlyStorages(false).isEmpty())
+        && usable.match(profile).hasMatch();
+}
+
+QStringList InstanceView::readOnlyStorages(bool withBuckets) const
+{
+    QStringList names;
+    for (const MountView &mount : mounts) {
+        if (mount.isReadOnly && (withBuckets || mount.bucket.isEmpty()))
+            names.append(mount.storage);
+    }
+    names.sort();
+    return names;
 }
 
 bool InstanceView::fetchesAccounts() const
@@ -366,7 +399,7 @@ terraform::SourceList programSources(const InstanceView &instance)
         return sources;
     for (const MountView &mount : instance.mounts)
         sources += mountSources(instance, mount);
-    for (const QString &key : {u"storages"_s, u"packages"_s, u"updates"_s, u"idle_stop"_s})
+    for (const QString &key : {u"storages"_s, u"packages"_s, u"updates"_s, u"idle_stop"_s, u"userdata"_s})
         sources.append(instance.key(key));
     return sources;
 }

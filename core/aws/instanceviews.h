@@ -42,6 +42,8 @@ struct MountView {
     bool mayFormat = false;    ///< see UsageHistory
     bool joinsSecurityGroup = false; ///< efs only: that of the mount target
     QString nfsDomain = {};    ///< efs only: what follows the ID in its host name, if it is mounted without the helper
+    bool isReadOnly = false;
+    QString bucket = {};       ///< s3 only
 
     bool isPlainNfs() const { return !nfsDomain.isEmpty(); }
     friend bool operator==(const MountView &, const MountView &) = default;
@@ -77,6 +79,7 @@ struct InstanceView : model::InstanceOptions {
     bool isLive = false;   ///< an apply updates it through SSM
     /// It has managed accounts, unless the Python program baked its image and the module has no variable for them.
     bool publishesAccounts = false;
+    QStringList filters; ///< what its users without sudo are kept from: "nfs" and "userdata"
     // The record of the machine that stands, and what this run does to it.
     bool launched = false;
     QString launchedRun;
@@ -93,6 +96,8 @@ struct InstanceView : model::InstanceOptions {
     /// Whether it reads its declaration from Parameter Store at boot.
     bool fetchesAccounts() const;
     bool canFetchProgram() const;
+    /// The names of those storages, with or without the buckets.
+    QStringList readOnlyStorages(bool withBuckets) const;
     /// A run that contacts AWS records the AMI first. Until then the root module looks it up itself.
     const StockImage *unresolvedStock() const { return firstBoot && ami.isEmpty() && (!launched || replaced) ? &firstBoot->image : nullptr; }
     model::ItemRef ref() const { return {QStringLiteral("instances"), name}; }
@@ -135,12 +140,14 @@ private:
     const Launched &launched(const QString &image);
     const Owner &owner(const QString &storageType);
     QList<MountView> mountsOf(const model::Instance &instance, const QString &group);
+    QStringList filtersOf(const InstanceView &view);
 
     const Scope &m_scope;
     const model::AwsRuntime &m_runtime;
     UsageHistory m_history;
     QHash<QString, Launched> m_images;
     QHash<QString, Owner> m_owners;
+    std::optional<bool> m_hasFileSystems;
 };
 
 /// The same for a single instance.

@@ -3,6 +3,7 @@
 #include "core/aws/launchscript.h"
 
 #include "core/aws/declaration.h"
+#include "core/aws/instancegrants.h"
 #include "core/aws/publishedprogram.h"
 #include "core/aws/reconciler.h"
 #include "core/secrets/reveal.h"
@@ -57,6 +58,16 @@ private:
     {
         writeAlias();
         writeEnrollment();
+        if (const QString wait = grantWait(m_instance); !wait.isEmpty()) {
+            SourceList why = groupSources(m_instance) + liveSources(m_instance);
+            for (const MountView &mount : m_instance.mounts) {
+                if (!mount.bucket.isEmpty())
+                    why += mountSources(m_instance, mount) +
+                           SourceList{{{u"storages"_s, mount.storage}, u"bucket_name"_s},
+                                      {{u"storage_builders"_s, mount.builder}, u"bucket_name"_s}};
+            }
+            add(wait, why << m_instance.key(u"secrets"_s) << m_instance.key(u"userdata"_s));
+        }
         if (!m_instance.userdata.isEmpty())
             add(u"# instance userdata (declared on the instance)\n"_s + m_instance.userdata,
                 {m_instance.key(u"userdata"_s)});

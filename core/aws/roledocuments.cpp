@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/roledocuments.h"
 
+#include "core/aws/grantpolicies.h"
 #include "core/aws/policydocument.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/text.h"
@@ -99,9 +100,9 @@ QJsonArray roleDocuments(const BootstrapInputs &needs, const model::AwsRuntime &
         for (const QString &bucket : needs.readableBuckets.value(name))
             access.read.append(u"s3://"_s + bucket);
         QJsonArray statements = accessPolicy(access, partition).value("Statement"_L1).toArray();
-        statements.prepend(
-            policyStatement("Parameters", "ssm:GetParameter ssm:GetParameters",
-                            {u"arn:%1:ssm:*:%2:parameter/csis/%3/*"_s.arg(partition, account, name)}));
+        const QString parameters = u"arn:%1:ssm:*:%2:parameter/csis/%3/*"_s.arg(partition, account, name);
+        statements.prepend(policyStatement("Parameters", "ssm:GetParameter ssm:GetParameters", {parameters}));
+        statements.append(otherInstancesStatement(parameters));
         add(name, trustPolicy(u"ec2"_s),
             access.policies << ofAws + u"AmazonSSMManagedEC2InstanceDefaultPolicy"_s,
             policyDocument(statements));

@@ -4,6 +4,7 @@
 
 #include "core/aws/declaration.h"
 #include "core/aws/directssh.h"
+#include "core/aws/instancegrants.h"
 #include "core/aws/membertags.h"
 #include "core/aws/storagetype.h"
 #include "core/model/sshranges.h"
@@ -583,6 +584,10 @@ const QList<Setting<InstanceCall>> &instanceSettings()
         {u"userdata"_s, "user_data_base64",
          [](auto &c) { return c.isCompressed ? Value::call("base64gzip", {userDataArgument(c)}) : Value(); }, userDataKeys},
         {u"storages"_s, "ebs_volumes", [](auto &c) { return ifSet(storageIds(c.item, u"ebs"_s)); }, mountKeys},
+        {u"storages"_s, {}, {}, {},
+         {{.key = readOnlySetting, .declared = [](auto &c) { return listValue(c.item.readOnlyStorages(true)); }, .plan = {accounts}, .consequence = Access, .isOptional = true}}},
+        {u"admins"_s, {}, {}, {}, {{.declared = [](auto &c) { return listValue(inOrder(c.item.admins)); }, .plan = {accounts}, .consequence = Access, .isOptional = true}}},
+        {u"secrets"_s, {}, {}, {}, {{.declared = [](auto &c) { return listValue(inOrder(c.item.secrets)); }, .consequence = Access, .isOptional = true}}},
         {u"live_updates"_s, "accounts", [](auto &c) { return publishedDeclaration(c.item); }, declarationKeys},
         {u"live_updates"_s, {}, {}, [](auto &c) { return liveSources(c.item); },
          {{.declared = [](auto &c) { return flagValue(c.item.isLive); }, .plan = {accounts}},

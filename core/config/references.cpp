@@ -449,6 +449,7 @@ void Resolver::instances()
         attachments(instance);
         if (instance.users)
             list(instance, u"users"_s, u"users"_s, *instance.users, [](const QString &) { return QString(); });
+        list(instance, u"admins"_s, u"users"_s, instance.admins, [](const QString &) { return QString(); });
         if (instance.description.isEmpty())
             instance.description = u"Instance from "_s + instance.image;
     }

@@ -92,11 +92,11 @@ inline constexpr std::array names<AccessChange::Kind>{"loses-login",  "loses-sud
 
 template<>
 inline constexpr std::array names<EffectKind>{
-    "check",           "stop",           "snapshot", "snapshot",    "empty",           "delete-snapshot",
-    "delete-snapshot", "update",         "unmount",  "check",       "snapshot",        "set-type",
-    "release-address", "assign-address", "detach",   "secure-ssh",  "delete-leftover", "retire",
-    "alias",           "bake",           "release",  "tag-release", "untag-release",   "delete-image",
-    "unknown"};
+    "check",           "stop",           "snapshot", "snapshot",   "empty",           "delete-snapshot",
+    "delete-snapshot", "update",         "unmount",  "check",      "snapshot",        "set-type",
+    "release-address", "assign-address", "detach",   "secure-ssh", "delete-leftover", "grant-access",
+    "retire",          "alias",          "bake",     "release",    "tag-release",     "untag-release",
+    "delete-image",    "unknown"};
 static_assert(names<EffectKind>.size() == std::size_t(EffectKind::Unknown) + 1);
 
 template<class T> inline constexpr auto of = nullptr;

@@ -229,7 +229,7 @@ std::optional<aws::AccountList> InstanceUpdates::declaredAccounts(const aws::Ins
         return std::nullopt;
     aws::AccountList accounts = aws::AccountList::declared(m_configuration, *image, *os);
     accounts.addFormerNames(aws::UsageHistory(m_meta));
-    accounts.limitTo(view.users, view.ref());
+    accounts.adaptTo(view, view.ref());
     return accounts;
 }
 
@@ -263,10 +263,11 @@ InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const 
     InstanceContents contents{
         known.instance, known.accounts, {}, managesAccounts && view.fetchesAccounts(), managesAccounts};
     if (const std::optional<aws::AccountList> accounts = declaredAccounts(view, known)) {
-        if (!view.users && !m_accountsByImage.contains(view.image))
+        const bool hasOwnList = view.users || !view.admins.isEmpty();
+        if (!hasOwnList && !m_accountsByImage.contains(view.image))
             m_accountsByImage.insert(view.image, accountRecords(m_configuration, *accounts));
         contents.accounts =
-            view.users ? accountRecords(m_configuration, *accounts) : m_accountsByImage.value(view.image);
+            hasOwnList ? accountRecords(m_configuration, *accounts) : m_accountsByImage.value(view.image);
     }
     for (const aws::ScriptPart &entry : aws::upkeepEntries(view))
         contents.upkeep.append(entry.text);
@@ -433,6 +434,35 @@ void InstanceUpdates::compareUpkeep(const aws::InstanceView &view, const QString
     }
 }
 
+void InstanceUpdates::compareGuards(const aws::InstanceView &view, const QStringList &known,
+                                    PendingUpdate &update)
+{
+    if (!known.contains(aws::guardsEntry))
+        update.changes.append(tr("keep one user from locking out or slowing down the others"));
+    const auto compare = [&](const QString &entry, bool isWanted, const QString &on, const QString &off) {
+        if (known.contains(entry) != isWanted)
+            update.changes.append(isWanted ? on : off);
+    };
+    compare(aws::filterEntry + u"nfs"_s, view.filters.contains("nfs"_L1),
+            tr("keep users without sudo from acting as root on EFS"), tr("remove the filter for EFS"));
+    compare(aws::filterEntry + u"userdata"_s, view.filters.contains("userdata"_L1),
+            tr("keep users without sudo from reading its user data"),
+            tr("remove the filter for its user data"));
+    for (const aws::MountView &mount : view.mounts)
+        compare(aws::readOnlyEntry + mount.storage, mount.isReadOnly && mount.bucket.isEmpty(),
+                tr("make %1 read-only").arg(mount.storage), tr("make %1 writable").arg(mount.storage));
+    model::InstanceOptions applied;
+    aws::readUpkeepEntries(known, applied);
+    for (const model::LimitKey &key : model::limitKeys) {
+        const SettingChange change{u"limits."_s + key.name, key.valueIn(applied.limits),
+                                   key.valueIn(view.limits)};
+        if (change.before == change.after)
+            continue;
+        update.addRestated(tr("set %1 to %2").arg(change.key, change.after));
+        addSetting(update, change);
+    }
+}
+
 PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const InstanceContents &known)
 {
     const InstanceContents wanted = declared(view, known);
@@ -471,6 +501,7 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
             update.changes.append(tr("mount %1").arg(name));
     }
     compareUpkeep(view, known.upkeep, update);
+    compareGuards(view, known.upkeep, update);
     for (const AccessChange &change : dockerAccess(view, known)) {
         update.access.append(change);
         if (!view.docker && !update.revoked.contains(change.user))

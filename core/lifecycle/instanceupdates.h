@@ -82,6 +82,7 @@ private:
                          const meta::InstanceContents &wanted, PendingUpdate &update) const;
     void describeInheritance(const aws::InstanceView &view, PendingUpdate &update) const;
     static void compareUpkeep(const aws::InstanceView &view, const QStringList &known, PendingUpdate &update);
+    static void compareGuards(const aws::InstanceView &view, const QStringList &known, PendingUpdate &update);
     static void compareAccount(const QString &name, const meta::AccountRecord &known,
                                const meta::AccountRecord &declared, PendingUpdate &update);
     meta::FileSystemRecord fileSystem(const aws::InstanceView &view, const QString &storage) const;

@@ -63,8 +63,11 @@ DeclaredAccess::DeclaredAccess(const config::Configuration &configuration, const
     }
     const meta::Resources resources(meta);
     for (const model::Instance &instance : configuration.instances) {
-        aws::AccountList list = byImage.value(configuration.image(instance.image));
-        list.limitTo(instance.users, instance.ref());
+        const model::Image *image = configuration.image(instance.image);
+        aws::AccountList list = byImage.value(image);
+        list.adaptTo(instance, instance.ref());
+        if (!instance.admins.isEmpty() && byImage.contains(image))
+            m_byGroup.insert(image->group, list);
         m_byInstance.insert(instance.name, list);
         const meta::ResourceRecord record = resources.find(instance.kind, instance.name);
         for (const QString &name : record.formerNames + record.movedFrom) {

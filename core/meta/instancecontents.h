@@ -51,7 +51,7 @@ struct InstanceContents
     bool managesAccounts = false; ///< false if its accounts came with its image, or are yet to be inherited
     bool hasReconciler = false;
     InstanceReport report = {};
-    QStringList upkeep = {}; ///< the entries for packages, updates and idle stop that are in effect
+    QStringList upkeep = {}; ///< those of aws::upkeepEntries() that are in effect
     QString postponed =
         {}; ///< a digest of what the last apply declared, if it found the instance stopped and behind
 

@@ -92,6 +92,16 @@ QString checkPackage(const QString &name, const QString &value)
         .arg(name, value);
 }
 
+QString checkSecretName(const QString &name, const QString &value)
+{
+    static const QRegularExpression secret(uR"(\A(?!accounts/)[\w.-]+(/[\w.-]+)*\z)"_s);
+    if (secret.match(value).hasMatch())
+        return {};
+    return Say::tr("instance '%1': '%2' is not the name of a secret. Write what follows /csis/ROLE/ in the "
+                   "parameter's name, such as db-password.")
+        .arg(name, value);
+}
+
 QString checkSshFrom(const QString &name, const QString &value)
 {
     return saysNone(value) ? QString() : checkSshRange(name, value);
@@ -143,6 +153,28 @@ void describeDailyUse(schema::Describe<Instance> &d)
                 [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                     binder.read(instance.users.emplace(), node, field);
                 })
+        .add(&Instance::admins,
+             {.name = u"admins"_s,
+              .type = FieldType::ReferenceList,
+              .refersTo = u"users"_s,
+              .doc = Say::tr("The members who get an account with sudo on this instance alone."),
+              .synonyms = {u"sudo"_s, u"sudoers"_s, u"administrators"_s},
+              .form = {Say::tr("Sudo on this instance"), Section::Access}})
+        .object(
+            &Instance::limits,
+            {.name = u"limits"_s,
+             .type = FieldType::Object,
+             .doc = Say::tr("What each person can use of the instance. Lowering a limit deletes nothing."),
+             .form = {Say::tr("Limits for each person"), Section::Access, Traits::Permanent}},
+            limitsKind)
+        .add(&Instance::secrets,
+             {.name = u"secrets"_s,
+              .type = FieldType::TextList,
+              .mayBeEncrypted = false,
+              .doc = Say::tr("Names of parameters under /csis/ROLE/ that it can read, besides those in its "
+                             "`userdata`. An instance that does not name such a parameter cannot read it."),
+              .check = checkSecretName,
+              .form = {.label = Say::tr("Secrets in Parameter Store"), .control = schema::Control::Words}})
         .add(&Instance::internet,
              {.name = u"internet"_s,
               .type = FieldType::Boolean,

@@ -9,7 +9,7 @@ namespace csis::model {
 
 inline constexpr QLatin1StringView homeMountPoint{"/home"};
 
-/// `home`, `mount_root`, `users`, `internet`, `ssh_from`, `packages`, `updates` and `idle_stop`.
+/// The keys for the people who work on an instance, from `home` to `idle_stop`.
 void describeDailyUse(schema::Describe<Instance> &d);
 
 /// Applies `mount_root` and `home` to the attachments of an instance that has just been read.

@@ -27,7 +27,7 @@ const Kind &storageMappingKind()
 {
     static const Kind kind =
         Describe<StorageMapping>({.key = u"storages"_s, .singular = Say::tr("attachment"),
-                                  .doc = Say::tr("A storage on an instance, and where it is mounted."), .wishes = attachmentWishes()})
+                                  .doc = Say::tr("A storage on an instance, and where it is mounted.")})
             .add(&StorageMapping::storage, {.name = u"name"_s, .type = FieldType::Reference, .required = true,
                                             .refersTo = u"storages"_s, .doc = Say::tr("The storage."),
                                             .synonyms = {u"storage"_s, u"volume"_s, u"disk"_s},
@@ -39,6 +39,10 @@ const Kind &storageMappingKind()
                                                .doc = Say::tr("Absolute path on the instance. The instance's `mount_root` changes the default."),
                                                .synonyms = {u"mount"_s, u"path"_s, u"mount_path"_s, u"mount_at"_s, u"target"_s},
                                                .form = {Say::tr("Mount point"), Section::General}})
+            .add(&StorageMapping::isReadOnly, {.name = u"read_only"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false,
+                                               .doc = Say::tr("The instance can read the storage, but not change it. Whoever has sudo there can make a mount writable again, but not a bucket."),
+                                               .synonyms = {u"readonly"_s, u"ro"_s},
+                                               .form = {Say::tr("Read-only"), Section::General}})
             .add(&StorageMapping::minSize, {.name = u"min_size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                             .effect = Effect::None, .doc = Say::tr("Accepted; the roots do not read it."),
                                             .governedBy = Say::tr("a disk's size is its `size:` or its builder's")})

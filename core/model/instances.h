@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/builder.h"
+#include "core/model/limits.h"
 #include "core/model/removalpolicy.h"
 #include "core/model/schedule.h"
 
@@ -22,6 +23,7 @@ struct StorageMapping {
     Tags tags;
     yaml::Node node;
     bool isHome = false; ///< it stands for the instance's `home`, and is not in its `storages`
+    bool isReadOnly = false;
 };
 
 /// The keys that `aws::InstanceView` copies as a whole, so that the table of settings can read them.
@@ -34,6 +36,9 @@ struct InstanceOptions {
     bool internet = false;
     QStringList sshFrom; ///< see sshRanges()
     std::optional<QStringList> users; ///< canonical; unset: the whole group
+    QStringList admins;               ///< canonical
+    Limits limits;
+    QStringList secrets;
     QStringList packages;
     bool docker = false;
     bool securityUpdates = false;

@@ -141,6 +141,16 @@ Expansion expandPublicKey(const yaml::Node &scalar)
 
 } // namespace
 
+int mebibytesOf(const QString &text)
+{
+    static const QRegularExpression size(sizePattern);
+    constexpr double largest = 64 << 20;
+    const QRegularExpressionMatch match = size.match(text);
+    const int steps = int(u"KMGTP"_s.indexOf(match.captured(2).toUpper())) - 1;
+    const double mebibytes = std::ldexp(match.captured(1).toDouble(), 10 * steps);
+    return mebibytes <= largest ? int(mebibytes) : 0;
+}
+
 const schema::Shorthand *sizeShorthand()
 {
     static const schema::Shorthand shorthand{

@@ -7,6 +7,9 @@
 // The shorthands of the project's fields.
 namespace csis::model {
 
+/// Of a size with its unit, such as 512MB or 1.5 GiB; 0 for any other text, and above 64 TiB.
+int mebibytesOf(const QString &text);
+
 /// A size with a unit, for a number of GiB: `20GB`, `1.5 TB`.
 const schema::Shorthand *sizeShorthand();
 /// A storage's name, for an attachment with default values.

@@ -17,13 +17,19 @@ schema::Wish wishFor(const QString &keys, const QString &answer)
 schema::Wish quotaWish()
 {
     return wishFor(u"quota quotas disk_quota"_s,
-                   Say::tr("Disk quotas are not supported. All users of a volume share its `size`."));
+                   Say::tr("To limit each person's files on an instance's home volume, give the instance "
+                           "`limits: {home: 10 GiB}`. Other storages have no quotas."));
 }
 
 QList<schema::Wish> dataWishes()
 {
-    return attachmentWishes()
-           << quotaWish()
+    return QList{quotaWish()}
+           << wishFor(
+                  u"read_only readonly"_s,
+                  Say::tr(
+                      "To make a storage read-only, list it as `{name: NAME, read_only: true}` under an "
+                      "instance's `storages`. To only read a bucket that exists, write `access: {read: "
+                      "[s3://BUCKET]}` instead of a storage, at the top level of csis.yaml or on a group."))
            << wishFor(u"bucket buckets"_s,
                       Say::tr("To create a bucket, give a storage `type: s3` and a `bucket_name`. To use one "
                               "that exists, list it under `access.read` or `access.write` instead."))
@@ -114,15 +120,6 @@ QList<schema::Wish> storageWishes()
            << wishFor(u"users members"_s,
                       Say::tr("A storage cannot be limited to some users. Attach a volume or a file system "
                               "only to instances that list those people under `users`."));
-}
-
-QList<schema::Wish> attachmentWishes()
-{
-    return {
-        wishFor(u"read_only readonly"_s,
-                Say::tr("A storage cannot be made read-only for its own users. To only read a bucket that "
-                        "exists, write `access: {read: [s3://BUCKET]}` instead of a storage, at the top "
-                        "level of csis.yaml or on a group."))};
 }
 
 QList<schema::Wish> userWishes()

@@ -11,7 +11,6 @@ namespace csis::model {
 QList<schema::Wish> projectWishes();
 QList<schema::Wish> instanceWishes();
 QList<schema::Wish> storageWishes();
-QList<schema::Wish> attachmentWishes();
 QList<schema::Wish> userWishes();
 
 } // namespace csis::model

@@ -3,6 +3,7 @@
 #include "core/operations/recordedentry.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/instancegrants.h"
 #include "core/aws/place.h"
 #include "core/aws/recordedsettings.h"
 #include "core/aws/stockimage.h"
@@ -90,6 +91,13 @@ void addContents(yaml::Record &entry, const config::Configuration &configuration
         entry.set(u"updates"_s, u"security"_s);
     if (applied.idleMinutes > 0)
         entry.set(u"idle_stop"_s, model::idleStopValue(applied.idleMinutes));
+    yaml::Record limits;
+    for (const model::LimitKey &key : model::limitKeys) {
+        if (applied.limits.*key.member > 0)
+            limits.set(key.name, typedRecord(key.valueIn(applied.limits)));
+    }
+    if (!applied.limits.isEmpty())
+        entry.set(u"limits"_s, limits);
     const meta::InstanceContents &contents = recorded.record().contents;
     if (!contents.report.time.isEmpty() && !contents.fileSystems.contains(meta::InstanceContents::rootVolume))
         entry.remove(u"root_volume_size"_s); // it came from the image
@@ -197,10 +205,13 @@ yaml::Record entryRecord(const config::Configuration &configuration, const meta:
     yaml::Record mounts;
     QString home = unsetValue;
     for (const meta::LaunchMount &mount : launch.mounts) {
+        yaml::Record attachment = mountRecord(mount);
+        if (entriesOfListValue(record.settings.value(aws::readOnlySetting)).contains(mount.storage))
+            attachment.set(u"read_only"_s, true);
         if (mount.mountPoint == model::homeMountPoint && configuration.isSingleFile)
             home = mount.storage;
         else
-            mounts.append(mountRecord(mount));
+            mounts.append(attachment);
     }
     if (configuration.isSingleFile && home != item.name + u"-home"_s) // that one is implied
         add(u"home"_s, home);

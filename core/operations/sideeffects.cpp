@@ -85,7 +85,7 @@ public:
         case ReleaseAddresses:
         case AssignAddresses:
             return changeInPlace(step.kind, step.item);
-        default: // the caller lists UpdateInstances, because that needs the instances
+        default: // the caller lists UpdateInstances and GrantAccess, because they need AWS
             break;
         }
         return {};

@@ -215,8 +215,8 @@ QList<ChangeLine> RowText::lines(const events::PendingItem &item, const QStringL
             continue;
         ChangeLine &added = all.emplace_back(line(change));
         added.key = change.key;
-        added.isAboutAccess = change.isInside && change.obstacle.isEmpty() && !item.access.isEmpty() &&
-                              accessKeys.contains(change.key);
+        added.isAboutAccess = change.obstacle.isEmpty() && !item.access.isEmpty() &&
+                              (change.isInside ? accessKeys.contains(change.key) : change.key == "admins"_L1);
     }
     if (!item.detached.isEmpty() && item.action == Update)
         all.append({ChangeText::tr("unmounts %1, which ends the programs that use it")

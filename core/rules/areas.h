@@ -20,6 +20,7 @@ QList<Rule> moduleCopyRules();
 QList<Rule> operationRules();
 QList<Rule> machineTypeRules();
 QList<Rule> dailyUseRules();
+QList<Rule> separationRules();
 QList<Rule> imageFitRules();
 QList<Rule> sshRules();
 QList<Rule> institutionRules();

@@ -20,6 +20,8 @@ namespace {
 
 QString upkeepKeyOf(const model::InstanceOptions &instance)
 {
+    if (!instance.limits.isEmpty())
+        return u"limits"_s;
     if (instance.idleMinutes > 0)
         return u"idle_stop"_s;
     if (instance.docker)
@@ -53,30 +55,43 @@ void checkLiveUpdates(const Subject &subject, Findings &findings)
         });
 }
 
+void checkListedUsers(const Subject &subject, Findings &findings, const aws::InstanceView &view,
+                      const QString &key, const QStringList &names)
+{
+    if (!view.firstBoot || view.firstBoot->accounts.group.isEmpty()) {
+        findings.add(view.ref(), key,
+                     RuleText::tr("instance '%1': `%2` cannot change accounts that this project does not "
+                                  "manage; use a stock or baked image with a posix group, or remove the key")
+                         .arg(view.name, key));
+        return;
+    }
+    const model::Group &group = *subject.configuration.group(view.group);
+    for (const QString &name : names) {
+        if (subject.configuration.user(name) && !group.members.contains(name) &&
+            !group.admins.contains(name) &&
+            !std::ranges::contains(view.firstBoot->accounts.logins, name, &aws::Login::name))
+            findings.add(
+                view.ref(), key,
+                RuleText::tr(
+                    "instance '%1': user '%2' is not in its group; add them to the `members` of '%3'")
+                    .arg(view.name, name, group.name));
+    }
+}
+
 void checkInstanceUsers(const Subject &subject, Findings &findings)
 {
     forEachView(
-        subject, [](const model::Instance &instance) { return instance.users.has_value(); },
+        subject,
+        [](const model::Instance &instance) {
+            return instance.users || !instance.admins.isEmpty() || !instance.limits.isEmpty();
+        },
         [&](const aws::InstanceView &view, const model::AwsRuntime &) {
-            if (!view.firstBoot || view.firstBoot->accounts.group.isEmpty()) {
-                findings.add(
-                    view.ref(), u"users"_s,
-                    RuleText::tr("instance '%1': `users` cannot limit accounts that this project does not "
-                                 "manage; use a stock or baked image with a posix group, or remove the key")
-                        .arg(view.name));
-                return;
-            }
-            const model::Group &group = *subject.configuration.group(view.group);
-            for (const QString &name : view.users.value_or(QStringList())) {
-                if (subject.configuration.user(name) && !group.members.contains(name) &&
-                    !group.admins.contains(name) &&
-                    !std::ranges::contains(view.firstBoot->accounts.logins, name, &aws::Login::name))
-                    findings.add(
-                        view.ref(), u"users"_s,
-                        RuleText::tr(
-                            "instance '%1': user '%2' is not in its group; add them to the `members` of '%3'")
-                            .arg(view.name, name, group.name));
-            }
+            if (view.users)
+                checkListedUsers(subject, findings, view, u"users"_s, *view.users);
+            if (!view.admins.isEmpty())
+                checkListedUsers(subject, findings, view, u"admins"_s, view.admins);
+            if (!view.limits.isEmpty())
+                checkListedUsers(subject, findings, view, u"limits"_s, {});
         });
 }
 

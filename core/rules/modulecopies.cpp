@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Copies of the modules that are older than the keys which the project uses.
+#include "core/aws/grantpolicies.h"
 #include "core/aws/instanceroot.h"
 #include "core/aws/pythonmodules.h"
 #include "core/aws/settingstable.h"
@@ -113,6 +114,22 @@ void checkSafetyFixes(const Subject &subject, Findings &findings)
     if (const QString module = u"aws_storage_efs"_s;
         std::ranges::any_of(subject.configuration.storages, isEfs) && lacks(module, "require_access_points"))
         report(module, RuleText::tr("lets every user act as root on a file system"));
+    const auto hasOnly = [&](const QString &module, const QByteArray &old, const QByteArray &fix) {
+        const QByteArray text = subject.moduleVariables.value(module);
+        return text.contains(old) && !text.contains(fix) && !config::isReleasedModule(text);
+    };
+    for (const QString &module : {u"aws_instance"_s, u"aws_bootstrap"_s}) {
+        if (!subject.configuration.instances.isEmpty() &&
+            hasOnly(module, "/csis/$", aws::readersTagPrefix.data()))
+            report(module, RuleText::tr("lets each instance read the accounts of the others"));
+    }
+    const auto isPublicBucket = [&](const model::Storage &storage) {
+        return storage.publicRead && !aws::bucketOf(subject.configuration, storage).isEmpty();
+    };
+    if (const QString module = u"aws_storage_s3"_s;
+        std::ranges::any_of(subject.configuration.storages, isPublicBucket) &&
+        hasOnly(module, "aws_s3_bucket_policy", "ignore_changes"))
+        report(module, RuleText::tr("opens a bucket with `public_read` to every instance"));
 }
 
 void checkModuleCopies(const Subject &subject, Findings &findings)

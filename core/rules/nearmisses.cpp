@@ -38,7 +38,8 @@ bool triesToEndAccess(const model::User &user, const yaml::Entry &entry)
 bool looksLikeSafeguard(const QString &key)
 {
     const QStringList near = model::configMapKind().keysLike(key) + model::storageKind().keysLike(key) +
-                             model::instanceKind().keysLike(key) + model::userKind().keysLike(key);
+                             model::instanceKind().keysLike(key) + model::userKind().keysLike(key) +
+                             model::storageMappingKind().keysLike(key);
     return std::ranges::any_of(near, model::isSafeguard);
 }
 

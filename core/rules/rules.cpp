@@ -81,7 +81,7 @@ const QList<Rule> &allRules()
         + releaseRules() + reportRules() + readingRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingChangeRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
-        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules() + imageFitRules() + sshRules() + institutionRules()
+        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules() + separationRules() + imageFitRules() + sshRules() + institutionRules()
         + misleadingInputRules() + launchSourceRules();
     return rules;
 }

@@ -47,6 +47,8 @@ bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
 {
     using enum events::EffectKind;
     const bool isNew = expected.action == ExpectedItem::Action::Create;
+    if (kind == GrantAccess)
+        return true;
     if (kind == UpdateInstances)
         return isNew || !expected.updates.isEmpty() || !expected.detached.isEmpty();
     if (expected.isDeleted())
@@ -129,7 +131,10 @@ bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &p
         !planned.exposures.isEmpty() && std::ranges::all_of(planned.exposures, isImpliedRule);
     if ((planned.isExposed && !isImplied) || planned.isAdopted || planned.blocked)
         return false;
-    if (!planned.destroysData && planned.effects.isEmpty() && unlistedChanges(planned, {}).isEmpty())
+    // A grant only follows the instances and their `storages`, whose changes have rows of their own.
+    const auto isGrant = [](events::EffectKind kind) { return kind == events::EffectKind::GrantAccess; };
+    if (!planned.destroysData && std::ranges::all_of(planned.effects, isGrant) &&
+        unlistedChanges(planned, {}).isEmpty())
         return true;
     if (planned.item.kind.isEmpty())
         return areSharedChangesExpected(forecast, planned);

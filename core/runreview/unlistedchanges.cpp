@@ -3,6 +3,7 @@
 #include "core/runreview/unlistedchanges.h"
 
 #include "core/aws/accountsettings.h"
+#include "core/aws/grantpolicies.h"
 #include "core/aws/membertags.h"
 #include "core/aws/settingstable.h"
 #include "core/model/sshranges.h"
@@ -75,7 +76,8 @@ bool isListedPath(const QString &path, bool isResource, const events::PendingIte
 bool followsFromItem(const QString &path, const events::PendingItem &listed)
 {
     const bool changesMounts = !listed.attached.isEmpty() || !listed.detached.isEmpty();
-    if (path.startsWith("aws_ssm_parameter.accounts"_L1))
+    if (path.startsWith("aws_ssm_parameter.accounts"_L1) ||
+        path.startsWith(u"tags."_s + aws::readersTagPrefix))
         return changesMounts || !listed.updates.isEmpty();
     if (path.startsWith("aws_instance.this.vpc_security_group_ids"_L1))
         return listed.joinsGroups || !listed.detached.isEmpty(); // a gained group is also an exposure

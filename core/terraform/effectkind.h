@@ -29,6 +29,7 @@ enum class EffectKind {
     Detach,
     SecureSsh,
     DeleteLeftover,
+    GrantAccess,
     // A run carries these out itself.
     Retire,
     Alias,
@@ -41,11 +42,24 @@ enum class EffectKind {
 };
 
 /// The steps as runner scripts spell them, in the order of the enumerators.
-inline constexpr std::array<QStringView, 17> effectNames{
-    u"check-detached",  u"stop",           u"snapshot",          u"final-snapshot",   u"empty",
-    u"delete-snapshot", u"restore",        u"update-instances",  u"unmount",          u"check-image",
-    u"root-snapshot",   u"set-types",      u"release-addresses", u"assign-addresses", u"detach",
-    u"secure-ssh",      u"delete-leftover"};
+inline constexpr std::array<QStringView, 18> effectNames{u"check-detached",
+                                                         u"stop",
+                                                         u"snapshot",
+                                                         u"final-snapshot",
+                                                         u"empty",
+                                                         u"delete-snapshot",
+                                                         u"restore",
+                                                         u"update-instances",
+                                                         u"unmount",
+                                                         u"check-image",
+                                                         u"root-snapshot",
+                                                         u"set-types",
+                                                         u"release-addresses",
+                                                         u"assign-addresses",
+                                                         u"detach",
+                                                         u"secure-ssh",
+                                                         u"delete-leftover",
+                                                         u"grant-access"};
 
 inline QString effectName(EffectKind kind)
 {

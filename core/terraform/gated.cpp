@@ -255,7 +255,7 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
                            say("Applies exactly the plan that passed the gate.")),
                   root.applySources + root.toolSources});
-    appendEffects(root, {Restore, AssignAddresses, UpdateInstances}, steps);
+    appendEffects(root, {GrantAccess, Restore, AssignAddresses, UpdateInstances}, steps);
     for (SourcedStep step : root.afterApply) {
         step.sources += root.applySources;
         steps.append(step);

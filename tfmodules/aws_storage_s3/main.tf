@@ -48,6 +48,11 @@ resource "aws_s3_bucket_policy" "public_read" {
       Resource  = [aws_s3_bucket.this.arn, "${aws_s3_bucket.this.arn}/*"]
     }]
   })
+
+  # An apply of the instances adds statements that name them.
+  lifecycle {
+    ignore_changes = [policy]
+  }
 }
 
 resource "aws_s3_bucket_versioning" "this" {

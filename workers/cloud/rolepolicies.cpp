@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/rolepolicies.h"
 
+#include "core/aws/grantpolicies.h"
 #include "core/aws/projecttag.h"
 #include "core/aws/roledocuments.h"
 #include "core/aws/serviceroles.h"
@@ -106,6 +107,7 @@ struct RoleComparison
     bool exists = false;
     bool isOwn = false;
     bool hasFormerTag = false;
+    bool sharesParameters = false;
     QStringList lacking = {};
     QStringList surplus = {};
     QStringList outdated = {}; ///< keys
@@ -194,6 +196,12 @@ struct RoleComparison
                 if (!attached.filter(u"/AmazonSSMManagedInstanceCore"_s).isEmpty()) // it covers both
                     return {};
                 requireAmong(attached, u"AmazonSSMManagedEC2InstanceDefaultPolicy"_s);
+                const QJsonArray parameters =
+                    contents->statements[u"csis-parameters"_s].get().value_or(QJsonArray());
+                sharesParameters =
+                    !parameters.isEmpty() && std::ranges::none_of(parameters, [](const QJsonValue &one) {
+                        return one["Sid"_L1] == aws::otherInstancesSid;
+                    });
                 return requireInline(u"csis-parameters"_s);
             })
             .and_then([this] { return contents->isInProfile.get(); })
@@ -295,6 +303,11 @@ Result<live::Readiness> compareRoles(const AwsClient &client, const aws::Bootstr
         add(Kind::Role, tr("The role %1 lacks %2."), role.lacking, u", "_s, false);
         add(Kind::RoleSettings, tr("The role %1 does not match %2."), role.outdated, u", "_s, false);
         add(Kind::Role, tr("The role %1 still has access to s3://%2."), role.surplus, u", s3://"_s, true);
+        if (role.sharesParameters)
+            found.append(repairable(
+                Kind::Role,
+                tr("The role %1 lets each instance read the accounts and secrets of the others.").arg(name),
+                true, name));
         if (role.hasFormerTag)
             found.append(repairable(Kind::Unfinished,
                                     tr("The role %1 has the tag of the project's former ID.").arg(name), true,

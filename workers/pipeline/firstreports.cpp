@@ -3,6 +3,7 @@
 #include "workers/pipeline/firstreports.h"
 
 #include "core/aws/addresses.h"
+#include "workers/instances/accessgranter.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/process/aside.h"
 #include "workers/runs/recordchanges.h"
@@ -53,6 +54,15 @@ Result<void> awaitReports(RunContext &context, const lifecycle::Root &root, cons
     const Result<void> confirmed = process::aside(
         [&] { return updater.perform(access->client.stoppedBy(context.stopSource.get_token()), launched); });
     return context.reloadRecords().and_then([&] { return confirmed; });
+}
+
+Result<void> grantAfterFailure(RunContext &context, const lifecycle::Root &root,
+                               const QList<events::SideEffect> &effects)
+{
+    if (!std::ranges::contains(effects, events::EffectKind::GrantAccess, &events::SideEffect::kind))
+        return {};
+    AccessGranter granter(context.tree, root.name, context.target.environment, [](const QString &) {});
+    return process::aside([&] { return granter.perform({}); });
 }
 
 } // namespace csis::runs

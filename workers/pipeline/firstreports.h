@@ -13,4 +13,8 @@ Result<void> awaitReports(RunContext &context, const lifecycle::Root &root, cons
                           const gate::DetailedPlan &plan, const QList<events::SideEffect> &unsent,
                           const QString &step);
 
+/// A failed apply skips its side effects, but the instances that it has launched wait for their grants.
+Result<void> grantAfterFailure(RunContext &context, const lifecycle::Root &root,
+                               const QList<events::SideEffect> &effects);
+
 } // namespace csis::runs

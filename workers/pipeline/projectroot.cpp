@@ -78,6 +78,8 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
         return tr("no volume is still attached");
     if (isUnneeded(terraform::EffectKind::UpdateInstances))
         return tr("no running instance needs an update");
+    if (isUnneeded(terraform::EffectKind::GrantAccess))
+        return tr("each instance has the access that it lists");
     if (isUnneeded(terraform::EffectKind::AssignAddresses))
         return tr("no instance lacks its address");
     // The first apply creates the state, which other root modules read.
@@ -232,6 +234,7 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
     m_context.hasApplied |= step.kind == StepKind::Apply;
     m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
     m_hasSentUpdates |= RootPass::carriesOut(step, events::EffectKind::UpdateInstances);
+    m_hasGranted |= RootPass::carriesOut(step, events::EffectKind::GrantAccess);
     goOnAfter(step, outcome.ok());
     const auto &backend = m_recorder.backend().backend();
     if (backend && step.kind == StepKind::Apply)
@@ -429,10 +432,14 @@ Result<void> ProjectRoot::record()
     Result<void> confirmed;
     const Result<void> recorded =
         m_recorder.record(m_outcome == Applied && status() != Status::Ok ? Incomplete : *m_outcome, [&] {
-            if (m_outcome != Unchanged && !m_context.stopped())
-                confirmed = awaitReports(m_context, m_root, before, m_appliedPlan,
-                                         m_hasSentUpdates ? QList<events::SideEffect>() : m_gate.sideEffects,
-                                         m_applyStep);
+            if (m_outcome == Unchanged || m_context.stopped())
+                return;
+            const Result<void> granted =
+                m_hasGranted ? Result<void>() : grantAfterFailure(m_context, m_root, m_gate.sideEffects);
+            confirmed = awaitReports(m_context, m_root, before, m_appliedPlan,
+                                     m_hasSentUpdates ? QList<events::SideEffect>() : m_gate.sideEffects,
+                                     m_applyStep);
+            confirmed = granted.and_then([&] { return confirmed; });
         });
     if (wasApplied || m_outcome != Partial)
         dropReceipts();

@@ -63,6 +63,7 @@ private:
     TerminationProtection m_termination;
     OktaRegistrations m_registrations;
     bool m_hasFailedAtItem = false;
+    bool m_hasGranted = false;
     bool m_hasSentUpdates = false;
     bool m_isChecked = false;     ///< the current plan, under the lease
     bool m_isPlanApplied = false; ///< so that the state is no longer the planned one

@@ -20,6 +20,7 @@
 #include "workers/cloud/powerchange.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
+#include "workers/instances/accessgranter.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/zonemove.h"
 #include "workers/pipeline/applycheck.h"
@@ -99,6 +100,8 @@ private:
             std::ranges::contains(steps, EffectKind::UpdateInstances, &terraform::EffectStep::kind))
             effects =
                 updater().list(*plan).transform([&](const auto &updates) { return *effects + updates; });
+        if (effects && std::ranges::contains(steps, EffectKind::GrantAccess, &terraform::EffectStep::kind))
+            effects = granter().list(*plan).transform([&](const auto &grants) { return *effects + grants; });
         if (!effects)
             return std::unexpected(effects.error());
         if (std::ranges::contains(*effects, EffectKind::Detach, &events::SideEffect::kind)) {
@@ -120,6 +123,8 @@ private:
     }
 
     InstanceUpdater updater() const { return {m_tree, m_request.root, m_environment, m_progress}; }
+
+    AccessGranter granter() const { return {m_tree, m_request.root, m_environment, m_progress}; }
 
     Result<QStringList> snapshotsNamed(const QString &name) const
     {
@@ -176,6 +181,7 @@ private:
                                                    m_request.tree.overlays,
                                                    m_request.applyRuntime,
                                                    updatesInstances || step.kind == EffectKind::Restore ||
+                                                       step.kind == EffectKind::GrantAccess ||
                                                        step.kind == EffectKind::AssignAddresses});
         if (!check.allowed)
             return failure(u"side-effect.ungated"_s, check.text);
@@ -184,6 +190,8 @@ private:
             account.and_then([this](const QString &) { return cloud::clientOf(m_runtime, m_environment); });
         if (!client)
             return std::unexpected(client.error());
+        if (step.kind == EffectKind::GrantAccess)
+            return granter().perform(effects);
         if (updatesInstances) {
             QMap<QString, QString> instances;
             for (const events::SideEffect &effect : std::as_const(effects))

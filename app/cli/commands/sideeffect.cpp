@@ -38,6 +38,7 @@ public:
              step("release-addresses", "Release the public addresses of a builder's instances"),
              step("secure-ssh", "Turn off password logins before a builder's instances open their SSH port"),
              step("assign-addresses", "Give a builder's instances their public addresses"),
+             step("grant-access", "Let each instance use its own buckets and secrets, and no others"),
              step("update-instances",
                   "Update the accounts and file systems of a builder's running instances"),
              step("restore", "Check a restored volume, and delete the snapshot that it came from")}};
