@@ -39,6 +39,7 @@ STEP = "--lifecycle storage --root disks"
 STATELESS_STEP = "--no-dry-run --root disks --estate disks --tofu tofu"
 MIGRATION = "--workspace disks --run 1"
 CASES = {
+    "access": [Case("", "login with sudo")],
     "add user": [Case("newcomer", "This would add")],
     "apply": [dry_run("storage --yes")],
     "apply-check": [Case("--lifecycle storage")],
@@ -96,7 +97,7 @@ CASES = {
     "side-effect list": [rejected(f"stop:web {STEP}")],
     **{
         f"side-effect {action}": [rejected(f"machines {STEP} --no-dry-run")]
-        for action in ("set-types", "release-addresses", "assign-addresses", "detach", "secure-ssh")
+        for action in ("set-types", "release-addresses", "assign-addresses", "detach", "secure-ssh", "grant-access")
     },
     **{
         f"side-effect {action}": [rejected(f"results {STEP} --no-dry-run")]

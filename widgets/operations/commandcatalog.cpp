@@ -166,6 +166,10 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
     CommandField page = requiredField(tr("Write to"), u"--out"_s, Browse::SaveFile);
     page.value = u"~/how-to-log-in.txt"_s;
     Requests all{
+        {u"access"_s,
+         declared(u"access"_s, tr("Show who can reach what"),
+                  tr("Lists the logins, sudo, mounts and buckets that the project grants."), tr("Show"),
+                  {{.label = tr("User, instance or storage"), .option = u"item"_s, .hint = tr("optional")}})},
         {u"ssh-config"_s, declared(u"ssh-config"_s, tr("Set up SSH and VS Code"),
                                    tr("Writes host entries for the instances, which ssh, scp and VS Code use "
                                       "once your SSH configuration includes the file."),

@@ -118,7 +118,8 @@ QList<CommandRequest> RowCommands::others() const
     const QString &name = row.item.name;
     const CommandCatalog catalog(m_workspace);
     if (row.isPerson() && m_workspace->configuration() && m_workspace->configuration()->user(name))
-        return {catalog.request(u"member-kit"_s, {{u"--member"_s, name}}),
+        return {catalog.request(u"access"_s, {{u"item"_s, u"user:"_s + name}}),
+                catalog.request(u"member-kit"_s, {{u"--member"_s, name}}),
                 catalog.request(u"member-policy"_s, {{u"--member"_s, name}}),
                 catalog.request(u"ssh-config"_s, {{u"--user"_s, name}})};
     const Result<CommandRequest> reboot = restart();

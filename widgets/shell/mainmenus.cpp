@@ -84,9 +84,10 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
          project);
     project->addSeparator();
     project->addAction(workspace->action(u"command.destroy"_s));
-    menu(MenuText::tr("Tea&m"), {{"team.get", "team.share"},
-                                 {"team.state", "state.sync"},
-                                 {"command.member-kit", "command.member-kits", "command.member-policy"}});
+    menu(MenuText::tr("Tea&m"),
+         {{"team.get", "team.share"},
+          {"team.state", "state.sync"},
+          {"command.access", "command.member-kit", "command.member-kits", "command.member-policy"}});
     menu(MenuText::tr("&Run"), {{"run.apply", "run.plan", "run.dry", "run.stop"},
                                 {"run.review", "run.plan-on-save"},
                                 {"run.sandbox", "run.cloud"},
