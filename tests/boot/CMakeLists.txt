@@ -36,7 +36,7 @@ csis_test(switch_offline PYTHON test_switch_offline.py NEEDS cs-image-system TIM
 csis_test(reconciler_switch PYTHON test_switch.py NEEDS cs-image-system LABELS long extended TIMEOUT 1800 COST 250)
 csis_test(leaving PYTHON test_leaving.py NEEDS cs-image-system LABELS long TIMEOUT 1200)
 
-foreach(subject disks access boot homes launch work packages ssh)
+foreach(subject disks access boot homes launch work packages ssh apart)
   csis_test(reconciler_${subject} PYTHON test_reconciler_${subject}.py NEEDS cs-image-system LABELS e2e TIMEOUT 900)
 endforeach()
 csis_test(reconciler_seeded PYTHON test_reconciler_seeded.py NEEDS cs-image-system LABELS e2e TIMEOUT 3000)
@@ -47,6 +47,8 @@ csis_test(boot_qemu_live_launched PYTHON test_qemu_live.py Launched NEEDS cs-ima
 csis_test(boot_qemu_live_older PYTHON test_qemu_live.py Older NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_ssh PYTHON test_qemu_live.py PlainSsh NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_memory PYTHON test_qemu_memory.py NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
+csis_test(boot_qemu_apart PYTHON test_qemu_apart.py Apart NEEDS cs-image-system LABELS heavy TIMEOUT 4500 COST 1500)
+csis_test(boot_qemu_tunnel PYTHON test_qemu_apart.py Tunnel NEEDS cs-image-system LABELS heavy TIMEOUT 3600)
 csis_test(boot_qemu_daily PYTHON test_qemu_daily.py NEEDS cs-image-system LABELS heavy TIMEOUT 4500 COST 1700)
 csis_test(boot_qemu_work PYTHON test_qemu_work.py Work NEEDS cs-image-system LABELS heavy TIMEOUT 4500 COST 1600)
 csis_test(boot_qemu_watched PYTHON test_qemu_work.py Watched NEEDS cs-image-system LABELS heavy TIMEOUT 3600)

@@ -19,7 +19,7 @@ mmdebstrap --variant=apt \
     --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3,e2fsprogs,curl,cloud-guest-utils,fdisk,cloud-init,nfs-kernel-server \
     --include=jupyter-server,python3-ipykernel,busybox-static,iptables \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get clean' \
-    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo tree unattended-upgrades docker.io docker-cli' \
+    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo tree unattended-upgrades docker.io docker-cli nftables cron libpam-systemd libnfs-utils' \
     --customize-hook='mkdir "$1/srv/apt" && mv "$1"/var/cache/apt/archives/*.deb "$1/srv/apt"' \
     trixie "$root" "${@:2}"
 (cd "$root/srv/apt" && dpkg-scanpackages . >Packages)

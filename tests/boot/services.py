@@ -52,6 +52,7 @@ class SimulatedServices(ProjectTest):
             "placement/region": "us-east-2",
             "services/domain": "amazonaws.com",
             "instance-id": self.instance_id,
+            "user-data": "the user data",
             "iam/info": json.dumps(profile, indent=2, separators=(",", " : ")),
             "iam/security-credentials/": "role",
             "iam/security-credentials/role": json.dumps(keys, indent=2, separators=(",", " : ")),

@@ -185,6 +185,21 @@ class Validation(ProjectTest):
         self.edit(STORAGES, "type: shares", "type: shares\n    mount_targets: create")
         self.assertIn("exceed AWS's default quota of five", self.cli("validate").text)
 
+    def test_access_lists_what_the_launch_script_sets_up(self):
+        self.edit(INSTANCES, "/mnt/results", "/mnt/results\n        read_only: true\n      - name: archive")
+        self.edit(INSTANCES, "t3.large", "t3.large\n    admins: [bob]")
+        analysis, notebook = json.loads(self.cli("access", "--json").stdout)["instances"]
+        for instance, sudo in ((analysis, {"alice", "bob", "carol"}), (notebook, {"alice", "carol"})):
+            self.assertEqual({one["user"] for one in instance["logins"] if one["sudo"]}, sudo)
+            self.assertEqual(set(re.findall(r"user (\w+) \d+ \w+ sudo", self.generate(f"*{instance['name']}.tf"))), sudo)
+        self.assertEqual({one["storage"]: one["writable"] for one in analysis["mounts"]}, {"results": False, "homes": True})
+        self.assertEqual(
+            ([one["location"] for one in analysis["buckets"]], notebook["buckets"]), (["s3://quickstart-example-archive/research/"], [])
+        )
+        self.edit("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  live_updates: false\n")
+        self.assertEqual(self.diagnostic("instance.read-only", 1)["severity"], "error")
+        self.assertEqual(self.diagnostic("instance.unfiltered", 1)["severity"], "warning")
+
     def test_a_home_has_backups(self):
         self.write(INSTANCES, "instances: [{name: analysis, image: workbench, home: homes}]")
         self.assertIn("backup = true", self.generate("*homes.tf"))

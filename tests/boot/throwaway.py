@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """An instance without a kernel of its own: an overlay on make-root.sh's Debian, in new mount, PID and network namespaces.
 
-Loop devices, XFS, useradd, sudo and sshd are real. systemd, cloud-init and the SSM agent are simulated, and a bind mount
-simulates EFS. The root sees no device and no network but its own.
+Loop devices, XFS, useradd, sudo and sshd are real. systemd, nftables, cloud-init and the SSM agent are simulated, and a bind
+mount simulates EFS. The root sees no device and no network but its own.
 """
 
 import concurrent.futures
@@ -48,6 +48,7 @@ start*csis-reconcile) [ ! -e /run/csis/wanted ] || setsid -f flock -o /run/unit 
 esac"""
 PROGRAMS = {
     "systemctl": SYSTEMCTL,
+    "nft": 'if [ "$1" = -f ]; then cp "$2" /run/nft; else cat /run/nft; fi',
     "mount.efs": 'exec mount --bind "/efs/${1%:/}" "$2"',
     "yum": '[ "$2" = install ] || exit 0; echo "$3" >>/yum.log; cp /bin/true "/usr/sbin/$3"',
 } | dict.fromkeys(["hostnamectl", "amazon-ssm-agent", "mount.nfs4", "aws"], ":")
@@ -62,7 +63,7 @@ class Throwaway(SimulatedServices):
         super().setUp()
         self.disks, self.attached, self.parameters, self.init = {}, set(), {}, None
         self.users = {"bob": {"uid": 6002, "keys": ["a"]}}
-        self.mounts, self.storages, self.settings = {}, {}, {}
+        self.mounts, self.storages, self.settings, self.read_only = {}, {}, {}, set()
         (self.home / "efs").mkdir(0o755)
         self.outside = self.enterContext(concurrent.futures.ThreadPoolExecutor(1))
         self.outside.submit(int)  # starts its thread in this network namespace
@@ -89,8 +90,9 @@ class Throwaway(SimulatedServices):
         admins = [name for name, user in self.users.items() if user.get("admin")]
         group = {"name": "research", "gid": 5002, "is_root": True, "members": list(self.users), "admins": admins}
         self.storages = dict.fromkeys(self.mounts, {}) | self.storages
+        assert all("type" not in self.storages[name] for name in self.read_only), "the remount of a bind mount would reach the host"
         storages = [{"name": name, "groups": ["research"]} | more for name, more in self.storages.items()]
-        mounts = [{"name": name, "mount_point": point} for name, point in self.mounts.items()]
+        mounts = [{"name": name, "mount_point": point, "read_only": name in self.read_only} for name, point in self.mounts.items()]
         instance = {"name": "analysis", "image": "workbench", "storages": mounts} | self.settings
         for file, value in {
             PEOPLE: {"groups": [group], "users": users},
@@ -132,6 +134,10 @@ class Throwaway(SimulatedServices):
             os.truncate(image, size)
             self.disks[name] = subprocess.check_output(["losetup", "-fP", "--show", image], text=True).strip()
         return self.disks[name]
+
+    def grow(self, name, size):
+        os.truncate(self.home / f"{name}.img", size)
+        subprocess.run(["losetup", "-c", self.disk(name)], check=True)
 
     def attach(self, name):
         self.attached.add(name)

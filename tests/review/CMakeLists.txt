@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 csis_test(review_runs SIMULATED SOURCES tst_remaining.cpp LABELS slow second-pass COST 190)
+csis_test(review_access SIMULATED SOURCES tst_access.cpp LABELS slow)
 csis_test(review_keys SIMULATED SOURCES tst_writtenkeys.cpp LABELS slow)
 if(CSIS_STUDIO)
   csis_test(review_views WIDGETS SIMULATED SOURCES tst_pendingviews.cpp USES csis_widgets_shell LABELS slow)

@@ -70,6 +70,7 @@ class ProjectTest(Scenario):
         endpoint = json.loads(cls.cli("sandbox", "start", "--json").stdout)["endpoint"]
         session = boto3.Session("sandbox", "sandbox", region_name="us-east-2")
         cls.ec2, cls.s3, cls.efs, cls.ssm = (session.client(name, endpoint_url=endpoint) for name in ("ec2", "s3", "efs", "ssm"))
+        cls.iam = session.client("iam", endpoint_url=endpoint)
         if cls.target == "cloud":
             variables = os.environ | json.loads(cls.cli("sandbox", "env", "--json").stdout) | {"CSIS_TARGET": None}
             cls.environment = {name: value for name, value in variables.items() if value is not None}

@@ -42,7 +42,18 @@ class OneFile(Fixture):
         self.assertEqual((self.root / "csis.yaml").read_text(), written)
         self.assertIn("csis-machine-learning-course--us-east-2", json.dumps(self.record("applied")["accounts"]))
 
-    def test_03_a_checkout_without_records_finds_them(self):
+    def test_03_that_apply_has_kept_its_people_and_instances_apart(self):
+        room = self.record("resources")["instances"]["room"]
+        self.assertLessEqual({"guards 1", "filter nfs"}, set(room["contents"]["upkeep"]))
+        (bucket,) = [one["Name"] for one in self.s3.list_buckets()["Buckets"] if "-files" in one["Name"]]
+        policy = self.s3.get_bucket_policy(Bucket=bucket)["Policy"]
+        self.assertIn(f'"aws:userid":["*:{room["id"]}"]', policy)
+        role = "csis-machine-learning-course--us-east-2"
+        self.assertIn("OtherInstances", str(self.iam.get_role_policy(RoleName=role, PolicyName="csis-parameters")))
+        tags = self.ssm.list_tags_for_resource(ResourceType="Parameter", ResourceId=f"/csis/{role}/accounts/{room['id']}/0")
+        self.assertIn(room["id"], {tag["Key"]: tag["Value"] for tag in tags["TagList"]}["csis_readers_0"])
+
+    def test_04_a_checkout_without_records_finds_them(self):
         recorded = self.record("resources")
         shutil.rmtree(self.root / "meta-state")
         self.cli("state", "sync")

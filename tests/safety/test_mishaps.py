@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Both layouts go from their first apply to `destroy` through the same mishaps, with the same outcomes."""
 
+import re
 import shutil
 
 import yaml
@@ -24,7 +25,7 @@ OUTCOMES = {
     "removed_user": {"names the instance": True, "has access after the next apply": False},
     "lost_clone": {"changes in a new clone": 0, "names the remedy": True, "created again": 0, "changes afterward": 0},
     "namesake": {"apply": ["project"], "bootstrap": 3, "requests that write": []},
-    "replacement": {"is another instance": True, "snapshots of the root volume": 1},
+    "replacement": {"is another instance": True, "snapshots of the root volume": 1, "alone has the bucket": True},
 }
 
 
@@ -127,7 +128,11 @@ class Mishaps(Lab):
         old = self.instances()["web"]
         self.cli("replace", "web")
         self.apply()
+        new = self.instances()["web"]["InstanceId"]
+        (bucket,) = [name for name in self.deployed() if name.endswith("files")]
+        policy = self.aws("s3").get_bucket_policy(Bucket=bucket)["Policy"]
         return {
-            "is another instance": self.instances()["web"]["InstanceId"] != old["InstanceId"],
+            "is another instance": new != old["InstanceId"],
+            "alone has the bucket": re.findall(r"\*:(i-\w+)", policy) == [new],
             "snapshots of the root volume": self.snapshots_of(old["BlockDeviceMappings"][0]["Ebs"]["VolumeId"]),
         }
