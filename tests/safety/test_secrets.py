@@ -16,7 +16,11 @@ class ByReference(ProjectTest):
         files = [path for path in self.root.rglob("*") if path.suffix in (".tf", ".tftpl")]
         return sorted(path.suffix for path in files if "word " in path.read_text() or "cost-centre-7" in path.read_text())
 
-    def test_same_instance_without_plaintext(self):
+    def assert_private(self, name):
+        folder = self.root / name
+        self.assertEqual((folder.stat().st_mode & 0o777, (folder / ".gitignore").read_text()), (0o700, "*\n"), name)
+
+    def test_01_same_instance_without_plaintext(self):
         identity = self.root.parent / "test.age-identity"
         subprocess.run(["age-keygen", "-o", identity], check=True, capture_output=True)
         recipient = subprocess.run(["age-keygen", "-y", identity], check=True, capture_output=True, text=True).stdout.strip()
@@ -37,3 +41,5 @@ class ByReference(ProjectTest):
         settings.write_text(text)
         self.assertEqual(self.plan().count("create", "replace", "destroy"), 0)
         self.assertEqual(self.plaintext_files(), [".tf", ".tftpl"])
+        for name in (".csis", ".csis/sandbox/_private"):
+            self.assert_private(name)

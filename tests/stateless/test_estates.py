@@ -65,6 +65,8 @@ class SandboxRecords(EstateTest):
         # The lease is written before the run fails at init.
         self.stateless("apply", f"--records={self.folder}", "--tofu=false", code=1)
         self.assertEqual(list(self.folder.rglob("lease.json")), [self.folder / ".sandbox" / self.estate / "lease.json"])
+        self.execute("git", "init", self.folder)
+        self.execute("git", "check-ignore", self.folder / ".sandbox" / self.estate / "records.json")
 
 
 class Providers(EstateTest):

@@ -9,6 +9,7 @@
 #include "core/secrets/reveal.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
+#include "workers/files/privatefiles.h"
 #include "workers/files/say.h"
 #include "workers/files/system.h"
 
@@ -107,7 +108,7 @@ Result<void> makeMirror(const QString &folder)
         return unwritable(folder);
     if (::lstat(name.constData(), &status) != 0 || !S_ISDIR(status.st_mode))
         return failure(u"materialize.unwritable"_s, tr("%1 is a link or a file instead of a directory; remove it").arg(folder));
-    return ::chmod(name.constData(), ownersBits) == 0 ? Result<void>() : unwritable(folder);
+    return ::chmod(name.constData(), ownersBits) == 0 ? ignoreInGit(folder, {"*"}) : unwritable(folder);
 }
 
 bool liesBelow(const QString &path, const QString &folder)

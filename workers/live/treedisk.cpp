@@ -9,6 +9,7 @@
 #include "workers/files/atomic.h"
 #include "workers/files/backendcache.h"
 #include "workers/files/diskfiles.h"
+#include "workers/files/privatefiles.h"
 #include "workers/files/storedfiles.h"
 
 #include <QCoreApplication>
@@ -267,17 +268,8 @@ bool TreeDisk::openJournal()
     if (!m_journal.isEmpty())
         return true;
     const QString folder = journalRoot(m_root) + u'/' + QUuid::createUuid().toString(QUuid::WithoutBraces);
-    if (!QFileInfo::exists(m_root) || !QDir().mkpath(folder))
+    if (!QFileInfo::exists(m_root) || !files::makePrivateDirectory(m_root + "/.csis"_L1) || !QDir().mkpath(folder))
         return false;
-    // Everything below .csis/ is of this computer alone.
-    const QString ignore = m_root + "/.csis/.gitignore"_L1;
-    if (!QFileInfo::exists(ignore)) {
-        QSaveFile file(ignore);
-        if (file.open(QIODevice::WriteOnly)) {
-            file.write("*\n");
-            file.commit();
-        }
-    }
     QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     m_lock = std::make_unique<QLockFile>(folder + "/owner"_L1);
     m_lock->setStaleLockTime(0); // stale only when its process is gone

@@ -6,6 +6,7 @@
 #include "core/base/names.h"
 #include "core/config/projectedit.h"
 #include "workers/files/atomic.h"
+#include "workers/runs/runfolder.h"
 
 #include <QDir>
 
@@ -38,7 +39,9 @@ Result<void> keepRemovedEntry(const LoadedTree &tree, const model::ItemRef &item
     if (!entry)
         return {};
     config::ProjectEdit edit(tree.loaded(), tree.texts);
-    return files::replaceFile(removedEntryFile(tree, item), edit.lines(edit.entry(item)).toUtf8());
+    return makePrivateFolder(tree.configuration->root).and_then([&](const QString &) {
+        return files::replaceFile(removedEntryFile(tree, item), edit.lines(edit.entry(item)).toUtf8());
+    });
 }
 
 } // namespace csis::runs

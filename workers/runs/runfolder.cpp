@@ -3,6 +3,7 @@
 #include "workers/runs/runfolder.h"
 
 #include "workers/files/atomic.h"
+#include "workers/files/privatefiles.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -26,13 +27,8 @@ std::unexpected<Error> unwritable(const QString &path)
 Result<QString> makePrivateFolder(const QString &treeRoot)
 {
     const QString folder = QDir(treeRoot).absoluteFilePath(u".csis"_s);
-    if (!QDir().mkpath(folder))
-        return unwritable(folder);
-    const QString ignore = folder + u"/.gitignore"_s;
-    if (!QFile::exists(ignore)) {
-        if (const auto written = files::replaceFile(ignore, "*\n"); !written)
-            return failure(u"run.unwritable"_s, written.error().message);
-    }
+    if (const auto made = files::makePrivateDirectory(folder); !made)
+        return failure(u"run.unwritable"_s, made.error().message);
     return folder;
 }
 

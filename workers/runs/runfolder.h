@@ -31,7 +31,7 @@ private:
     QString m_path;
 };
 
-/// Makes <tree>/.csis with a .gitignore that keeps all of it out of git. Error: "run.unwritable".
+/// Makes <tree>/.csis, which only its owner can enter and git ignores. Error: "run.unwritable".
 Result<QString> makePrivateFolder(const QString &treeRoot);
 
 /// Where the runs of stateless root modules are kept, because nothing may be written to their own folders.

@@ -10,6 +10,7 @@
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/largefile.h"
+#include "workers/files/privatefiles.h"
 #include "workers/files/system.h"
 #include "workers/process/command.h"
 #include "workers/runs/recordstore.h"
@@ -268,9 +269,9 @@ MigrationAnswer backupState(const MigrationRequest &request)
         return ended(1, who + u"REFUSED: the location holds no state, yet a state rm is due"_s);
     const QString hidden = QDir(request.root).filePath(u"_private"_s);
     const QString path = hidden + u"/state-backups/%1.backup-%2.tfstate"_s.arg(request.workspace, request.run);
-    if (const auto written = files::replaceFile(path, pulled->bytes, {.root = {}, .mode = ownerOnly}); !written)
+    const auto write = [&] { return files::replaceFile(path, pulled->bytes, {.root = {}, .mode = ownerOnly}); };
+    if (const auto written = files::makePrivateDirectory(hidden).and_then(write); !written)
         return ended(1, who + u"FAILED: "_s + written.error().message);
-    QFile::setPermissions(hidden, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     return ended(0, who + tr("kept: serial %1, %2 resource(s), %3").arg(pulled->state.serial).arg(pulled->state.addresses).arg(path));
 }
 

@@ -3,6 +3,7 @@
 #include "workers/sandbox/sandbox.h"
 
 #include "workers/files/atomic.h"
+#include "workers/files/privatefiles.h"
 #include "workers/process/bundle.h"
 #include "workers/process/command.h"
 #include "workers/sandbox/control.h"
@@ -165,6 +166,8 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
             return *running;
         return failure(u"sandbox.start"_s, tr("The sandbox was stopped in the meantime."));
     }
+    if (const auto made = files::makePrivateDirectory(QFileInfo(m_folder).path()); !made)
+        return failure(u"sandbox.unwritable"_s, made.error().message);
     if (!QDir().mkpath(m_folder))
         return failure(u"sandbox.unwritable"_s, tr("Cannot create %1").arg(m_folder));
     QLockFile lock(m_folder + u"/start.lock"_s);

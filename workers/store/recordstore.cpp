@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/stateless/templates.h"
 #include "workers/files/atomic.h"
+#include "workers/files/privatefiles.h"
 #include "workers/process/filelock.h"
 #include "workers/store/awssite.h"
 #include "workers/store/say.h"
@@ -47,8 +48,12 @@ public:
 
     Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override
     {
-        return changeIf(key, version,
-                        [&] { return files::replaceFile(m_path + key, bytes, {.root = {}, .mode = 0600}); });
+        return changeIf(key, version, [&] {
+            // The store may be any directory of a repository. Saving the records matters more than this.
+            std::ignore =
+                files::ignoreInGit(QFileInfo(m_path + key).path(), {"/records.json*", "/lease.json*"});
+            return files::replaceFile(m_path + key, bytes, {.root = {}, .mode = 0600});
+        });
     }
 
     // The lock file stays, because another process may be waiting for it.
