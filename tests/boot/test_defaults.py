@@ -6,6 +6,7 @@ import hashlib
 import json
 import re
 import shutil
+import subprocess
 
 from support import IDENTITY, INSTANCES, SOURCE, ProjectTest, main
 
@@ -184,6 +185,36 @@ class Verify(ProjectTest):
     def test_the_launch_script_says_why_it_failed(self):
         output = "csis-launch: missing\ncsis-launch: FAILED: cannot mount /mnt/homes\n"
         self.assertIn("cannot mount /mnt/homes", self.answering(Status="Success", ResponseCode=0, StandardOutputContent=output))
+
+
+class LocalStates(ProjectTest):
+    def prepare(self, path):
+        """Does what a runner script does before it starts OpenTofu."""
+        self.edit("cfg/aws.yml", "path: state", f"path: {path}")
+        self.cli("generate", "storage", "--no-tool")
+        self.cli("materialize", "generated/storage/disks/storage-generation")
+        self.edit("cfg/aws.yml", f"path: {path}", "path: state")
+
+    def test_only_the_owner_can_read_them_and_git_ignores_them(self):
+        def mode(name):
+            return (self.project / name).stat().st_mode & 0o7777
+
+        (self.project / ".gitignore").unlink()
+        self.write("state/disks.tfstate", "{}")
+        self.write("mixed/notes.txt", "")
+        team = self.home / "team"
+        team.mkdir()
+        team.chmod(0o2775)
+        before = mode(".")
+        for path in ("new/place", "mixed", team):
+            self.prepare(path)
+        self.assertEqual([mode(name) for name in ("state", "new/place", "mixed", team)], [0o700, 0o700, 0o700, 0o2770])
+        subprocess.run(["git", "init", "-q", self.home], check=True)
+        names = ["state/disks.tfstate", "new/place/disks.tfstate", "mixed/disks.tfstate.backup", "_private/storage/any"]
+        ignored = subprocess.check_output(["git", "check-ignore", *names, "mixed/notes.txt"], cwd=self.project, text=True)
+        self.assertEqual(ignored.split(), names)
+        self.prepare(".")
+        self.assertEqual([mode(name) for name in (".", "disks.tfstate", "disks.tfstate.backup")], [before, 0o600, 0o600])
 
 
 main()

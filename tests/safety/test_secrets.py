@@ -41,5 +41,5 @@ class ByReference(ProjectTest):
         settings.write_text(text)
         self.assertEqual(self.plan().count("create", "replace", "destroy"), 0)
         self.assertEqual(self.plaintext_files(), [".tf", ".tftpl"])
-        for name in (".csis", ".csis/sandbox/_private"):
+        for name in (".csis", ".csis/sandbox/_private", ".csis/sandbox/state"):
             self.assert_private(name)

@@ -14,6 +14,7 @@
 #include "core/terraform/backendstateless.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/toolsignin.h"
+#include "workers/files/localstate.h"
 #include "workers/files/materialize.h"
 #include "workers/files/system.h"
 #include "workers/process/aside.h"
@@ -144,7 +145,13 @@ process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecy
 
 Result<QString> RunContext::workingCopy(const lifecycle::Root &root) const
 {
-    return files::materialize(path(root.folder), request.root, emitted->settings.generationDirectory);
+    const bool writesState = request.plans() && !request.isSpeculative() && !request.isReadOnly;
+    return files::materialize(path(root.folder), request.root, emitted->settings.generationDirectory)
+        .and_then([&](const QString &copy) {
+            return (writesState ? files::protectLocalStates(copy) : Result<void>()).transform([&] {
+                return copy;
+            });
+        });
 }
 
 Result<void> RunContext::checkAccount(const QString &runtime, const QStringList &roots)

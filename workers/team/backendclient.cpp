@@ -4,6 +4,7 @@
 
 #include "workers/cloud/awsconnection.h"
 #include "workers/files/atomic.h"
+#include "workers/files/localstate.h"
 #include "workers/providers/providerprocess.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -82,6 +83,8 @@ Result<QByteArray> BackendClient::pull(const std::stop_token &stop) const
 Result<void> BackendClient::push(const QByteArray &state, int lockTimeoutSeconds) const
 {
     using namespace std::chrono_literals;
+    if (Result<void> prepared = files::protectLocalStates(m_tool.folder); !prepared)
+        return prepared;
     for (std::chrono::seconds pause = 1s;; pause *= 2) {
         const Result<QByteArray> pushed =
             run({u"state"_s, u"push"_s, u"-no-color"_s, u"-lock-timeout=%1s"_s.arg(lockTimeoutSeconds)},

@@ -4,6 +4,7 @@
 
 #include "app/cli/command.h"
 #include "app/cli/console.h"
+#include "workers/files/localstate.h"
 #include "workers/files/settings.h"
 
 using namespace Qt::StringLiterals;
@@ -33,8 +34,12 @@ public:
         const QString root = treeRoot(global);
         const QString destination = m_destination.isEmpty() ? QString() : absolutePath(m_destination);
         const Result<QString> folder = files::materialize(source, root, files::settingsOf(root).generationDirectory, destination);
-        if (!folder) {
-            complain(u"materialize: "_s + folder.error().message);
+        // A runner script starts OpenTofu next.
+        const Result<void> ready = folder.and_then([&](const QString &copy) {
+            return destination.isEmpty() ? files::protectLocalStates(copy) : Result<void>();
+        });
+        if (!ready) {
+            complain(u"materialize: "_s + ready.error().message);
             return 1;
         }
         if (global.json)
