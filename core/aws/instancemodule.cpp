@@ -57,7 +57,8 @@ InstanceFiles instanceFiles(const InstanceRootView &root, const InstanceView &in
     files.userData = script.file;
     files.module = moduleFile({root, instance, !secrets::markersIn(QByteArrayView(files.userData.bytes)).isEmpty(), script.needsCompression() && !isTooLarge, script.program});
     files.program = script.program;
-    files.userDataSha256 = sha256Hex(script.plaintext);
+    // The digest is committed, so it must not confirm a guess at an encrypted value.
+    files.userDataSha256 = sha256Hex(script.file.bytes);
     if (root.refersToSecrets) {
         files.secrets = secrets::replaceWithReferences(files.userData.bytes, "secrets");
         files.secrets.insert(secrets::replaceWithReferences(files.module.bytes, "local.sensitive"));

@@ -3,6 +3,7 @@
 """`encryption.by_reference`: OpenTofu gets encrypted values from `decrypt --json`."""
 
 import base64
+import hashlib
 import os
 import subprocess
 
@@ -43,3 +44,9 @@ class ByReference(ProjectTest):
         self.assertEqual(self.plaintext_files(), [".tf", ".tftpl"])
         for name in (".csis", ".csis/sandbox/_private", ".csis/sandbox/state"):
             self.assert_private(name)
+
+    def test_02_the_recorded_digest_is_of_the_encrypted_script(self):
+        (script,) = self.root.glob(".csis/sandbox/generated/**/user-data-web.sh.tftpl")
+        self.assertNotIn(SECRET, script.read_text())
+        digest = self.record("launch-params")["instances"]["web"]["user_data_sha256"]
+        self.assertEqual(digest, hashlib.sha256(script.read_bytes()).hexdigest())
