@@ -4,6 +4,7 @@
 
 import base64
 import hashlib
+import json
 import os
 import subprocess
 
@@ -50,3 +51,21 @@ class ByReference(ProjectTest):
         self.assertNotIn(SECRET, script.read_text())
         digest = self.record("launch-params")["instances"]["web"]["user_data_sha256"]
         self.assertEqual(digest, hashlib.sha256(script.read_bytes()).hexdigest())
+
+    def test_03_an_approval_has_no_digest_of_a_secret(self):
+        """Nor does encrypting again change the instance that exists."""
+        self.cli("reencrypt")
+        script = self.cli("encrypt", "echo guessable\n" + "true\n" * 4000).stdout.strip()
+        self.set("instances", "long", image="workbench", machine_type="t3.micro", userdata=script, tags={"Joined": "x-cost-centre-7"})
+        approval = self.root.parent / "approval.json"
+        run = self.plan("--out", str(approval))
+        self.assertEqual([item["name"] for event in run.named("forecast") for item in event["items"]], ["long"])
+        (plan,) = self.root.glob(".csis/sandbox/_private/instance-image/**/plan.json")
+        changes = {one["address"]: one["change"] for one in json.loads(plan.read_text())["resource_changes"]}
+        existing = changes["module.instance_web.aws_instance.this"]
+        self.assertEqual(existing["after"], existing["before"])
+        planned = changes["module.instance_long.aws_instance.this"]["after"]
+        values = {"type": planned["instance_type"], "script": planned["user_data_base64"], "tag": planned["tags"]["Joined"]}
+        digests = {name: hashlib.sha256(f"s{len(value)}:{value}".encode()).hexdigest()[:24] for name, value in values.items()}
+        self.assertEqual([name for name, digest in digests.items() if digest in approval.read_text()], ["type"])
+        self.remove("instances", "long")

@@ -24,9 +24,15 @@ public:
     bool isNeeded() const { return m_opened != nullptr; }
     /// A JSON object with plaintext taken out of its texts; empty when it is none.
     QByteArray json(const QByteArray &text) const;
+    /// The same for a plan, whose values also lose plaintext inside of longer words. This is only for digests:
+    /// a reader could tell the plaintext from the rest of a word.
+    QByteArray planForDigests(const QByteArray &text) const;
 
 private:
-    QJsonValue concealed(const QJsonValue &value) const;
+    enum class Extent { Words, PartsOfValues, Parts };
+    QByteArray json(const QByteArray &text, Extent extent) const;
+    QJsonValue concealed(const QJsonValue &value, Extent extent) const;
+    QString withoutParts(QString text) const;
 
     std::shared_ptr<const secrets::Opened> m_opened; ///< null when nothing is hidden
     QString m_held;

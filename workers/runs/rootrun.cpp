@@ -280,7 +280,10 @@ void RootRun::readGateResult(const process::Outcome &outcome)
     m_gate.verdict = gate::Outcome::Passed;
     m_gatedPlan = std::move(*read);
     // An approval is stored, so it must not hold the digest of a decrypted value.
-    const auto terms = planJsonPath() == plan ? m_gatedPlan.terms : gate::readTerms(contentsOf(plan));
+    const auto terms =
+        planJsonPath() == plan
+            ? m_gatedPlan.terms
+            : gate::readTerms(Concealer(m_session.opened).planForDigests(contentsOf(planJsonPath())));
     if (!terms)
         return rejectUnreadable(plan);
     m_terms = *terms;
