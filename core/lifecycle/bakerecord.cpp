@@ -18,7 +18,7 @@ yaml::Record tokenList(const QStringList &tokens)
 }
 
 yaml::Record modificationRecords(const config::Configuration &configuration, const packer::Series &series,
-                                 const QString &run)
+                                 const QString &run, const QString &salt)
 {
     yaml::Record::List records;
     for (const packer::Modification &one : packer::modificationsOf(configuration, series)) {
@@ -29,7 +29,7 @@ yaml::Record modificationRecords(const config::Configuration &configuration, con
             {u"type"_s, one.builder ? one.builder->name : QString()},
             {u"operation"_s, one.isAnsible() ? u"ansible"_s : u"bash"_s},
             {u"idempotent"_s, one.isAnsible() ? u"ansible"_s : shell},
-            {u"content_hash"_s, one.contentHash()},
+            {u"content_hash"_s, packer::saltedDigest(one.contentHash(), salt)},
             {u"run"_s, run}});
     }
     return records;
@@ -71,13 +71,17 @@ QMap<QString, QByteArray> recordBake(const config::Configuration &configuration,
         {u"run"_s, values.run},
         {u"time"_s, time},
         {u"capabilities"_s, parent.has(u"capabilities"_s) ? parent[u"capabilities"_s] : declared},
-        {u"mods"_s, modificationRecords(configuration, series, values.run)},
+        {u"mods"_s, modificationRecords(configuration, series, values.run, baked.salt.plaintext)},
         {u"local_mods"_s, false},
         {u"tests"_s, Record::Map{{u"in_bake"_s, !baked.isSimulated}, {u"assertions"_s, assertions}}},
         {u"update"_s, series.image ? Record() : Record(Record::Map{{u"policy"_s, series.updatePolicy()}})},
         {u"chain"_s, chain}};
     if (baked.isSimulated)
         raw.set(u"simulated"_s, true);
+    if (!baked.salt.encrypted.isEmpty()) {
+        raw.set(u"fingerprint_scheme"_s, QString(packer::saltedFingerprintScheme));
+        raw.set(u"fingerprint_salt"_s, baked.salt.encrypted);
+    }
 
     QList<meta::BuildRecord> lineage = meta.lineage;
     lineage.append({baked.ami, series.item().name, series.runtime->name, raw});

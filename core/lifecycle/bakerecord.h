@@ -7,6 +7,13 @@
 
 namespace csis::lifecycle {
 
+/// Empty unless an input of the build is encrypted.
+struct FingerprintSalt
+{
+    QString plaintext;
+    QString encrypted;
+};
+
 /// A finished Packer build.
 struct BakedImage
 {
@@ -15,6 +22,7 @@ struct BakedImage
     QString architecture;
     packer::BuildValues values;
     bool isSimulated = false; ///< no provisioner ran
+    FingerprintSalt salt = {};
 };
 
 /// lineage.yaml with the build and, for an image, pins.yaml with its pin on the parent. Instances' pins stay.

@@ -79,7 +79,8 @@ qint64 ageInDays(const meta::BuildRecord &build, QDate today)
         .daysTo(today);
 }
 
-std::pair<SeriesStatus::Due, QString> dueReason(const SeriesStatus &status, const packer::Series &series,
+std::pair<SeriesStatus::Due, QString> dueReason(const config::Configuration &configuration,
+                                                const SeriesStatus &status, const packer::Series &series,
                                                 SeriesStatus::Due byParent, QDate today)
 {
     using enum SeriesStatus::Due;
@@ -92,11 +93,14 @@ std::pair<SeriesStatus::Due, QString> dueReason(const SeriesStatus &status, cons
                 tr("its parent moved from %1 to %2").arg(recordedParent(status), status.parentBuild)};
 
     const meta::BuildRecord &head = status.builds.last();
-    const bool isComparable = head.raw[u"fingerprint_scheme"_s].text() == packer::fingerprintScheme;
-    if (const QString recorded = head.raw[u"input_fingerprint"_s].text();
-        isComparable && recorded != status.fingerprint)
-        return {InputsChanged,
-                tr("inputs changed (%1 -> %2)").arg(recorded.left(12), status.fingerprint.left(12))};
+    const QString scheme = head.raw[u"fingerprint_scheme"_s].text();
+    const bool isComparable =
+        scheme == packer::fingerprintScheme || scheme == packer::saltedFingerprintScheme;
+    const QString salt = head.raw[u"fingerprint_salt"_s].text();
+    const QString current = packer::saltedDigest(
+        status.fingerprint, configuration.opened ? configuration.opened->clear(salt) : salt);
+    if (const QString recorded = head.raw[u"input_fingerprint"_s].text(); isComparable && recorded != current)
+        return {InputsChanged, tr("inputs changed (%1 -> %2)").arg(recorded.left(12), current.left(12))};
     const int limit = series.image ? 0 : series.os->node.find(u"update").find(u"refresh_days").text().toInt();
     if (const qint64 age = ageInDays(head, today); limit > 0 && age >= limit)
         return {TooOld, tr("%1 is %2 days old (refresh_days: %3)").arg(status.head).arg(age).arg(limit)};
@@ -154,7 +158,7 @@ QList<SeriesStatus> seriesStatus(const config::Configuration &configuration, con
                    : SeriesStatus::Due::No;
         std::tie(status.due, status.why) = selection.force && status.isSelected
                                                ? std::pair(SeriesStatus::Due::Forced, tr("forced"))
-                                               : dueReason(status, all[i], byParent, today);
+                                               : dueReason(configuration, status, all[i], byParent, today);
     }
     for (const SeriesStatus &status : std::views::reverse(statuses)) {
         if (SeriesStatus *parent = parentOf(status); parent && status.bakes() && parent->head.isEmpty())

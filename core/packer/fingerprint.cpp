@@ -8,6 +8,8 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::packer {
@@ -65,6 +67,19 @@ QString fingerprintOf(const config::Configuration &configuration, const Series &
     inputs.insert(u"tests"_s, tests);
     inputs.insert(u"disk"_s, series.diskSize());
     return sha256Hex(QJsonDocument(inputs).toJson(QJsonDocument::Compact));
+}
+
+bool hasEncryptedInputs(const config::Configuration &configuration, const Series &series)
+{
+    const config::Configuration &sealed = configuration.forEmission();
+    const QList<Series> all = allSeries(sealed);
+    const auto same = std::ranges::find(all, series.key(), &Series::key);
+    return same == all.end() || fingerprintOf(sealed, *same) != fingerprintOf(configuration, series);
+}
+
+QString saltedDigest(const QString &digest, const QString &salt)
+{
+    return salt.isEmpty() ? digest : sha256Hex(QString(salt + digest).toUtf8());
 }
 
 } // namespace csis::packer

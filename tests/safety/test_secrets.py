@@ -69,3 +69,31 @@ class ByReference(ProjectTest):
         digests = {name: hashlib.sha256(f"s{len(value)}:{value}".encode()).hexdigest()[:24] for name, value in values.items()}
         self.assertEqual([name for name, digest in digests.items() if digest in approval.read_text()], ["type"])
         self.remove("instances", "long")
+
+    def test_04_nor_has_the_record_of_a_build(self):
+        """Packer is simulated."""
+        packer = self.root.parent / "bin/packer"
+        packer.parent.mkdir()
+        (image,) = {one["Instances"][0]["ImageId"] for one in self.ec2.describe_instances()["Reservations"]}
+        manifest = json.dumps({"builds": [{"artifact_id": f"us-east-2:{image}"}]})
+        packer.write_text(f"#!/bin/sh\necho Packer v1.9.0\n[ $1 != build ] || echo '{manifest}' >manifest.json\n")
+        packer.chmod(0o755)
+        self.environment["PATH"] = f"{packer.parent}:{self.environment['PATH']}"
+        self.enterContext(self.edited("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  bake_images: true\n"))
+        (self.root / "cfg/mods.yml").write_text("mod_builders: [{name: shell, type: bash-remote, is_default: true}]\n")
+
+        def set_password(text):
+            modification = {"name": "login", "script": ["true"], "config": {"PASSWORD": self.cli("encrypt", text).stdout.strip()}}
+            self.set("images", "workbench", modifications=[modification])
+
+        set_password("first-password")
+        digests = set()
+        for _ in range(2):
+            self.cli("bake", "workbench", "--force", "--yes")
+            build = self.record("lineage")["builds"][-1]
+            digests |= {build["input_fingerprint"], build["mods"][0]["content_hash"]}
+        self.assertEqual(len(digests), 4)
+        self.cli("reencrypt")
+        self.assertNotIn("due", self.cli("bake", "--plan").stderr)
+        set_password("second-password")
+        self.assertIn("due: inputs changed", self.cli("bake", "--plan").stderr)

@@ -7,12 +7,14 @@
 #include "core/base/text.h"
 #include "core/config/examplekeys.h"
 #include "core/lifecycle/bakerecord.h"
+#include "core/packer/fingerprint.h"
 #include "workers/bake/packertool.h"
 #include "workers/bake/unfinishedbakes.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bakeresources.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
+#include "workers/files/secretedits.h"
 #include "workers/files/system.h"
 #include "workers/process/aside.h"
 #include "workers/process/filelock.h"
@@ -41,6 +43,7 @@ struct DueBuild
     QString account;
     RootSteps steps;   ///< `packer init` if it is needed, then `packer build`
     QString sourceAmi; ///< empty until a parent of this run is built
+    lifecycle::FingerprintSalt salt;
 };
 
 /// One run of `bake`.
@@ -174,6 +177,17 @@ private:
         return steps;
     }
 
+    // The fingerprint is committed, and is a tag of the AMI.
+    Result<lifecycle::FingerprintSalt> saltFor(const packer::Series &series) const
+    {
+        if (!packer::hasEncryptedInputs(*m_configuration, series))
+            return {};
+        const QString salt = QUuid::createUuid().toString(QUuid::Id128);
+        return files::sealForTree(salt, m_request.tree.root).transform([&](const QString &encrypted) {
+            return lifecycle::FingerprintSalt{salt, encrypted};
+        });
+    }
+
     /// Checks all that can fail before anything is launched.
     Result<void> prepare(const QList<lifecycle::SeriesStatus> &due)
     {
@@ -189,9 +203,11 @@ private:
             const Result<QString> source = account.and_then([&](const QString &) {
                 return series.image ? Result<QString>(status.parentBuild) : vendorAmi(series);
             });
-            if (!source)
-                return std::unexpected(source.error());
-            m_builds.append({status, series, *tool, *account, stepsOf(status, series, *tool), *source});
+            const auto salt = source.and_then([&](const QString &) { return saltFor(series); });
+            if (!salt)
+                return std::unexpected(salt.error());
+            m_builds.append(
+                {status, series, *tool, *account, stepsOf(status, series, *tool), *source, *salt});
             planned.steps += m_builds.last().steps.announced();
             const events::Account shown{m_session.conceal(*account), status.runtime,
                                         m_session.conceal(series.runtime->region)};
@@ -318,7 +334,8 @@ private:
                            tr("Cannot bake %1 from %2: %3")
                                .arg(build.status.key(), build.sourceAmi, source.error().message));
         const packer::BuildValues values{source->id, source->rootDevice, m_session.id,
-                                         build.status.fingerprint, bake.token};
+                                         packer::saltedDigest(build.status.fingerprint, build.salt.plaintext),
+                                         bake.token};
         const QString folder = m_unfinished.workingFolder(bake);
         return m_unfinished.save(bake)
             .and_then([&] { return writeTemplate(build, folder, values); })
@@ -331,7 +348,7 @@ private:
                                    tr("Packer reported no AMI for %1.").arg(build.status.key()));
                 const QString name = describe(build, ami).value_or(cloud::BakeImage()).name;
                 return record(build, {ami, m_session.conceal(name), source->architecture, values,
-                                      build.tool.site.isSimulated()})
+                                      build.tool.site.isSimulated(), build.salt})
                     .and_then([&] { return m_unfinished.save(withAmi(bake, ami)); });
             });
     }
