@@ -32,10 +32,11 @@ set(broadest stateless_sample stateless_life stateless_upgrade stateless_values 
 set(long_variants review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins)
 
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
+# The tests' own AWS clients have fixed keys, so the emulator requires its random one only where a test unsets the variable.
 function(csis_set_test_environment directory)
   get_property(tests DIRECTORY ${directory} PROPERTY TESTS)
   set_property(TEST ${tests} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
-    AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1 GOGC=400 XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state)
+    AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1 GOGC=400 CSIS_SANDBOX_ANY_KEY=1 XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state)
   if(CSIS_SANITIZE)
     set_property(TEST ${tests} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1
       LSAN_OPTIONS=print_suppressions=0:suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-leaks.txt

@@ -27,6 +27,7 @@ import traceback
 
 sys.dont_write_bytecode = True  # what is installed, or checked out, stays as it is
 
+from access import ANY_KEY_VARIABLE, has_key, new_key  # noqa: E402
 from actions import action_of  # noqa: E402
 from addresses import support_public_addresses  # noqa: E402
 from caching import cache_lookups  # noqa: E402
@@ -134,6 +135,8 @@ class Sandbox:
         self._account = str(read_seed(seed_path)["account_id"])
         self._started = datetime.datetime.now(datetime.timezone.utc).isoformat(timespec="seconds")
         self._requests = 0
+        self.key = new_key()
+        self._accepts_any_key = os.environ.get(ANY_KEY_VARIABLE) == "1"
         self._seed_files = []  # applied since the last journal entry
         self._answered = {}  # the latest changes, by the ID that a client keeps when it retries
         replayed = sum(self._replay(entry) for entry in journal.entries()) if journal else 0
@@ -193,6 +196,8 @@ class Sandbox:
     def _answer(self, environ, body):
         if host := foreign_host(environ):
             return fault(environ, f"The sandbox does not forward requests to {host}. Use HTTPS, or add the host to NO_PROXY.")
+        if not self._accepts_any_key and not has_key(environ, self.key):
+            return fault(environ, "This request lacks the sandbox's access key. Use the variables of `cs-image-system sandbox env`.")
         path = environ["PATH_INFO"]
         if path.startswith("/_csis/") or (path == "/moto-api/reset" and environ["REQUEST_METHOD"] == "POST"):
             return self._control(environ["REQUEST_METHOD"], path)
@@ -292,7 +297,7 @@ def sentence(error):
 
 def write_atomically(path, text):
     temporary = f"{path}.{os.getpid()}.tmp"
-    with open(temporary, "w", encoding="utf-8") as file:
+    with open(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as file:
         file.write(text)
     os.replace(temporary, path)
 
@@ -382,7 +387,7 @@ def serve(options, say):
     port = server.server_address[1]
     thread = threading.Thread(target=server.serve_forever, daemon=True)
     thread.start()
-    ready = {"port": port, "pid": os.getpid(), "endpoint": f"http://{options.host}:{port}", "started": sandbox.started}
+    ready = {"port": port, "pid": os.getpid(), "endpoint": f"http://{options.host}:{port}", "started": sandbox.started, "key": sandbox.key}
     if options.ready:
         write_atomically(options.ready, json.dumps(ready) + "\n")
     else:

@@ -68,7 +68,8 @@ class ProjectTest(Scenario):
     @classmethod
     def connect(cls):
         endpoint = json.loads(cls.cli("sandbox", "start", "--json").stdout)["endpoint"]
-        session = boto3.Session("sandbox", "sandbox", region_name="us-east-2")
+        key = json.loads((cls.root / ".csis/sandbox/sandbox.json").read_text()).get("key", "sandbox")
+        session = boto3.Session(key, "sandbox", region_name="us-east-2")
         cls.ec2, cls.s3, cls.efs, cls.ssm = (session.client(name, endpoint_url=endpoint) for name in ("ec2", "s3", "efs", "ssm"))
         cls.iam = session.client("iam", endpoint_url=endpoint)
         if cls.target == "cloud":

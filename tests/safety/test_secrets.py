@@ -8,12 +8,19 @@ import json
 import os
 import subprocess
 
+import boto3
+import botocore.exceptions
 from project import ProjectTest
 
 SECRET = 'pa$$"word ${x} %{y}'
 
 
 class ByReference(ProjectTest):
+    @classmethod
+    def setUpClass(cls):
+        os.environ.pop("CSIS_SANDBOX_ANY_KEY", None)
+        super().setUpClass()
+
     def plaintext_files(self):
         files = [path for path in self.root.rglob("*") if path.suffix in (".tf", ".tftpl")]
         return sorted(path.suffix for path in files if "word " in path.read_text() or "cost-centre-7" in path.read_text())
@@ -97,3 +104,16 @@ class ByReference(ProjectTest):
         self.assertNotIn("due", self.cli("bake", "--plan").stderr)
         set_password("second-password")
         self.assertIn("due: inputs changed", self.cli("bake", "--plan").stderr)
+
+    def test_05_the_sandbox_requires_its_key(self):
+        def client(service, key):
+            return boto3.Session(key, "any", region_name="us-east-2").client(service, endpoint_url=self.ec2.meta.endpoint_url)
+
+        with self.assertRaisesRegex(botocore.exceptions.ClientError, "sandbox env"):
+            client("ec2", "sandbox").describe_instances()
+        key = json.loads(self.cli("sandbox", "env", "--json").stdout)["AWS_ACCESS_KEY_ID"]
+        role = client("sts", key).assume_role(RoleArn="arn:aws:iam::123456789012:role/any", RoleSessionName="test")
+        self.assertTrue(client("ec2", role["Credentials"]["AccessKeyId"]).describe_instances()["Reservations"])
+        for name in ("sandbox.json", "ready.json", "aws-credentials"):
+            self.assertEqual((self.root / ".csis/sandbox" / name).stat().st_mode & 0o777, 0o600, name)
+        self.cli("sandbox", "reset")

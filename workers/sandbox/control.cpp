@@ -18,8 +18,9 @@ constexpr qint64 stepMs = 100; // after which a wish to stop is heard
 
 } // namespace
 
-Result<void> post(const QUrl &endpoint, const QString &path, const std::stop_token &stop, int timeoutMs)
+Result<void> post(const Running &running, const QString &path, const std::stop_token &stop, int timeoutMs)
 {
+    const QUrl &endpoint = running.endpoint;
     const auto failed = [&](const QString &why) {
         return failure(u"sandbox.control"_s,
                        QCoreApplication::translate("csis::sandbox", "the sandbox at %1 did not respond: %2").arg(endpoint.toString(), why));
@@ -30,7 +31,8 @@ Result<void> post(const QUrl &endpoint, const QString &path, const std::stop_tok
     socket.connectToHost(endpoint.host(), static_cast<quint16>(endpoint.port()));
     if (!socket.waitForConnected(timeoutMs))
         return failed(socket.errorString());
-    socket.write("POST " + path.toUtf8() + " HTTP/1.0\r\nHost: " + endpoint.host().toUtf8() + "\r\nContent-Length: 0\r\n\r\n");
+    socket.write("POST " + path.toUtf8() + " HTTP/1.0\r\nHost: " + endpoint.host().toUtf8() + "\r\nAuthorization: Bearer " + running.key.toUtf8()
+                 + "\r\nContent-Length: 0\r\n\r\n");
     QByteArray answer;
     QElapsedTimer clock;
     clock.start();

@@ -48,8 +48,14 @@ Result<void> writeFile(const QString &path, const QByteArray &bytes)
 {
     if (hasContents(path, bytes))
         return {};
-    const auto written = files::replaceFile(path, bytes);
+    const auto written = files::replaceFile(path, bytes, {.root = {}, .mode = 0600});
     return written ? written : failure(u"sandbox.unwritable"_s, written.error().message);
+}
+
+// Without any key, the tools would look for real credentials.
+QString accessKeyOf(const Running &running)
+{
+    return running.key.isEmpty() ? u"sandbox"_s : running.key;
 }
 
 QJsonObject readObject(const QString &path)
@@ -155,7 +161,7 @@ std::optional<Running> Sandbox::status() const
         QFile::remove(m_folder + u"/ready.json"_s);
         return std::nullopt;
     }
-    return Running{pid, QUrl(record["endpoint"_L1].toString()), record["started"_L1].toString()};
+    return Running{pid, QUrl(record["endpoint"_L1].toString()), record["started"_L1].toString(), record["key"_L1].toString()};
 }
 
 Result<Running> Sandbox::start(const config::Configuration &configuration, const meta::MetaState &meta, int timeoutMs,
@@ -183,8 +189,12 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
     const QString seedFile = m_folder + u"/seed.json"_s;
     if (const auto written = writeFile(seedFile, seedFor(configuration, meta)); !written)
         return std::unexpected(written.error());
-    if (const std::optional<Running> running = status()) {
-        if (const auto seeded = post(running->endpoint, u"/_csis/seed"_s, stop); !seeded)
+    // An emulator without a key answers everyone. Its journal restores the resources.
+    if (const std::optional<Running> running = status(); running && running->key.isEmpty()) {
+        if (const Result<bool> stopped = this->stop(timeoutMs, stop); !stopped)
+            return std::unexpected(stopped.error());
+    } else if (running) {
+        if (const auto seeded = post(*running, u"/_csis/seed"_s, stop); !seeded)
             return std::unexpected(seeded.error());
         return *running;
     }
@@ -224,12 +234,13 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
     while (true) {
         const QJsonObject ready = readObject(readyFile);
         if (ready["pid"_L1].toInteger() == pid) {
-            const Running running{pid, QUrl(ready["endpoint"_L1].toString()), ready["started"_L1].toString()};
+            const Running running{pid, QUrl(ready["endpoint"_L1].toString()), ready["started"_L1].toString(), ready["key"_L1].toString()};
             const QJsonObject record{{u"pid"_s, pid},
                                      {u"start"_s, begun},
                                      {u"endpoint"_s, running.endpoint.toString()},
                                      {u"port"_s, running.endpoint.port()},
                                      {u"started"_s, running.started},
+                                     {u"key"_s, running.key},
                                      {u"account_id"_s, readObject(seedFile).value("account_id"_L1)},
                                      {u"log"_s, logFile()}};
             if (const auto written = writeFile(m_folder + u"/sandbox.json"_s, QJsonDocument(record).toJson()); !written) {
@@ -297,7 +308,7 @@ Result<void> Sandbox::reset(const std::stop_token &stop)
             return std::unexpected(stopped.error());
     }
     const std::optional<Running> running = status();
-    if (const auto emptied = running ? post(running->endpoint, u"/_csis/reset"_s, stop) : removeEntry(m_folder + u"/data"_s); !emptied)
+    if (const auto emptied = running ? post(*running, u"/_csis/reset"_s, stop) : removeEntry(m_folder + u"/data"_s); !emptied)
         return emptied;
     for (const auto name : {"meta-state"_L1, "state"_L1, "generated"_L1, "_private"_L1}) {
         if (const auto removed = removeEntry(m_folder + u'/' + name); !removed)
@@ -313,7 +324,7 @@ QMap<QString, QString> Sandbox::variables(const config::Configuration &configura
             // S3 Control needs a host name: see packaging/sandbox/s3_control.py. HTTPS does not use this proxy.
             {u"AWS_ENDPOINT_URL_S3_CONTROL"_s, u"http://s3-control.sandbox.invalid"_s},
             {u"HTTP_PROXY"_s, endpoint},
-            {u"AWS_ACCESS_KEY_ID"_s, u"sandbox"_s},
+            {u"AWS_ACCESS_KEY_ID"_s, accessKeyOf(running)},
             {u"AWS_SECRET_ACCESS_KEY"_s, u"sandbox"_s},
             {u"AWS_REGION"_s, defaultRegion(configuration)},
             {u"AWS_CONFIG_FILE"_s, m_folder + u"/aws-config"_s},
@@ -360,7 +371,7 @@ Result<void> Sandbox::writeAwsFiles(const config::Configuration &configuration, 
         const QByteArray name = profile.toUtf8();
         settings += (name == "default" ? "[default]\n" : "[profile " + name + "]\n") + "region = " + region
             + "\nendpoint_url = " + endpoint + "\n\n";
-        keys += "[" + name + "]\naws_access_key_id = sandbox\naws_secret_access_key = sandbox\n\n";
+        keys += "[" + name + "]\naws_access_key_id = " + accessKeyOf(running).toUtf8() + "\naws_secret_access_key = sandbox\n\n";
     }
     if (const auto written = writeFile(m_folder + u"/aws-config"_s, settings); !written)
         return written;

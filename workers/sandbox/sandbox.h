@@ -18,6 +18,7 @@ struct Running {
     qint64 pid = 0;
     QUrl endpoint; ///< http://127.0.0.1:<port>
     QString started; ///< ISO time
+    QString key = {}; ///< the access key ID that it requires; empty if an older version started it
 };
 
 /// The AWS emulator of one tree: a child of its own with its data under <tree>/.csis/sandbox/. It outlives the
@@ -46,7 +47,7 @@ public:
     /// Deletes the emulator's resources and the sandbox's records and states. Works on a stopped sandbox too.
     Result<void> reset(const std::stop_token &stop = {});
 
-    /// Environment for tools against the sandbox: its endpoint, dummy credentials, an AWS configuration that has every
+    /// Environment for tools against the sandbox: its endpoint, its key, an AWS configuration that has every
     /// profile of the tree; no other AWS variable of ours gets through.
     Result<QProcessEnvironment> environment(QProcessEnvironment base, const config::Configuration &configuration,
                                             const Running &running) const;
