@@ -9,7 +9,6 @@
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/pipeline/projectrun.h"
-#include "workers/team/backendclient.h"
 
 #include <QDirIterator>
 #include <QTemporaryDir>
@@ -213,3 +212,4 @@ private Q_SLOTS:
 
 CSIS_TEST_MAIN(EngineTest)
 #include "tst_engine.moc"
+#include "workers/runs/backendclient.h"

@@ -13,10 +13,10 @@
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
 #include "workers/pipeline/sideeffects.h"
+#include "workers/runs/backendclient.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/runs/tree.h"
-#include "workers/team/backendclient.h"
 #include "workers/tools/variables.h"
 
 #include <QCoreApplication>

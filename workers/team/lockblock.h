@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/events/events.h"
-#include "workers/team/backendclient.h"
+#include "workers/runs/backendclient.h"
 
 namespace csis::runs {
 

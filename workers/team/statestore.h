@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "workers/runs/backendclient.h"
 #include "workers/store/recordstore.h"
-#include "workers/team/backendclient.h"
 #include "workers/team/bucketstate.h"
 
 namespace csis::runs {

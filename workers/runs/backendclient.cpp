@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/team/backendclient.h"
+#include "workers/runs/backendclient.h"
 
 #include "workers/cloud/awsconnection.h"
 #include "workers/files/atomic.h"
