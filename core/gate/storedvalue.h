@@ -12,6 +12,9 @@ namespace csis::gate {
 inline constexpr QLatin1StringView storedValueType{"terraform_data"};
 /// The resource that holds a root module's share of meta-state.
 inline constexpr QLatin1StringView sharedRecordsName{"csis_meta_state"};
+/// The resource that a migration leaves in the old state, with the new location. No root module declares it,
+/// so the gate of every version blocks a plan of that state.
+inline constexpr QLatin1StringView newLocationName{"csis_moved"};
 
 struct StoredValue
 {

@@ -45,11 +45,21 @@ QByteArray attributesOf(const StateResource &resource, const StateInstance &inst
     return addressInModule(resource, instance.index).toUtf8() + QJsonDocument(attributes).toJson(QJsonDocument::Compact);
 }
 
+// A migration that is resumed must still recognize the old state's copy.
+QJsonArray withoutNewLocation(QJsonArray resources)
+{
+    for (qsizetype i = resources.size() - 1; i >= 0; --i) {
+        if (resources.at(i)["name"_L1] == gate::newLocationName)
+            resources.removeAt(i);
+    }
+    return resources;
+}
+
 QMap<QString, QString> digestsOf(const QList<StateResource> &resources)
 {
     QMap<QString, QByteArrayList> parts;
     for (const StateResource &resource : resources) {
-        if (!resource.isManaged || resource.name == gate::sharedRecordsName)
+        if (!resource.isManaged || resource.name == gate::sharedRecordsName || resource.name == gate::newLocationName)
             continue;
         const QString module = moduleCallOf(resource.module);
         for (const StateInstance &instance : resource.instances)
@@ -77,7 +87,7 @@ Result<RootState> readRootState(const QByteArray &json)
     state.outputs = read->outputs.keys();
     state.digests = digestsOf(read->resources);
     if (!state.empty)
-        state.content = sha256Hex(QJsonDocument(QJsonArray{read->json["resources"_L1].toArray(), read->outputs}).toJson(QJsonDocument::Compact));
+        state.content = sha256Hex(QJsonDocument(QJsonArray{withoutNewLocation(read->json["resources"_L1].toArray()), read->outputs}).toJson(QJsonDocument::Compact));
     for (const StateResource &resource : read->resources) {
         if (!resource.isManaged)
             continue;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/statemove.h"
 
+#include "core/gate/storedvalue.h"
 #include "core/hcl/body.h"
 #include "core/lifecycle/emit.h"
 #include "core/meta/fields.h"
@@ -96,6 +97,13 @@ MoveCase moveCase(const RootState &before, const RootState &after, const KnownSt
     if (after.lineage != before.lineage || after.serial == before.serial)
         return MoveCase::Collision;
     return after.serial > before.serial ? MoveCase::Moved : MoveCase::Move;
+}
+
+QString newLocationOf(const QByteArray &state)
+{
+    if (!state.contains(QByteArrayView(gate::newLocationName))) // spares every run a second parse
+        return {};
+    return QString::fromUtf8(gate::readStoredValue(state, gate::newLocationName).value_or(gate::StoredValue()).text);
 }
 
 Record declaredLocation(const config::Configuration &configuration, const meta::MetaState &meta, const QString &workspace)

@@ -26,6 +26,9 @@ struct KnownState {
 /// a copy is known by its line or by its content.
 MoveCase moveCase(const RootState &before, const RootState &after, const KnownState &known);
 
+/// Where a migration has moved this state. Empty if it is still in use.
+QString newLocationOf(const QByteArray &state);
+
 /// The entry of state-locations.yaml that the configuration gives a workspace; null when it binds none.
 yaml::Record declaredLocation(const config::Configuration &configuration, const meta::MetaState &meta, const QString &workspace);
 

@@ -5,6 +5,7 @@
 #include "tests/support/wholerun.h"
 
 #include <QCoreApplication>
+#include <QJsonArray>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -69,6 +70,20 @@ private:
         return csis::yaml::readRecord(fileBytes(m_tree + u"/meta-state/state-locations.yaml"_s)).value_or(Record());
     }
     QString location() const { return locations()[u"workspaces"_s][u"disks"_s][u"location"_s].text(); }
+
+    QJsonArray oldResources() const
+    {
+        return QJsonDocument::fromJson(fileBytes(m_tree + u"/state/disks.tfstate"_s))["resources"_L1].toArray();
+    }
+    // The old state has all of its resources, and one more with the new location.
+    void checkMarked(const QJsonArray &before, const QString &location) const
+    {
+        const QJsonArray resources = oldResources();
+        QCOMPARE(resources.size(), before.size() + 1);
+        for (const QJsonValue &resource : before)
+            QVERIFY(resources.contains(resource));
+        QVERIFY(QJsonDocument(resources).toJson().contains(location.toUtf8()));
+    }
 
     bool place(const QByteArray &path) { return writeBytes(m_root + u'/' + backend, "path = \"../../../../" + path + "/disks.tfstate\"\n"); }
     bool declare(const QByteArray &path)
@@ -150,12 +165,13 @@ private Q_SLOTS:
         QTest::newRow("after begin") << 1;
         QTest::newRow("after init") << 2;
         QTest::newRow("before finish") << 3;
+        QTest::newRow("before the record") << 4;
     }
 
     void aMoveThatIsBrokenOffGoesOn()
     {
         QFETCH(int, steps);
-        const QByteArray before = fileBytes(m_tree + u"/state/disks.tfstate"_s);
+        const QJsonArray before = oldResources();
         const QJsonObject old = state();
         csis::meta::AppliedRoot last;
         last.lineage = old["lineage"_L1].toString();
@@ -170,7 +186,9 @@ private Q_SLOTS:
                 return until == 2;
             if (plan() != 0 || until == 3)
                 return until == 3;
-            return migration(u"finish"_s).exit == 0;
+            const QString file = m_tree + u"/meta-state/state-locations.yaml"_s;
+            const QByteArray recorded = fileBytes(file);
+            return migration(u"finish"_s).exit == 0 && (until != 4 || writeBytes(file, recorded));
         };
         if (steps > 0) {
             QVERIFY(go(steps));
@@ -184,12 +202,12 @@ private Q_SLOTS:
         QCOMPARE(moves[0][u"from"_s][u"location"_s].text(), u"local://state/disks.tfstate"_s);
         QCOMPARE(moves[0][u"to"_s][u"location"_s].text(), u"local://moved/disks.tfstate"_s);
         QCOMPARE(moves[0][u"run"_s].text(), runId);
-        QCOMPARE(moves[0][u"serial"_s].integer(), old["serial"_L1].toInteger());
+        QVERIFY(steps == 4 || moves[0][u"serial"_s].integer() == old["serial"_L1].toInteger()); // the mark raises it
         const QJsonObject now = state();
         QCOMPARE(now["lineage"_L1], old["lineage"_L1]);
         QCOMPARE(now["resources"_L1], old["resources"_L1]);
-        QCOMPARE(fileBytes(m_tree + u"/state/disks.tfstate"_s), before);
-        QCOMPARE(QJsonDocument::fromJson(fileBytes(m_root + u'/' + moves[0][u"backup"_s].text())).object()["resources"_L1], old["resources"_L1]);
+        checkMarked(before, location());
+        QCOMPARE(QJsonDocument::fromJson(fileBytes(m_root + u'/' + moves[0][u"backup"_s].text()))["resources"_L1].toArray(), steps == 4 ? oldResources() : before);
         QVERIFY(!QFile::exists(m_root + u"/disks.state-migration.json"_s));
         QVERIFY(!QFile::exists(m_tree + u"/_private/storage/disks/.csis-state"_s));
         const csis::meta::AppliedRoot applied = csis::meta::appliedRoots(
@@ -219,6 +237,10 @@ private Q_SLOTS:
         CHECK_TEXT(!again.err.contains(u"already"_s), qPrintable(again.all()));
         QVERIFY(initialise({u"-migrate-state"_s, u"-force-copy"_s}));
         QCOMPARE(plan(), 0);
+        const QString file = m_tree + u"/state/disks.tfstate"_s;
+        QVERIFY(edit(file, "second", "a colleague's"));
+        CSIS_ENDS_WITH(migration(u"finish"_s), 1);
+        QVERIFY(edit(file, "a colleague's", "second"));
         CSIS_ENDS_WITH(migration(u"finish"_s), 0);
         QVERIFY(QJsonDocument(state()).toJson().contains("second"));
     }
@@ -263,6 +285,15 @@ private Q_SLOTS:
         QCOMPARE(fileBytes(m_tree + u"/state/disks.tfstate"_s), before);
         QCOMPARE(fileBytes(m_tree + u"/moved/disks.tfstate"_s), foreign);
         QVERIFY(!QFile::exists(m_root + u"/disks.state-migration.json"_s));
+    }
+
+    void anotherNameOfTheSameStateLeavesItInUse()
+    {
+        QVERIFY(QFile::link(m_tree + u"/state"_s, m_tree + u"/moved"_s));
+        const QJsonArray before = oldResources();
+        CSIS_ENDS_WITH(begin(u"local://moved/disks.tfstate"_s), 0);
+        CSIS_ENDS_WITH(migration(u"finish"_s), 0);
+        QCOMPARE(oldResources(), before);
     }
 
     void aFinishWithoutTheCopyRecordsNothing()
@@ -361,7 +392,7 @@ private Q_SLOTS:
         const Printed first = real({});
         QVERIFY2(first.exit == 0, qPrintable(first.err.right(6000)));
         QVERIFY(QFile::exists(m_tree + u"/state/disks.tfstate"_s));
-        const QByteArray before = fileBytes(m_tree + u"/state/disks.tfstate"_s);
+        const QJsonArray before = oldResources();
         QVERIFY(declare("moved"));
         const Printed refused = real({});
         CSIS_ENDS_WITH(refused, 1);
@@ -371,7 +402,7 @@ private Q_SLOTS:
         QVERIFY2(moved.exit == 0, qPrintable(moved.err.right(6000)));
         QCOMPARE(location(), u"local://moved/disks.tfstate"_s);
         QCOMPARE(locations()[u"migrations"_s].list().size(), 1u);
-        QCOMPARE(fileBytes(m_tree + u"/state/disks.tfstate"_s), before);
+        checkMarked(before, location());
         QVERIFY(QFile::exists(m_tree + u"/moved/disks.tfstate"_s));
     }
 
@@ -419,7 +450,7 @@ private Q_SLOTS:
         QCOMPARE(location(), u"s3://states/pre/disks.tfstate"_s);
         QCOMPARE(locations()[u"workspaces"_s][u"disks"_s][u"type"_s].text(), u"s3"_s);
         QCOMPARE(state()["resources"_L1], old["resources"_L1]);
-        QCOMPARE(QJsonDocument::fromJson(fileBytes(m_tree + u"/state/disks.tfstate"_s)).object()["serial"_L1], old["serial"_L1]);
+        checkMarked(old["resources"_L1].toArray(), location());
         const csis::meta::AppliedRoot applied = csis::meta::appliedRoots(
             csis::meta::read({{u"meta-state/applied.yaml"_s, fileBytes(m_tree + u"/meta-state/applied.yaml"_s)}}).state).value(u"disks"_s);
         QCOMPARE(applied.lineage, state()["lineage"_L1].toString());

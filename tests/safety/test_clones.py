@@ -152,6 +152,18 @@ class Volumes(OnS3, Team):
         for option, command in (("--approved", "apply"), ("--out", "plan")):
             self.assertIn(option, self.cli(command, option, str(self.root / "cfg/aws.yml"), code=2).stderr)
 
+    def test_08_a_migration_stops_a_clone_that_has_the_old_backend(self):
+        self.cli("state", "sync")
+        self.push()
+        self.colleague.pull()
+        with self.edited("cfg/aws.yml", "key: team", "key: moved"):
+            self.apply("storage", "--migrate-state", "disks")
+            self.colleague.set("storages", "unpulled", groups=GROUPS)
+            run = self.colleague.apply(code=1)
+            self.assertIn("was migrated to s3://team-state/moved/disks.tfstate. Pull", run.text)
+            self.assertEqual(self.volumes("unpulled"), [])
+        self.assertEqual(self.apply("storage", "--migrate-state", "disks").count("create", "replace", "destroy"), 0)
+
 
 class SideEffects(OnS3, Team):
     def objects(self):

@@ -99,7 +99,8 @@ class Migration(ProjectTest):
             self.assertEqual((self.location(), tags(self.volume("results"))), ("local://state/disks.tfstate", {}))
             self.assertEqual(self.apply(*self.moves).count("create", "replace", "destroy"), 0)
             self.assertEqual(self.location(), "stateless://lab-disks")
-            shutil.rmtree(self.root / "state")
+            self.assertIn("stateless://lab-disks", (self.root / "state/disks.tfstate").read_text())
+            (self.root / "state/machines.tfstate").unlink()
             self.assertEqual([gate["unchanged"] for gate in self.plan().named("gate")], [True, True])
 
     def test_02_a_held_lease_stops_the_apply(self):

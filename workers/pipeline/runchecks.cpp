@@ -155,9 +155,9 @@ StageResult checkBackends(RunContext &context)
                        context.request.sync ? MetaStateUpdate::Purpose::Sync : MetaStateUpdate::Purpose::Run);
         return update.records();
     });
-    if (update.namesake) {
+    if (update.wrongState) {
         context.isBehind = true;
-        return context.block(*update.namesake);
+        return context.block(*update.wrongState);
     }
     // `destroy` cannot tell what is deployed without the backends, unless it has finished with them.
     if (const meta::AppliedRoots roots = meta::appliedRoots(context.tree.meta);

@@ -13,6 +13,7 @@
 #include "workers/files/privatefiles.h"
 #include "workers/files/system.h"
 #include "workers/process/command.h"
+#include "workers/runs/oldstate.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 #include "workers/tools/providers.h"
@@ -20,6 +21,10 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
+#include <QScopeGuard>
+#include <QUuid>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -77,11 +82,8 @@ public:
     /// root itself may declare another kind of backend by now, and neither providers nor modules are needed for this.
     Result<Pulled> at(const QString &type, const QByteArray &settings, const QString &dataFolder)
     {
-        const QDir aside(QFileInfo(m_folder).path() + u"/.csis-state"_s);
-        const QString block = u"terraform {\n  backend \"%1\" {\n  }\n}\n"_s.arg(type);
-        if (const auto made = files::replaceFile(aside.filePath(u"backend.tf"_s), block.toUtf8(), {.root = {}, .mode = ownerOnly}); !made)
-            return std::unexpected(made.error());
-        if (const auto made = files::replaceFile(aside.filePath(u"place.tfbackend"_s), settings, {.root = {}, .mode = ownerOnly}); !made)
+        const QDir aside = asideFolder();
+        if (const auto made = declare(type, settings); !made)
             return std::unexpected(made.error());
         m_command.environment.insert(u"TF_DATA_DIR"_s, dataFolder);
         const Result<QByteArray> done = call(aside.path(), {u"init"_s, u"-input=false"_s, u"-reconfigure"_s, u"-backend-config=place.tfbackend"_s});
@@ -91,7 +93,30 @@ public:
         return pulled;
     }
 
+    /// Calls `use` with a client for a location. What the root is initialised on does not change.
+    Result<void> withClient(const QString &type, const QByteArray &settings, const std::function<Result<void>(const BackendClient &)> &use) const
+    {
+        const auto remove = qScopeGuard([this] { asideFolder().removeRecursively(); });
+        process::Command command{m_command.program, {}, asideFolder().path(), m_command.environment};
+        command.environment.remove(u"TF_DATA_DIR"_s);
+        const BackendClient client(command);
+        return declare(type, settings)
+            .and_then([&] { return client.initialize(u"place.tfbackend"_s, QUuid::createUuid().toByteArray(), {}); })
+            .and_then([&] { return use(client); });
+    }
+
 private:
+    QDir asideFolder() const { return {QFileInfo(m_folder).path() + u"/.csis-state"_s}; }
+
+    Result<void> declare(const QString &type, const QByteArray &settings) const
+    {
+        const auto write = [this](const QString &name, const QByteArray &bytes) {
+            return files::replaceFile(asideFolder().filePath(name), bytes, {.root = {}, .mode = ownerOnly});
+        };
+        const QString block = u"terraform {\n  backend \"%1\" {\n  }\n}\n"_s.arg(type);
+        return write(u"backend.tf"_s, block.toUtf8()).and_then([&] { return write(u"place.tfbackend"_s, settings); });
+    }
+
     QString m_folder;
     process::Command m_command;
 };
@@ -139,6 +164,15 @@ QString place(const yaml::Record &record)
     return record[u"location"_s].text();
 }
 
+// Whether an earlier migration of this workspace has left a state at the new location.
+bool returnsToOldState(const StateMove &move, const QByteArray &state, const LoadedTree &tree)
+{
+    const auto leftIt = [&](const yaml::Record &earlier) {
+        return earlier[u"workspace"_s].text() == move.workspace && place(earlier[u"from"_s]) == place(move.to);
+    };
+    return !lifecycle::newLocationOf(state).isEmpty() && std::ranges::any_of(tree.meta.stateLocations[u"migrations"_s].list(), leftIt);
+}
+
 } // namespace
 
 MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree &tree)
@@ -180,7 +214,15 @@ MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree
         return ended(1, who + tr("the old location %1 cannot be read: %2").arg(place(move.from), old.error().message));
 
     MigrationAnswer answer;
-    const MoveCase found = lifecycle::moveCase(old->state, after->state, knownState(request, tree));
+    const bool returns = !old->state.empty && returnsToOldState(move, after->bytes, tree);
+    MoveCase found = returns ? MoveCase::Move : lifecycle::moveCase(old->state, after->state, knownState(request, tree));
+    if (const QString movedTo = lifecycle::newLocationOf(old->bytes); !movedTo.isEmpty()) {
+        // Only a move that ended between marking the old state and recording the new location can go on.
+        const bool isCopied = after->state.content == old->state.content && lifecycle::newLocationOf(after->bytes).isEmpty();
+        if (movedTo != request.location || (!isCopied && terraform::estateAt(movedTo).isEmpty()))
+            return ended(1, who + movedStateBlock(place(move.from), movedTo).message);
+        found = isCopied ? MoveCase::Moved : found;
+    }
     if (found == MoveCase::Collision) {
         return ended(1, who + u"the new location %1 already holds state (lineage %2) that is not this workspace's: a collision, refused. "
                               "The old state is untouched."_s.arg(request.location, after->state.lineage));
@@ -190,12 +232,17 @@ MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree
     move.lineage = kept.state.lineage;
     move.content = kept.state.content;
     move.serial = kept.state.serial;
-    move.already = found != MoveCase::Move;
+    move.already = found != MoveCase::Move || returns;
     if (!old->state.empty) {
         move.backup = u"%1.backup-%2.tfstate"_s.arg(request.workspace, request.run);
         if (const auto written = files::replaceFile(request.folder + u'/' + move.backup, old->bytes, {.root = {}, .mode = ownerOnly}); !written)
             return ended(1, who + tr("the state was not moved because the backup failed: %1").arg(written.error().message));
         answer.lines.append(who + tr("serial %1 of %2 is kept in %3").arg(move.serial).arg(place(move.from), move.backup));
+    }
+    if (returns) {
+        const auto replace = [&](const BackendClient &client) { return replaceOldState(client, after->bytes, old->bytes); };
+        if (const auto copied = tool.withClient(move.to[u"type"_s].text(), *settings, replace); !copied)
+            return ended(1, who + tr("the state cannot be copied to %1: %2").arg(request.location, copied.error().message));
     }
     if (move.already) {
         if (const Result<Pulled> again = tool.at(move.to[u"type"_s].text(), *settings, data); !again)
@@ -224,11 +271,22 @@ MigrationAnswer finishMigration(const MigrationRequest &request)
     if (move->workspace != request.workspace)
         return ended(2, who + tr("%1 belongs to workspace '%2'").arg(progressFile(request), move->workspace));
     // What was kept must be what stands there now.
-    const Result<Pulled> now = Tool(move->tool, request.folder).pull(request.folder);
+    Tool tool(move->tool, request.folder);
+    Result<Pulled> now = tool.pull(request.folder);
     if (!now)
         return ended(1, who + tr("the new location %1 cannot be read: %2").arg(place(move->to), now.error().message));
     if (now->state.content != move->content && terraform::estateAt(place(move->to)).isEmpty())
         return ended(1, who + tr("%1 does not contain the migrated state; nothing is recorded, the old state is untouched").arg(place(move->to)));
+    if (place(move->from) != place(move->to) && terraform::estateAt(place(move->from)).isEmpty()) {
+        const auto mark = [&](const BackendClient &old) {
+            return markOldState(old, *move, [&] { return tool.call(request.folder, {u"state"_s, u"pull"_s}); });
+        };
+        now = previousSettings(request, move->from)
+                  .and_then([&](const QByteArray &settings) { return tool.withClient(move->from[u"type"_s].text(), settings, mark); })
+                  .and_then([&] { return tool.pull(request.folder); });
+        if (!now)
+            return ended(1, who + tr("the old state at %1 cannot be marked as moved: %2\nNothing is recorded. Migrate again.").arg(place(move->from), now.error().message));
+    }
 
     const QString at = QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd'T'HH:mm:ss'+00:00'"_s);
     const Result<RecordStore> store = RecordStore::take(request.root);

@@ -24,10 +24,11 @@ struct MigrationAnswer {
 
 /// Before `init -migrate-state`: looks at both places, refuses when the new one holds another state, keeps a backup of
 /// the old state beside the root and leaves the root initialised on the old place, or on the new one when the state is
-/// there already or there is none. Changes no state. May be called again after a move that was broken off.
+/// there already or there is none. It changes a state only to replace one that an earlier migration has marked as
+/// moved. May be called again after a move that was broken off.
 MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree &tree);
 
-/// Once the plan at the new place is clean: writes the move into state-locations.yaml and ends it.
+/// Once the plan at the new place is clean: marks the old state as moved, and writes the move into state-locations.yaml.
 MigrationAnswer finishMigration(const MigrationRequest &request);
 
 /// Before a `state rm`: keeps the state that the folder is initialised on below _private/state-backups.

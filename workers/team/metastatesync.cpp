@@ -13,6 +13,7 @@
 #include "core/rules/rules.h"
 #include "workers/files/system.h"
 #include "workers/runs/firstkeys.h"
+#include "workers/runs/oldstate.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -59,8 +60,13 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, Purpos
     qsizetype denials = 0;
     for (qsizetype i = 0; i < m_backends.size(); ++i) {
         const lifecycle::Root &root = m_backends[i]->root();
-        if (const auto block = namesakeIn(root, m_views[i].value_or(lifecycle::BackendView()))) {
-            namesake = block;
+        std::optional<gate::Block> block = namesakeIn(root, m_views[i].value_or(lifecycle::BackendView()));
+        if (const QString movedTo =
+                lifecycle::newLocationOf(m_backends[i]->lastState().value_or(QByteArray()));
+            !block && !movedTo.isEmpty())
+            block = movedStateBlock(root.location, movedTo);
+        if (block) {
+            wrongState = block;
             problems = {block->message};
             m_files.clear();
             m_tree = tree;

@@ -43,8 +43,8 @@ public:
     QMap<model::ItemRef, QString> changedItems; ///< the recorded ones among them, each with its sentence
     QStringList blocks;
     QStringList problems;
-    std::optional<gate::Block>
-        namesake; ///< a backend has the state of another project; that is a problem too
+    /// A backend has the state of another project, or one that was migrated. That is a problem too.
+    std::optional<gate::Block> wrongState;
     bool hasUnseen = false;
     bool isDenied = false;    ///< every problem is that the user may not read a backend
     bool lacksBucket = false; ///< S3 has answered that it does not exist
