@@ -4,6 +4,7 @@
 
 import json
 import re
+import shutil
 import subprocess
 import tempfile
 from unittest import mock
@@ -275,7 +276,18 @@ class ByTag(Team):
         _, run = self.remove_in_stale_clone("ledger")
         self.assertEqual(gate_rules(run), ["behind"])
 
-    def test_02_a_store_holds_the_shared_records(self):
+    def test_02_a_namesake_is_kept_out_of_the_estate(self):
+        self.push()
+        other = self.clone()
+        shutil.rmtree(other.root / "meta-state")
+        settings = other.root / "cfg/_config.yml"
+        settings.write_text(re.sub(r"(?m)^uuid: .*\n", "", settings.read_text()))
+        run = other.apply("--yes", code=1)
+        self.assertEqual(run.blocks(), ["project"])
+        self.assertIn("--adopt quickstart-disks", run.text)
+        self.assertEqual(other.plan("storage", "--adopt", "quickstart-disks").count("create", "replace", "destroy"), 0)
+
+    def test_03_a_store_holds_the_shared_records(self):
         store = self.root.with_name("store")
         store.mkdir()
         self.enterContext(self.edited("cfg/aws.yml", "type: stateless\n", f"type: stateless\n    lease_store: {store}\n"))

@@ -13,6 +13,7 @@
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/accountrecord.h"
 #include "workers/pipeline/buildlifecycles.h"
+#include "workers/pipeline/estateowner.h"
 #include "workers/pipeline/leftoverreview.h"
 #include "workers/pipeline/leftparts.h"
 #include "workers/pipeline/modulecopy.h"
@@ -171,6 +172,7 @@ QList<Stage> ProjectRun::stages()
         {"sync",       teams   && plans,             of(checkBackends)},
         {"project",    teams   && plans,             of(checkProject)}, // against what the backends had
         {"namesakes",  all     && plans && cloud,    of(checkNamesakes)},
+        {"estates",    project && plans && cloud && !r.isSpeculative(), of(checkEstateOwners)},
         {"examples",   project && plans && cloud && launches, of(checkExampleKeys)},
         {"readiness",  project && plans,             accounts(&AccountReview::requireReadiness)},
         {"renames",    project && loads,             of(recordMoves)},

@@ -375,7 +375,7 @@ public:
         options.flag("--redeploy", a.redeploy, "Create the resources again after `destroy`");
         options.flag("--restore-volumes", a.restoreVolumes, "Restore every deleted volume that is declared from its final snapshot");
         options.list("--release-lock", a.releaseLock, "Release the state lock with this ID, which a killed run left");
-        options.list("--adopt", a.adopt, "Keep the instance with this ID, which a killed apply left");
+        options.list("--adopt", a.adopt, "Keep the instance with this ID, which a killed apply left, or use the estate with this name");
         options.list("--discard", a.discard, "Replace the instance or volume with this ID, which a killed apply left, or delete it if it has no entry");
         options.flag("--sync", a.sync, "First update meta-state, as `state sync` does");
         if (a.kind == RunKind::Plan) {
