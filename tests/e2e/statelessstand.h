@@ -17,7 +17,6 @@ inline const QByteArray providers = R"(terraform {
       source = "hashicorp/aws"
     }
   }
-  backend "s3" {}
 }
 provider "aws" {
   region = "us-east-2"

@@ -67,8 +67,7 @@ private Q_SLOTS:
     {
         m_estate = u"taken"_s;
         m_root = m_folder.filePath(m_estate);
-        const QByteArray withState = QByteArray(providers).replace("  backend \"s3\" {}\n", "");
-        QVERIFY(writeBytes(m_root + u"/main.tf"_s, withState + R"(
+        QVERIFY(writeBytes(m_root + u"/main.tf"_s, providers + R"(
 resource "aws_ebs_volume" "pool" {
   count             = 2
   availability_zone = "us-east-2a"

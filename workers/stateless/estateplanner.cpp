@@ -486,7 +486,7 @@ Result<void> EstatePlanner::finish(Convergence &convergence)
                 return {};
             const bool isNewEstate = m_inventory.owned.isEmpty() && !m_plan.records.exists;
             return aside([&] {
-                return checkExistingStates(m_request, m_view, m_access.reader().access({}), isNewEstate);
+                return checkExistingStates(m_request, m_survey.source.modules.value(m_survey.source.root), m_view, m_access.reader().access({}), isNewEstate);
             });
         })
         .and_then([&]() -> Result<void> {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/existingstates.h"
 
+#include "core/hcl/evaluate.h"
+#include "core/stateless/blocks.h"
 #include "core/stateless/identity.h"
 #include "core/stateless/records.h"
 #include "workers/files/largefile.h"
@@ -15,18 +17,46 @@ using namespace Qt::StringLiterals;
 namespace csis::stateless {
 namespace {
 
-QStringList localStateFiles(const QDir &root)
+struct UsedBackend
+{
+    QString file; ///< that names it
+    QString type;
+    QString path; ///< of a local state
+};
+
+QList<UsedBackend> usedBackends(const QDir &root, const QList<hcl::Syntax> &rootFiles)
+{
+    QList<UsedBackend> backends;
+    for (const hcl::Syntax &file : rootFiles) {
+        for (const Block &settings : blocksIn(file, file.root(), "terraform")) {
+            for (const Block &block :
+                 blocksIn(file, settings.body, "backend") + blocksIn(file, settings.body, "cloud")) {
+                const hcl::NodeId argument = argumentOf(file, block.body, "path");
+                const auto path = argument ? hcl::evaluate(file, argument).value.asText() : std::nullopt;
+                backends.append({file.file(), block.labels.value(0, u"cloud"_s),
+                                 path ? QString::fromUtf8(path->bytes()) : QString()});
+            }
+        }
+    }
+    // `init` notes the settings of the backend here, and they outlast the block.
+    const QString noted = root.filePath(u".terraform/terraform.tfstate"_s);
+    const QJsonValue backend =
+        QJsonDocument::fromJson(files::readLargeFile(noted).value_or(QByteArray()))["backend"_L1];
+    if (const QString type = backend["type"_L1].toString(); !type.isEmpty())
+        backends.append({noted, type, backend["config"_L1]["path"_L1].toString()});
+    return backends;
+}
+
+QStringList localStateFiles(const QDir &root, const QList<UsedBackend> &backends)
 {
     QStringList files = root.entryList({u"*.tfstate"_s}, QDir::Files);
     const QDir workspaces(root.filePath(u"terraform.tfstate.d"_s));
     for (const QString &name : workspaces.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
         files.append(u"terraform.tfstate.d/%1/terraform.tfstate"_s.arg(name));
-    // `init` notes the settings of the backend here.
-    const QJsonValue backend =
-        QJsonDocument::fromJson(files::readLargeFile(root.filePath(u".terraform/terraform.tfstate"_s))
-                                    .value_or(QByteArray()))["backend"_L1];
-    if (backend["type"_L1] == "local"_L1)
-        files.append(backend["config"_L1]["path"_L1].toString());
+    for (const UsedBackend &backend : backends) {
+        if (backend.type == "local"_L1)
+            files.append(backend.path);
+    }
     for (QString &file : files)
         file = root.filePath(file);
     files.removeIf(
@@ -82,14 +112,24 @@ struct DuplicateSearch
 
 } // namespace
 
-Result<void> checkExistingStates(const EstateRequest &request, const PlanView &view, const CloudAccess &cloud,
-                                 bool isNewEstate)
+Result<void> checkExistingStates(const EstateRequest &request, const QList<hcl::Syntax> &rootFiles,
+                                 const PlanView &view, const CloudAccess &cloud, bool isNewEstate)
 {
     const QString id = u"stateless.existing-state"_s;
     if (std::ranges::none_of(view.instances, &PlannedInstance::isNew))
         return {};
+    const QList<UsedBackend> backends = usedBackends(request.root, rootFiles);
+    for (const UsedBackend &backend : backends) {
+        if (backend.type != "local"_L1 && isNewEstate && !request.isSandbox)
+            return failure(id,
+                           say("%1 names the backend '%2', and the plan would create the resources of its "
+                               "state a second time. To keep them, save the state with `tofu state pull "
+                               ">FILE` and run `stateless import-state FILE`. If nothing is deployed, "
+                               "remove the backend's block and the directory .terraform.")
+                               .arg(backend.file, backend.type));
+    }
     const DuplicateSearch search{request, view, cloud, isNewEstate};
-    for (const QString &file : localStateFiles(request.root)) {
+    for (const QString &file : localStateFiles(request.root, backends)) {
         const Result<Records> records = recordsInState(files::readLargeFile(file).value_or(QByteArray()));
         if (!records && isNewEstate && !request.isSandbox)
             return failure(id,
