@@ -378,6 +378,10 @@ class Stores(CaseTest):
         self.assertEqual(self.aws(tags), [])
         self.file.write_text(json.dumps({key: value for key, value in json.loads(self.file.read_text()).items() if key != "revision"}))
 
+        self.write("terraform {\nencryption {}\n}\n", "encryption.tf")
+        on_cloud = ("apply", "--yes", "--target=cloud", f"--records={self.file.parents[1]}")  # the sandbox is exempt
+        self.assertIn("would be in plaintext", self.stateless(*on_cloud, code=1).stderr)
+
         project, identity = self.folder / "project", DATA.parent / "complete.age-identity"
         self.execute(self.environment["CSIS_PROGRAM"], "init-config", project)
         (project / "cfg/keys.yml").write_text(f"encryption:\n  recipients: [{RECIPIENT}]\n")
@@ -388,6 +392,7 @@ class Stores(CaseTest):
         self.assertEqual(self.changes("apply", "--yes", self.records), {"aws_s3_object.a": "update"})
         self.assertEqual(self.aws(tags), ["tofu-address", "tofu-estate", "tofu-revision"])
         (self.root / SETTINGS).unlink()
+        self.assertEqual(self.changes(*on_cloud), {})
         self.assertEqual(self.changes("apply", "--yes", self.records), {})
         self.assertNotIn(b"plain-name", self.file.read_bytes())
         if shutil.which("age"):

@@ -14,6 +14,7 @@
 #include "workers/stateless/filechecks.h"
 #include "workers/stateless/newrecordstore.h"
 #include "workers/stateless/plannedchange.h"
+#include "workers/stateless/recordencryption.h"
 #include "workers/stateless/triggers.h"
 #include "workers/store/say.h"
 
@@ -217,8 +218,12 @@ Result<std::optional<Records>> EstatePlanner::loadRecords()
     std::optional<StoredRecords> stored;
     if (m_access.store()) {
         const Result<StoredRecords> loaded = m_access.recordFile().load();
-        if (!loaded)
-            return std::unexpected(loaded.error());
+        const Result<void> usable = loaded.and_then([this](const StoredRecords &records) {
+            return checkRecordEncryption(m_request, m_survey.source.modules.value(m_survey.source.root),
+                                         records);
+        });
+        if (!usable)
+            return std::unexpected(usable.error());
         stored = m_plan.records = *loaded;
     }
     // A second store must not come about because --records was forgotten.
@@ -486,7 +491,8 @@ Result<void> EstatePlanner::finish(Convergence &convergence)
                 return {};
             const bool isNewEstate = m_inventory.owned.isEmpty() && !m_plan.records.exists;
             return aside([&] {
-                return checkExistingStates(m_request, m_survey.source.modules.value(m_survey.source.root), m_view, m_access.reader().access({}), isNewEstate);
+                return checkExistingStates(m_request, m_survey.source.modules.value(m_survey.source.root),
+                                           m_view, m_access.reader().access({}), isNewEstate);
             });
         })
         .and_then([&]() -> Result<void> {
