@@ -41,7 +41,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 5ce78ba403e4b57d9062e7debf03dc71be56984efb37ff149f899ce67c39fee9
+    user_data_sha256: 4ad6b267d5545501af5f89dabf5f7a5a7e3b122d8724d7892878378149d67909
     userdata: '# Shell variables are written as in any script.
 
       echo "results at ${HOSTNAME:-here}" > /etc/motd'

@@ -28,7 +28,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 8de9e877ee6bd3f62dae6cfe001a0b39ac85a6f8b1e5dfff262ea710e5d54630
+    user_data_sha256: 752347bae2232c189404b5553feddcbf126d56bc2416190a94878d1099b4d577
   notebook:
     build: unbound
     enrollment: {}
@@ -50,5 +50,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 696e53c0450b9b0bc4f7c4c30da9d3d98643b40303aa86d36c8366b7c5bc8dc3
+    user_data_sha256: 1f28a8eec4add9c80feb667bfaae6fce926935295a5a99c7ed3c3db945947fa9
     userdata: echo "welcome to $(hostname)" > /etc/motd

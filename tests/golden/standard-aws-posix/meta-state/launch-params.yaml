@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 8c0de73916dc5ff51496a1f574d5d8b8017acc0bdd7476d0403b5c6c6b62c99d
+    user_data_sha256: 53ffd314b2eeaa11ddb6f7902cf1b8d953a11cbab37c89b82f8e903739dca058
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -57,7 +57,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 8f19368b5e52d5cdf61bb9dc64ffefa39efa04ba6c2285dcc56113432183b496
+    user_data_sha256: 36a0fed6cbbd00d56a7c6e19f343b4f1e76ec5136b80d792a6eeaf1f560dc859
   db:
     build: unbound
     enrollment: {}
@@ -87,4 +87,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 387c9e34f91f7479291eb737fd18a4174d5248fb0ff28b896da438ae7a3a9cbd
+    user_data_sha256: 018ab1abf47741e3ede6b3da1213c2f676498bcf67cf9085626e5543bd895316

@@ -20,7 +20,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 6bb2150ea5dc1d13ff33fb680634549b1960fdaca81386fab3e016022bace496
+    user_data_sha256: 4f5e95caf67bf3e7580f22d21d5a78fed7005851698bccd3e65cf0a212091d61
   db:
     build: unbound
     enrollment: {}
@@ -43,4 +43,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: e552859b75581db348b5084dfc9a2fe780d3e4b27a85bda21cf3056b6466bc9d
+    user_data_sha256: 954e5a3c51ba0701fce035d3cb5375780e2a4b5ec955434b83807ba24024b782

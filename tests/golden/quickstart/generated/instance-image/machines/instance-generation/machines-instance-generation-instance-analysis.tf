@@ -7,7 +7,7 @@ module "instance_analysis" {
   ami_id                      = "ami-0a1b2c3d4e5f60031"
   instance_type               = "t3.large"
   associate_public_ip_address = false
-  vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0a1b2c3d4e5f60011"]
+  vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0a1b2c3d4e5f60011", data.terraform_remote_state.shares.outputs.storage_homes.security_group_id]
   subnet_id                   = "subnet-0a1b2c3d4e5f60021"
   iam_instance_profile        = "QuickstartSession"
   tags                        = { "Role" = "analysis", "csis_config" = "quickstart" }
@@ -54,7 +54,10 @@ module "instance_analysis" {
     "package mount.nfs4 nfs-common",
     "package mount.efs amazon-efs-utils",
     "package unattended-upgrade unattended-upgrades",
+    "package nft nftables",
     "updates security",
+    "guards 1",
+    "filter nfs",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_results.volume_id, "/dev/xvdf 2770 new /mnt/results"]),
     join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["research"], "2770 - /mnt/homes"]),
   ]

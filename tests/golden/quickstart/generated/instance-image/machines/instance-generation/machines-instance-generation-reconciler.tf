@@ -1,7 +1,7 @@
 # New instances fetch reconciler.py from these parameters, and check its digest.
 locals {
   reconciler      = replace(file("${path.module}/reconciler.py.gz.base64"), "/\\s/", "")
-  reconciler_part = ceil(length(local.reconciler) / 9)
+  reconciler_part = ceil(length(local.reconciler) / 10)
 }
 resource "aws_ssm_parameter" "csis_reconciler" {
   provider = aws.machines
@@ -15,10 +15,11 @@ resource "aws_ssm_parameter" "csis_reconciler" {
     "6" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/6"
     "7" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/7"
     "8" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/8"
+    "9" = "/csis/QuickstartSession/accounts/reconciler/quickstart-machines/9"
   }
   name      = each.value
   type      = "String"
-  value     = "9 ${sha256(local.reconciler)} ${substr(local.reconciler, basename(each.key) * local.reconciler_part, local.reconciler_part)}"
+  value     = "10 ${sha256(local.reconciler)} ${substr(local.reconciler, basename(each.key) * local.reconciler_part, local.reconciler_part)}"
   overwrite = true
   tags      = { "csis_config" = "quickstart" }
   lifecycle {

@@ -19,10 +19,9 @@ module "storage_homes" {
       "permissions" = "2770"
     }
   }
-  vpc_id                    = "vpc-0a1b2c3d4e5f60001"
-  mount_target_subnet_ids   = ["subnet-0a1b2c3d4e5f60021", "subnet-0a1b2c3d4e5f60022"]
-  client_security_group_ids = ["sg-0a1b2c3d4e5f60011"]
-  tags                      = { "Project" = "quickstart", "csis_config" = "quickstart" }
+  mount_target_subnet_ids = ["subnet-0a1b2c3d4e5f60021", "subnet-0a1b2c3d4e5f60022"]
+  admit_own_group         = true
+  tags                    = { "Project" = "quickstart", "csis_config" = "quickstart" }
 }
 output "storage_homes" {
   value       = module.storage_homes

@@ -7,7 +7,7 @@ module "instance_db" {
   ami_id                      = data.aws_ssm_parameter.ami_db.insecure_value
   instance_type               = "t3.small"
   associate_public_ip_address = false
-  vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0e2e2e2e2e2e00011"]
+  vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0e2e2e2e2e2e00011", data.terraform_remote_state.shares.outputs.storage_homes.security_group_id]
   subnet_id                   = "subnet-0e2e2e2e2e2e00021"
   iam_instance_profile        = "StandardSession"
   tags                        = { "Role" = "database", "csis_config" = "standard-aws-posix" }
@@ -49,7 +49,10 @@ module "instance_db" {
     "package mkfs.xfs xfsprogs",
     "package mount.nfs4 nfs-utils",
     "package mount.efs amazon-efs-utils",
+    "package nft nftables",
     "updates security",
+    "guards 1",
+    "filter nfs",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_database.volume_id, "/dev/xvdf 2770 new /var/lib/database"]),
     join(" ", ["mount efs", data.terraform_remote_state.shares.outputs.storage_homes.file_system_id, data.terraform_remote_state.shares.outputs.storage_homes.access_point_ids["engineering"], "2770 - /mnt/homes"]),
   ]

@@ -19,11 +19,10 @@ module "storage_homes" {
       "permissions" = "2770"
     }
   }
-  backup                    = true
-  vpc_id                    = "vpc-0e2e2e2e2e2e00001"
-  mount_target_subnet_ids   = ["subnet-0e2e2e2e2e2e00021", "subnet-0e2e2e2e2e2e00022"]
-  client_security_group_ids = ["sg-0e2e2e2e2e2e00011"]
-  tags                      = { "csis_config" = "standard-aws-posix" }
+  backup                  = true
+  mount_target_subnet_ids = ["subnet-0e2e2e2e2e2e00021", "subnet-0e2e2e2e2e2e00022"]
+  admit_own_group         = true
+  tags                    = { "csis_config" = "standard-aws-posix" }
 }
 output "storage_homes" {
   value       = module.storage_homes

@@ -28,6 +28,7 @@ module "instance_app" {
     "package sudo sudo",
     "package aws awscli",
     "updates security",
+    "guards 1",
   ]
 }
 data "aws_ssm_parameter" "ami_app" {

@@ -41,6 +41,7 @@ module "instance_db" {
     "package fuser psmisc",
     "package mkfs.xfs xfsprogs",
     "updates security",
+    "guards 1",
     join(" ", ["mount ebs", data.terraform_remote_state.disks.outputs.storage_database.volume_id, "/dev/xvdf 2770 new /var/lib/database"]),
   ]
 }
