@@ -2138,6 +2138,86 @@
         <source>  Without `home: none`, its homes move to a volume with backups.</source>
         <translation>  Ohne `home: none` ziehen ihre Home-Verzeichnisse auf ein Volume mit Backups um.</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; is not declared</source>
+        <translation>„%1“ ist nicht deklariert</translation>
+    </message>
+    <message>
+        <source>The project has no instance with a login or a storage.</source>
+        <translation>Das Projekt hat keine Instanz mit einer Anmeldung oder einem Speicher.</translation>
+    </message>
+    <message>
+        <source>No instance has %1.</source>
+        <translation>Keine Instanz hat %1.</translation>
+    </message>
+    <message>
+        <source>This is what the YAML grants once it is applied. Everyone who can log in to an instance can use its buckets and secrets.</source>
+        <translation>Das gewährt das YAML, sobald es angewendet ist. Wer sich an einer Instanz anmelden kann, kann ihre Buckets und Geheimnisse verwenden.</translation>
+    </message>
+    <message>
+        <source>%1 (no key)</source>
+        <translation>%1 (kein Schlüssel)</translation>
+    </message>
+    <message>
+        <source>login with sudo</source>
+        <translation>Anmeldung mit sudo</translation>
+    </message>
+    <message>
+        <source>login, and root through Docker</source>
+        <translation>Anmeldung, und root über Docker</translation>
+    </message>
+    <message>
+        <source>login</source>
+        <translation>Anmeldung</translation>
+    </message>
+    <message>
+        <source>unknown logins</source>
+        <translation>unbekannte Anmeldungen</translation>
+    </message>
+    <message>
+        <source>its AMI or Okta decides them</source>
+        <translation>ihr AMI oder Okta bestimmt sie</translation>
+    </message>
+    <message>
+        <source>bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>bucket, read-only</source>
+        <translation>Bucket, schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>mount</source>
+        <translation>eingehängt</translation>
+    </message>
+    <message>
+        <source>mount, read-only</source>
+        <translation>eingehängt, schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1 unter %2</translation>
+    </message>
+    <message>
+        <source>secrets</source>
+        <translation>Geheimnisse</translation>
+    </message>
+    <message>
+        <source>IAM policies</source>
+        <translation>IAM-Richtlinien</translation>
+    </message>
+    <message>
+        <source>without live updates</source>
+        <translation>ohne Live-Aktualisierungen</translation>
+    </message>
+    <message>
+        <source>any user can act as root on EFS</source>
+        <translation>jeder Benutzer kann auf EFS als root handeln</translation>
+    </message>
+    <message>
+        <source>any user can read its user data</source>
+        <translation>jeder Benutzer kann ihre Benutzerdaten lesen</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2704,6 +2784,14 @@
     <message>
         <source>The SSM endpoints would carry the Systems Manager traffic of all of %1, which others use: %2.</source>
         <translation>Die SSM-Endpunkte würden den gesamten Systems-Manager-Verkehr von %1 übernehmen, die andere nutzen: %2.</translation>
+    </message>
+    <message>
+        <source>The policy of bucket %1 is not a JSON object.</source>
+        <translation>Die Richtlinie des Buckets %1 ist kein JSON-Objekt.</translation>
+    </message>
+    <message>
+        <source>The role %1 lets each instance read the accounts and secrets of the others.</source>
+        <translation>Die Rolle %1 lässt jede Instanz die Konten und Geheimnisse der anderen lesen.</translation>
     </message>
 </context>
 <context>
@@ -4138,6 +4226,10 @@
         <source>A later version wrote the modules in %1. Upgrade this program.</source>
         <translation>Eine neuere Version hat die Module in %1 geschrieben. Aktualisieren Sie dieses Programm.</translation>
     </message>
+    <message>
+        <source>%1 can contain secrets, and cannot be made private: %2. Make sure that you own it.</source>
+        <translation>%1 kann Geheimnisse enthalten und lässt sich nicht vor anderen schützen: %2. Stellen Sie sicher, dass es Ihnen gehört.</translation>
+    </message>
 </context>
 <context>
     <name>csis::forms::ComboEditor</name>
@@ -4894,6 +4986,38 @@
     <message>
         <source>turn off password logins</source>
         <translation>Anmeldung mit Passwort abschalten</translation>
+    </message>
+    <message>
+        <source>keep one user from locking out or slowing down the others</source>
+        <translation>verhindern, dass ein Benutzer die anderen aussperrt oder ausbremst</translation>
+    </message>
+    <message>
+        <source>keep users without sudo from acting as root on EFS</source>
+        <translation>verhindern, dass Benutzer ohne sudo auf EFS als root handeln</translation>
+    </message>
+    <message>
+        <source>remove the filter for EFS</source>
+        <translation>den Filter für EFS entfernen</translation>
+    </message>
+    <message>
+        <source>keep users without sudo from reading its user data</source>
+        <translation>verhindern, dass Benutzer ohne sudo ihre Benutzerdaten lesen</translation>
+    </message>
+    <message>
+        <source>remove the filter for its user data</source>
+        <translation>den Filter für ihre Benutzerdaten entfernen</translation>
+    </message>
+    <message>
+        <source>make %1 read-only</source>
+        <translation>%1 schreibgeschützt machen</translation>
+    </message>
+    <message>
+        <source>make %1 writable</source>
+        <translation>%1 beschreibbar machen</translation>
+    </message>
+    <message>
+        <source>set %1 to %2</source>
+        <translation>%1 auf %2 setzen</translation>
     </message>
 </context>
 <context>
@@ -7263,10 +7387,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Nur EBS. Der Snapshot, aus dem ein neues Volume wiederhergestellt wird.</translation>
     </message>
     <message>
-        <source>Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3.</source>
-        <translation>Geplante Snapshots für EBS, automatische Sicherungen für EFS und Versionierung für S3.</translation>
-    </message>
-    <message>
         <source>server registry</source>
         <translation>Serververzeichnis</translation>
     </message>
@@ -7561,10 +7681,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Absolute path on the instance. The instance&apos;s `mount_root` changes the default.</source>
         <translation>Absoluter Pfad auf der Instanz. `mount_root` der Instanz ändert den Standard.</translation>
-    </message>
-    <message>
-        <source>With `defaults: 2`, gives sudo and an account on every instance. Other projects list the `admins` of a group.</source>
-        <translation>Gibt mit `defaults: 2` sudo und ein Konto auf jeder Instanz. Andere Projekte nennen die `admins` einer Gruppe.</translation>
     </message>
     <message>
         <source>instance &apos;%1&apos;: &apos;%2&apos; is not a time of day; write hours and minutes, such as &quot;19:00&quot; or 7pm</source>
@@ -8211,10 +8327,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Durchsatzmodus</translation>
     </message>
     <message>
-        <source>the name of a storage (with `defaults: 2`, omit it to get a home volume)</source>
-        <translation>der Name eines Speichers (mit `defaults: 2` weglassen, um ein Home-Volume zu erhalten)</translation>
-    </message>
-    <message>
         <source>Names with commas between them need no brackets.</source>
         <translation>Durch Kommas getrennte Namen brauchen keine Klammern.</translation>
     </message>
@@ -8269,10 +8381,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>S3 only. The bucket&apos;s name. With separate files, it defaults to the builder&apos;s, or else to the storage&apos;s name.</source>
         <translation>Nur S3. Der Name des Buckets. Bei getrennten Dateien gilt sonst der des Builders oder der Name des Speichers.</translation>
-    </message>
-    <message>
-        <source>EFS only. Whether to create mount targets. With separate files, the default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances&apos; subnet, and only the instances that attach the storage can reach it.</source>
-        <translation>Nur EFS. Ob Mount-Ziele erstellt werden. Bei getrennten Dateien ist der Standardwert existing, wenn config.file_system_id gesetzt ist, sonst create. Mit attached wird eines im Subnetz der Instanzen erstellt, und nur Instanzen, die den Speicher einbinden, erreichen es.</translation>
     </message>
     <message>
         <source>set it on the instance, as in `storages: [{name: NAME, mount_point: PATH}]`</source>
@@ -8439,10 +8547,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Domainnamen und Load Balancer werden nicht unterstützt. Eine feste öffentliche Adresse erhält eine Instanz nur zusammen mit `ssh_from`.</translation>
     </message>
     <message>
-        <source>Disk quotas are not supported. All users of a volume share its `size`.</source>
-        <translation>Kontingente werden nicht unterstützt. Alle Benutzer eines Volumes teilen sich dessen `size`.</translation>
-    </message>
-    <message>
         <source>To create a bucket, give a storage `type: s3` and a `bucket_name`. To use one that exists, list it under `access.read` or `access.write` instead.</source>
         <translation>Um einen Bucket anzulegen, geben Sie einem Speicher `type: s3` und einen `bucket_name`. Einen vorhandenen tragen Sie stattdessen unter `access.read` oder `access.write` ein.</translation>
     </message>
@@ -8473,10 +8577,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>A storage cannot be limited to some users. Attach a volume or a file system only to instances that list those people under `users`.</source>
         <translation>Ein Speicher lässt sich nicht auf bestimmte Benutzer beschränken. Hängen Sie ein Volume oder Dateisystem nur an Instanzen an, die diese Personen unter `users` nennen.</translation>
-    </message>
-    <message>
-        <source>A storage cannot be made read-only for its own users. To only read a bucket that exists, write `access: {read: [s3://BUCKET]}` instead of a storage, at the top level of csis.yaml or on a group.</source>
-        <translation>Ein Speicher lässt sich für seine eigenen Benutzer nicht schreibschützen. Um einen vorhandenen Bucket nur zu lesen, schreiben Sie statt eines Speichers `access: {read: [s3://BUCKET]}`, auf der obersten Ebene von csis.yaml oder bei einer Gruppe.</translation>
     </message>
     <message>
         <source>Lets an instance find out whether it has apt or dnf, whatever the OS builder&apos;s type is. Requires live updates.</source>
@@ -8513,6 +8613,106 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The version of the implied values. No later release changes them in a way that replaces a resource.</source>
         <translation>Die Version der impliziten Werte. Keine spätere Ausgabe ändert sie so, dass eine Ressource ersetzt wird.</translation>
+    </message>
+    <message>
+        <source>the name of a storage (in csis.yaml, omit it to get a home volume)</source>
+        <translation>der Name eines Speichers (lassen Sie ihn in csis.yaml weg, um ein Home-Volume zu erhalten)</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; is not the name of a secret. Write what follows /csis/ROLE/ in the parameter&apos;s name, such as db-password.</source>
+        <translation>Instanz „%1“: „%2“ ist nicht der Name eines Geheimnisses. Schreiben Sie, was im Namen des Parameters auf /csis/ROLE/ folgt, etwa db-password.</translation>
+    </message>
+    <message>
+        <source>The members who get an account with sudo on this instance alone.</source>
+        <translation>Die Mitglieder, die nur auf dieser Instanz ein Konto mit sudo erhalten.</translation>
+    </message>
+    <message>
+        <source>Sudo on this instance</source>
+        <translation>Sudo auf dieser Instanz</translation>
+    </message>
+    <message>
+        <source>What each person can use of the instance. Lowering a limit deletes nothing.</source>
+        <translation>Wie viel jede Person von der Instanz nutzen darf. Das Senken einer Grenze löscht nichts.</translation>
+    </message>
+    <message>
+        <source>Limits for each person</source>
+        <translation>Grenzen je Person</translation>
+    </message>
+    <message>
+        <source>Names of parameters under /csis/ROLE/ that it can read, besides those in its `userdata`. An instance that does not name such a parameter cannot read it.</source>
+        <translation>Namen von Parametern unter /csis/ROLE/, die sie außer denen in ihren `userdata` lesen kann. Eine Instanz, die einen solchen Parameter nicht nennt, kann ihn nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Secrets in Parameter Store</source>
+        <translation>Geheimnisse im Parameter Store</translation>
+    </message>
+    <message>
+        <source>The instance can read the storage, but not change it. Whoever has sudo there can make a mount writable again, but not a bucket.</source>
+        <translation>Die Instanz kann den Speicher lesen, aber nicht ändern. Wer dort sudo hat, kann einen eingehängten Speicher wieder beschreibbar machen, einen Bucket jedoch nicht.</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: a limit needs a size from 64 MiB to 64 TiB with its unit, such as 4 GiB, but is &apos;%2&apos;</source>
+        <translation>Instanz „%1“: Eine Grenze braucht eine Größe von 64 MiB bis 64 TiB mit Einheit, etwa 4 GiB, ist aber „%2“</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: the limit of processes must be from 20 to 1000000, but is %2</source>
+        <translation>Instanz „%1“: Die Grenze für Prozesse muss zwischen 20 und 1000000 liegen, ist aber %2</translation>
+    </message>
+    <message>
+        <source>limits</source>
+        <translation>Grenzen</translation>
+    </message>
+    <message>
+        <source>What each person can use of the instance.</source>
+        <translation>Wie viel jede Person von der Instanz nutzen darf.</translation>
+    </message>
+    <message>
+        <source>The memory of all of a person&apos;s programs, such as 4 GiB.</source>
+        <translation>Der Arbeitsspeicher aller Programme einer Person, etwa 4 GiB.</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>The number of a person&apos;s processes and threads.</source>
+        <translation>Die Zahl der Prozesse und Threads einer Person.</translation>
+    </message>
+    <message>
+        <source>Processes</source>
+        <translation>Prozesse</translation>
+    </message>
+    <message>
+        <source>The size of a person&apos;s files on the `home` volume, such as 10 GiB.</source>
+        <translation>Die Größe der Dateien einer Person auf dem `home`-Volume, etwa 10 GiB.</translation>
+    </message>
+    <message>
+        <source>Home directory</source>
+        <translation>Home-Verzeichnis</translation>
+    </message>
+    <message>
+        <source>In csis.yaml, gives sudo and an account on every instance. Separate files list the `admins` of a group.</source>
+        <translation>Gibt in csis.yaml sudo und ein Konto auf jeder Instanz. Getrennte Dateien nennen die `admins` einer Gruppe.</translation>
+    </message>
+    <message>
+        <source>Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3. It is on by default for a storage that is an instance&apos;s `home`.</source>
+        <translation>Geplante Snapshots für EBS, automatische Sicherungen für EFS und Versionierung für S3. Bei einem Speicher, der das `home` einer Instanz ist, ist dies standardmäßig eingeschaltet.</translation>
+    </message>
+    <message>
+        <source>EFS only. With attached, only the instances that attach the storage can reach it. With create, all in the runtime&apos;s `addl_security_groups` can. With existing, no mount target is created. In separate files, the default is existing with config.file_system_id, and create with the Python program&apos;s module; a deployed file system keeps its value, and any other gets attached.</source>
+        <translation>Nur EFS. Mit attached erreichen den Speicher nur die Instanzen, die ihn anhängen. Mit create erreichen ihn alle in den `addl_security_groups` der Laufzeit. Mit existing wird kein Mount-Ziel erstellt. In getrennten Dateien ist der Standard existing mit config.file_system_id und create mit dem Modul des Python-Programms; ein bereitgestelltes Dateisystem behält seinen Wert, und jedes andere erhält attached.</translation>
+    </message>
+    <message>
+        <source>To limit each person&apos;s files on an instance&apos;s home volume, give the instance `limits: {home: 10 GiB}`. Other storages have no quotas.</source>
+        <translation>Um die Dateien jeder Person auf dem Home-Volume einer Instanz zu begrenzen, geben Sie der Instanz `limits: {home: 10 GiB}`. Andere Speicher haben keine Kontingente.</translation>
+    </message>
+    <message>
+        <source>To make a storage read-only, list it as `{name: NAME, read_only: true}` under an instance&apos;s `storages`. To only read a bucket that exists, write `access: {read: [s3://BUCKET]}` instead of a storage, at the top level of csis.yaml or on a group.</source>
+        <translation>Um einen Speicher vor dem Schreiben zu schützen, tragen Sie ihn als `{name: NAME, read_only: true}` unter `storages` einer Instanz ein. Um einen vorhandenen Bucket nur zu lesen, schreiben Sie statt eines Speichers `access: {read: [s3://BUCKET]}`, auf der obersten Ebene von csis.yaml oder bei einer Gruppe.</translation>
     </message>
 </context>
 <context>
@@ -11999,10 +12199,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>`%1` braucht Live-Aktualisierungen. Entfernen Sie `live_updates` unter `config`.</translation>
     </message>
     <message>
-        <source>instance &apos;%1&apos;: `users` cannot limit accounts that this project does not manage; use a stock or baked image with a posix group, or remove the key</source>
-        <translation>Instanz „%1“: `users` kann keine Konten einschränken, die dieses Projekt nicht verwaltet; verwenden Sie ein fertiges oder gebackenes Image mit einer POSIX-Gruppe oder entfernen Sie den Schlüssel</translation>
-    </message>
-    <message>
         <source>instance &apos;%1&apos;: user &apos;%2&apos; is not in its group; add them to the `members` of &apos;%3&apos;</source>
         <translation>Instanz „%1“: Der Benutzer „%2“ ist nicht in ihrer Gruppe; fügen Sie ihn zu `members` von „%3“ hinzu</translation>
     </message>
@@ -12851,14 +13047,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Ein übernommenes Dateisystem behält seinen eigenen Wert</translation>
     </message>
     <message>
-        <source>an adopted file system keeps its own backup policy</source>
-        <translation>Ein übernommenes Dateisystem behält seine eigene Sicherungsrichtlinie</translation>
-    </message>
-    <message>
-        <source>this storage already has its own file system; adopt the other one under a new storage name</source>
-        <translation>Dieser Speicher hat schon ein eigenes Dateisystem; übernehmen Sie das andere unter einem neuen Namen</translation>
-    </message>
-    <message>
         <source>it applies to bash-remote only</source>
         <translation>Es gilt nur für bash-remote</translation>
     </message>
@@ -13189,6 +13377,58 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>`%1` is empty, so it has no effect. Write a value, or remove the key.</source>
         <translation>`%1` ist leer und hat daher keine Wirkung. Schreiben Sie einen Wert, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: `%2` cannot change accounts that this project does not manage; use a stock or baked image with a posix group, or remove the key</source>
+        <translation>Instanz „%1“: `%2` kann keine Konten ändern, die dieses Projekt nicht verwaltet; verwenden Sie ein Standard-Image oder ein selbst gebautes Image mit einer posix-Gruppe, oder entfernen Sie den Schlüssel</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: `admin` has no effect in an overlay; set it in csis.yaml</source>
+        <translation>Benutzer „%1“: `admin` hat in einem Overlay keine Wirkung; setzen Sie es in csis.yaml</translation>
+    </message>
+    <message>
+        <source>lets each instance read the accounts of the others</source>
+        <translation>lässt jede Instanz die Konten der anderen lesen</translation>
+    </message>
+    <message>
+        <source>opens a bucket with `public_read` to every instance</source>
+        <translation>öffnet einen Bucket mit `public_read` für jede Instanz</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; already has its own file system, which the instances would go on using. Adopt the other one under a new storage name.</source>
+        <translation>„%1“ hat bereits ein eigenes Dateisystem, das die Instanzen weiter verwenden würden. Übernehmen Sie das andere unter einem neuen Speichernamen.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is adopted, so `backup` would take no backups. Remove the key, and turn them on in EFS.</source>
+        <translation>„%1“ ist übernommen, daher würde `backup` keine Sicherungen erstellen. Entfernen Sie den Schlüssel, und schalten Sie sie in EFS ein.</translation>
+    </message>
+    <message>
+        <source>The homes of %1 are on EFS, which has no quotas. Remove `home` from `limits`, or give the instance a volume as its `home`.</source>
+        <translation>Die Home-Verzeichnisse von %1 liegen auf EFS, das keine Kontingente hat. Entfernen Sie `home` aus `limits`, oder geben Sie der Instanz ein Volume als `home`.</translation>
+    </message>
+    <message>
+        <source>The homes of %1 are on its root volume, which has no quotas. Remove `home` from `limits`, or give the instance a volume as its `home`.</source>
+        <translation>Die Home-Verzeichnisse von %1 liegen auf dem Root-Volume, das keine Kontingente hat. Entfernen Sie `home` aus `limits`, oder geben Sie der Instanz ein Volume als `home`.</translation>
+    </message>
+    <message>
+        <source>%1 holds the homes, so it cannot be read-only. Remove the key.</source>
+        <translation>%1 enthält die Home-Verzeichnisse und kann daher nicht schreibgeschützt sein. Entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>`access.write` also has the bucket of %1, so it would stay writable. Remove it there.</source>
+        <translation>`access.write` enthält auch den Bucket von %1, daher bliebe er beschreibbar. Entfernen Sie ihn dort.</translation>
+    </message>
+    <message>
+        <source>%1 can be mounted read-only only with live updates, which this instance lacks. Turn them on, or remove the key.</source>
+        <translation>%1 lässt sich nur mit Live-Aktualisierungen schreibgeschützt einhängen, die dieser Instanz fehlen. Schalten Sie sie ein, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>With sudo on %1, %2 could change the homes on %3 and log in to %4 as anyone. Give %4 a `home` that %1 cannot reach, or list %2 under its `admins` too.</source>
+        <translation>Mit sudo auf %1 könnte %2 die Home-Verzeichnisse auf %3 ändern und sich an %4 als beliebige Person anmelden. Geben Sie %4 ein `home`, das %1 nicht erreicht, oder tragen Sie %2 auch dort unter `admins` ein.</translation>
+    </message>
+    <message>
+        <source>Without live updates, the users of %1 can read its `userdata` and act as root on EFS. Turn live updates on, unless you trust each of them with that.</source>
+        <translation>Ohne Live-Aktualisierungen können die Benutzer von %1 die `userdata` lesen und auf EFS als root handeln. Schalten Sie Live-Aktualisierungen ein, sofern Sie das nicht jedem von ihnen anvertrauen.</translation>
     </message>
 </context>
 <context>
@@ -17751,6 +17991,100 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
         <source>Recorded the request for %1 in %2.</source>
         <translation>Die Anforderung für %1 wurde in %2 vermerkt.</translation>
     </message>
+    <message>
+        <source>no instance</source>
+        <translation>keine Instanz</translation>
+    </message>
+    <message>
+        <source>%1 instances</source>
+        <translation>%1 Instanzen</translation>
+    </message>
+    <message>
+        <source>Several instances are named %1 (%2), so none gets its buckets and secrets. Apply again.</source>
+        <translation>Mehrere Instanzen heißen %1 (%2), daher erhält keine ihre Buckets und Geheimnisse. Wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>warning: the buckets are closed to other instances only if the role of profile %1 has that name too (%2)</source>
+        <translation>Warnung: Die Buckets sind nur dann für andere Instanzen gesperrt, wenn die Rolle des Profils %1 ebenfalls so heißt (%2)</translation>
+    </message>
+    <message>
+        <source>The policy of bucket %1 would exceed S3&apos;s 20 KB. Attach storage &apos;%2&apos; to fewer instances.</source>
+        <translation>Die Richtlinie des Buckets %1 würde die 20 KB von S3 überschreiten. Hängen Sie den Speicher „%2“ an weniger Instanzen an.</translation>
+    </message>
+    <message>
+        <source>Let %1 use bucket %2, and no other instance</source>
+        <translation>Nur %1 den Bucket %2 verwenden lassen</translation>
+    </message>
+    <message>
+        <source>Let %1 read bucket %2, and no other instance</source>
+        <translation>Nur %1 den Bucket %2 lesen lassen</translation>
+    </message>
+    <message>
+        <source>Let %1 use bucket %2, and %3 only read it</source>
+        <translation>%1 den Bucket %2 verwenden und %3 ihn nur lesen lassen</translation>
+    </message>
+    <message>
+        <source>Close bucket %1 to all instances</source>
+        <translation>Den Bucket %1 für alle Instanzen sperren</translation>
+    </message>
+    <message>
+        <source>warning: the secret %1 does not exist. Apply again when it does, so that other instances cannot read it.</source>
+        <translation>Warnung: Das Geheimnis %1 existiert nicht. Wenden Sie erneut an, sobald es existiert, damit andere Instanzen es nicht lesen können.</translation>
+    </message>
+    <message>
+        <source>At most %1 instances can share the secret %2. Store a copy for the others.</source>
+        <translation>Höchstens %1 Instanzen können das Geheimnis %2 teilen. Speichern Sie für die übrigen eine Kopie.</translation>
+    </message>
+    <message>
+        <source>Close the secret %1 to all instances</source>
+        <translation>Das Geheimnis %1 für alle Instanzen sperren</translation>
+    </message>
+    <message>
+        <source>Let %1 read the secret %2, and no other instance</source>
+        <translation>Nur %1 das Geheimnis %2 lesen lassen</translation>
+    </message>
+    <message>
+        <source>Give instance %1 its buckets and secrets after its launch</source>
+        <translation>Der Instanz %1 nach ihrem Start ihre Buckets und Geheimnisse geben</translation>
+    </message>
+    <message>
+        <source>EC2 does not list a new instance yet, so it lacks its buckets and secrets. Apply again.</source>
+        <translation>EC2 führt eine neue Instanz noch nicht auf, daher fehlen ihr ihre Buckets und Geheimnisse. Wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>Use that estate anyway</source>
+        <translation>Diesen Bestand trotzdem verwenden</translation>
+    </message>
+    <message>
+        <source>The estate %1 belongs to another project, or to an apply that meta-state does not record. It has %2.</source>
+        <translation>Der Bestand %1 gehört zu einem anderen Projekt oder zu einem Anwenden, das der Meta-Zustand nicht verzeichnet. Er enthält %2.</translation>
+    </message>
+    <message>
+        <source>Its accounts come from its AMI. Name the AMI under `stock_image` and replace the instance. If you revoke access there in another way, suppress the warning %1.</source>
+        <translation>Ihre Konten stammen aus ihrem AMI. Nennen Sie das AMI unter `stock_image`, und ersetzen Sie die Instanz. Wenn Sie den Zugriff dort auf andere Weise entziehen, unterdrücken Sie die Warnung %1.</translation>
+    </message>
+    <message>
+        <source>each instance has the access that it lists</source>
+        <translation>jede Instanz hat den Zugriff, den sie aufführt</translation>
+    </message>
+    <message>
+        <source>another run has changed it since it was copied</source>
+        <translation>ein anderer Lauf hat ihn seit dem Kopieren geändert</translation>
+    </message>
+    <message>
+        <source>The state at %1 was migrated to %2. Pull your colleagues&apos; changes, which have the new backend.</source>
+        <translation>Der Zustand unter %1 wurde nach %2 migriert. Holen Sie die Änderungen Ihres Teams, die das neue Backend enthalten.</translation>
+    </message>
+    <message>
+        <source>the state cannot be copied to %1: %2</source>
+        <translation>der Zustand lässt sich nicht nach %1 kopieren: %2</translation>
+    </message>
+    <message>
+        <source>the old state at %1 cannot be marked as moved: %2
+Nothing is recorded. Migrate again.</source>
+        <translation>der alte Zustand unter %1 lässt sich nicht als verschoben markieren: %2
+Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::KeySite</name>
@@ -19806,6 +20140,22 @@ Geben Sie die ID ein, um es nach einem Snapshot zu löschen, oder drücken Sie d
     <message>
         <source>Writes into csis.yaml what its version of the defaults implied, and moves it to the current version. The next apply replaces nothing.</source>
         <translation>Schreibt in csis.yaml, was die bisherige Version der Vorgaben impliziert hat, und stellt auf die aktuelle Version um. Das nächste Anwenden ersetzt nichts.</translation>
+    </message>
+    <message>
+        <source>Show who can reach what</source>
+        <translation>Anzeigen, wer worauf zugreifen kann</translation>
+    </message>
+    <message>
+        <source>Lists the logins, sudo, mounts and buckets that the project grants.</source>
+        <translation>Listet die Anmeldungen, sudo-Rechte, eingehängten Speicher und Buckets auf, die das Projekt gewährt.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>User, instance or storage</source>
+        <translation>Benutzer, Instanz oder Speicher</translation>
     </message>
 </context>
 <context>
@@ -24935,6 +25285,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Other runs keep changing %1 in the record store. Try again when they have finished.</source>
         <translation>Andere Läufe ändern %1 in der Datensatzablage immer wieder. Versuchen Sie es erneut, wenn sie beendet sind.</translation>
+    </message>
+    <message>
+        <source>%1 names the backend &apos;%2&apos;, and the plan would create the resources of its state a second time. To keep them, save the state with `tofu state pull &gt;FILE` and run `stateless import-state FILE`. If nothing is deployed, remove the backend&apos;s block and the directory .terraform.</source>
+        <translation>%1 nennt das Backend „%2“, und der Plan würde die Ressourcen aus dessen Zustand ein zweites Mal erstellen. Um sie zu behalten, sichern Sie den Zustand mit `tofu state pull &gt;FILE` und führen Sie `stateless import-state FILE` aus. Wenn nichts bereitgestellt ist, entfernen Sie den Block des Backends und das Verzeichnis .terraform.</translation>
+    </message>
+    <message>
+        <source>This root module encrypts its state, but its records, which have the same secrets, would be in plaintext. Add `encryption { recipients = [&quot;age1...&quot;] }` to %1. To accept plaintext, remove the root module&apos;s `encryption` block and unset TF_ENCRYPTION.</source>
+        <translation>Dieses Root-Modul verschlüsselt seinen Zustand, aber seine Aufzeichnungen mit denselben Geheimnissen lägen im Klartext vor. Ergänzen Sie %1 um `encryption { recipients = [&quot;age1...&quot;] }`. Um Klartext hinzunehmen, entfernen Sie den Block `encryption` des Root-Moduls und die Variable TF_ENCRYPTION.</translation>
     </message>
 </context>
 <context>

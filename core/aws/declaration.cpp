@@ -64,23 +64,28 @@ QString limitEntry(const model::LimitKey &key)
 
 terraform::SourceList filterSources(const InstanceView &instance)
 {
-    return groupSources(instance) + firstBootSources(instance) + liveSources(instance) +
-           terraform::SourceList{instance.key(u"storages"_s), instance.key(u"userdata"_s)};
+    terraform::SourceList sources =
+        groupSources(instance) + firstBootSources(instance) + liveSources(instance);
+    if (!instance.anyFileSystem.isEmpty())
+        sources.append({{u"storages"_s, instance.anyFileSystem}, u"type"_s});
+    return sources;
 }
 
 QList<ScriptPart> guardEntries(const InstanceView &instance)
 {
     if (!instance.isLive)
         return {};
-    QList<ScriptPart> entries{{guardsEntry, liveSources(instance)}};
+    QList<ScriptPart> entries{{guardsEntry, {}}};
     for (const QString &filter : instance.filters)
-        entries.append({filterEntry + filter, {instance.key(filter == "nfs"_L1 ? u"storages"_s : filter)}});
+        entries.append({filterEntry + filter, filterSources(instance)});
     for (const model::LimitKey &key : model::limitKeys) {
         if (const int value = instance.limits.*key.member; value > 0)
             entries.append({limitEntry(key) + QString::number(value), {instance.key(u"limits"_s)}});
     }
     for (const QString &storage : instance.readOnlyStorages(false))
         entries.append({readOnlyEntry + storage, {instance.key(u"storages"_s)}});
+    for (ScriptPart &entry : entries)
+        entry.sources += liveSources(instance);
     return entries;
 }
 

@@ -127,17 +127,19 @@ QList<InstanceGrants> InstanceGrants::all(const config::Configuration &configura
     return found;
 }
 
-bool needsGrants(const Scope &scope, const QList<const model::Instance *> &instances)
+terraform::SourceList grantSources(const Scope &scope, const QList<const model::Instance *> &instances)
 {
-    const config::Configuration &project = scope.configuration;
-    const auto isReached = [&](const model::Storage &storage) {
-        return !bucketOf(project, storage).isEmpty();
-    };
-    return std::ranges::any_of(project.storages, isReached) ||
-           std::ranges::any_of(instances, [&](const model::Instance *one) {
-               return !one->secrets.isEmpty() || mayNameSecrets(one->userdata) ||
-                      !recordedSecrets(scope.meta, one->name).isEmpty();
-           });
+    for (const model::Storage &storage : scope.configuration.storages) {
+        if (!bucketOf(scope.configuration, storage).isEmpty())
+            return {{storage.ref(), u"type"_s}};
+    }
+    for (const model::Instance *one : instances) {
+        if (!one->secrets.isEmpty() || !recordedSecrets(scope.meta, one->name).isEmpty())
+            return {{one->ref(), u"secrets"_s}};
+        if (mayNameSecrets(one->userdata))
+            return {{one->ref(), u"userdata"_s}};
+    }
+    return {};
 }
 
 QStringList recordedSecrets(const meta::MetaState &meta, const QString &instance)

@@ -40,8 +40,9 @@ struct InstanceGrants
     static QList<InstanceGrants> all(const config::Configuration &configuration, const meta::MetaState &meta);
 };
 
-/// Whether an apply of these instances may have to change a bucket's policy or a secret's tags.
-bool needsGrants(const Scope &scope, const QList<const model::Instance *> &instances);
+/// Why an apply of these instances may have to change a bucket's policy or a secret's tags. Empty if it
+/// cannot.
+terraform::SourceList grantSources(const Scope &scope, const QList<const model::Instance *> &instances);
 
 /// The `secrets` of its last apply.
 QStringList recordedSecrets(const meta::MetaState &meta, const QString &instance);

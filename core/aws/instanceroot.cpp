@@ -433,8 +433,9 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     }
     if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
         gated.effects.append({terraform::EffectKind::UpdateInstances, gated.root, liveSources(root.instances.first()->view)});
-    if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return !made->view.profile.isEmpty(); }) && needsGrants(scope, owner.instances))
-        gated.effects.append({terraform::EffectKind::GrantAccess, gated.root, result.sources});
+    if (const SourceList why = grantSources(scope, owner.instances);
+        !why.isEmpty() && std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return !made->view.profile.isEmpty(); }))
+        gated.effects.append({terraform::EffectKind::GrantAccess, gated.root, result.sources + why});
     leftGroup.insert(scope.leftovers.value({{}, gated.root}).parts);
     changes.import({}, leftGroup, u"a killed apply created it"_s, {root.view.builder, u"name"_s});
     SourceList moved;

@@ -192,20 +192,20 @@ QList<MountView> InstanceViews::mountsOf(const model::Instance &instance, const 
 }
 
 // Its security groups may let it reach a file system that it does not mount. Another system's accounts may lack sudo.
-QStringList InstanceViews::filtersOf(const InstanceView &view)
+void InstanceViews::addFilters(InstanceView &view)
 {
     if (view.ephemeral || (view.firstBoot && view.identityType != "okta"_L1 && std::ranges::all_of(view.firstBoot->accounts.logins, &Login::sudo)))
-        return {};
-    if (!m_hasFileSystems) {
-        m_hasFileSystems = std::ranges::any_of(m_scope.configuration.storages,
-                                               [this](const model::Storage &storage) { return owner(storage.type).capability == "efs"_L1; });
+        return;
+    if (!m_anyFileSystem) {
+        const QList<model::Storage> &all = m_scope.configuration.storages;
+        const auto found = std::ranges::find_if(all, [this](const model::Storage &storage) { return owner(storage.type).capability == "efs"_L1; });
+        m_anyFileSystem = found == all.end() ? QString() : found->name;
     }
-    QStringList filters;
-    if (*m_hasFileSystems)
-        filters.append(u"nfs"_s);
+    view.anyFileSystem = *m_anyFileSystem;
+    if (!view.anyFileSystem.isEmpty())
+        view.filters.append(u"nfs"_s);
     if (!view.userdata.isEmpty() || view.identityType == "okta"_L1)
-        filters.append(u"userdata"_s);
-    return filters;
+        view.filters.append(u"userdata"_s);
 }
 
 qsizetype InstanceViews::accountScriptSize(const QString &image)
@@ -250,7 +250,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
         view.schedule.reset();
     view.teardown = (instance.onFailure.isEmpty() ? m_runtime.onFailure : instance.onFailure) == "teardown"_L1;
     view.userdata = instance.userdata.trimmed();
-    view.filters = filtersOf(view);
+    addFilters(view);
     if (const auto &opened = m_scope.configuration.opened) {
         QString texts = view.userdata;
         for (const MountView &mount : std::as_const(view.mounts))
@@ -399,7 +399,7 @@ terraform::SourceList programSources(const InstanceView &instance)
         return sources;
     for (const MountView &mount : instance.mounts)
         sources += mountSources(instance, mount);
-    for (const QString &key : {u"storages"_s, u"packages"_s, u"updates"_s, u"idle_stop"_s, u"userdata"_s})
+    for (const QString &key : {u"storages"_s, u"packages"_s, u"updates"_s, u"idle_stop"_s})
         sources.append(instance.key(key));
     return sources;
 }

@@ -80,6 +80,7 @@ struct InstanceView : model::InstanceOptions {
     /// It has managed accounts, unless the Python program baked its image and the module has no variable for them.
     bool publishesAccounts = false;
     QStringList filters; ///< what its users without sudo are kept from: "nfs" and "userdata"
+    QString anyFileSystem; ///< the storage that is the reason for the first
     // The record of the machine that stands, and what this run does to it.
     bool launched = false;
     QString launchedRun;
@@ -140,14 +141,14 @@ private:
     const Launched &launched(const QString &image);
     const Owner &owner(const QString &storageType);
     QList<MountView> mountsOf(const model::Instance &instance, const QString &group);
-    QStringList filtersOf(const InstanceView &view);
+    void addFilters(InstanceView &view);
 
     const Scope &m_scope;
     const model::AwsRuntime &m_runtime;
     UsageHistory m_history;
     QHash<QString, Launched> m_images;
     QHash<QString, Owner> m_owners;
-    std::optional<bool> m_hasFileSystems;
+    std::optional<QString> m_anyFileSystem;
 };
 
 /// The same for a single instance.

@@ -44,7 +44,7 @@ QList<RecordField> launchFields(const aws::InstanceRootView &root, const aws::In
     const SourceList self{instance.key(u"name"_s)};
     SourceList mounts{instance.key(u"storages"_s)};
     for (const aws::MountView &mount : instance.mounts) {
-        for (const QString &key : {u"name"_s, u"type"_s, u"share_mode"_s, u"public_read"_s})
+        for (const QString &key : {u"name"_s, u"type"_s, u"share_mode"_s, u"public_read"_s, u"bucket_name"_s})
             mounts.append({{u"storages"_s, mount.storage}, key});
     }
     const SourceList group = aws::groupSources(instance);

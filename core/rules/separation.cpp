@@ -27,11 +27,12 @@ void checkHomeQuotas(const Subject &subject, Findings &findings)
         [&](const aws::InstanceView &view, const model::AwsRuntime &) {
             if (const aws::MountView *home = homeMountOf(view); !home || home->type != "ebs"_L1)
                 findings.add(
-                    view.ref(), u"limits.home"_s,
+                    view.ref(), u"limits"_s,
                     (home ? RuleText::tr("The homes of %1 are on EFS, which has no quotas. Remove "
-                                         "this limit, or give the instance a volume as its `home`.")
-                          : RuleText::tr("The homes of %1 are on its root volume, which has no quotas. "
-                                         "Remove this limit, or give the instance a volume as its `home`."))
+                                         "`home` from `limits`, or give the instance a volume as its `home`.")
+                          : RuleText::tr(
+                                "The homes of %1 are on its root volume, which has no quotas. "
+                                "Remove `home` from `limits`, or give the instance a volume as its `home`."))
                         .arg(view.name));
         });
 }

@@ -77,7 +77,11 @@ class Templates(ProjectTest):
         self.edit(f"cfg/{runtime.name}", "    session_mechanism: ssm", "    iam_instance_profile: Bake\n    session_mechanism: ssm")
         self.edit(f"cfg/{runtime.name}", "    session_mechanism: ssm", "    default_tags: {a: b}\n    session_mechanism: ssm")
         self.edit("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  monthly_budget: 1\n  budget_email: [lab@example.org]\n")
-        self.edit("instances/instances.yaml", "  - name: app\n", "  - name: app\n    internet: true\n    ssh_from: [192.0.2.0/24]\n")
+        self.edit(
+            "instances/instances.yaml",
+            "  - name: app\n",
+            "  - name: app\n    internet: true\n    ssh_from: [192.0.2.0/24]\n    secrets: [db]\n",
+        )
         policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
         printed = {one["Sid"]: one["Action"] for policy in policies for one in policy["Statement"]}
         rows = re.findall(r"^\| `(\w+)` \|[^|]*\|(.*)\|$", (SOURCE / "docs/reference/iam-permissions.md").read_text(), re.MULTILINE)

@@ -34,6 +34,7 @@ ELSEWHERE = {
     r"former_ids|original_id|removed(\..*)?|config\.(explicit_removal|final_snapshots)": "runs with meta-state",
     r"images\.type|os_builders\.runtimes\.image_builder": "images baked elsewhere, or with an AMI per runtime",
     r"images\.tests\.post_bake": "verify",
+    r"instances\.secrets": "the side effect grant-access",
 }
 # Keys inside free-form mappings, which the schema does not list.
 EXTRA = [
@@ -152,7 +153,8 @@ class Keys(ProjectTest):
             if zlib.crc32(repr((*path, key)).encode()) % STRIDE:
                 continue
             self.checked += 1
-            if not any(self.has_effect(self.base, (*path, key), value, before) for value in candidates(key, forms)):
+            values = [500, "1 GiB"] if "limits" in path else candidates(key, forms)
+            if not any(self.has_effect(self.base, (*path, key), value, before) for value in values):
                 self.silent.append(f"{name} ({mapping.get('type')})")
 
     def descend(self, schema, definitions, path, mapping, is_list, before):

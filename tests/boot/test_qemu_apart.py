@@ -101,6 +101,7 @@ class Apart(Workstation):
     def read_only(self):
         self.assertEqual(self.output("carol", "cat /mnt/shared/note"), "shared")
         self.assertIn("Read-only file system", self.ssh("bob", "touch /mnt/shared/more").stderr)
+        self.assertIn("ro,nosuid,nodev", self.output("bob", "findmnt -no VFS-OPTIONS /mnt/shared"))
 
     def cpu(self):
         with concurrent.futures.ThreadPoolExecutor() as pool:

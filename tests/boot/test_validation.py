@@ -190,7 +190,7 @@ class Validation(ProjectTest):
         self.edit(INSTANCES, "t3.large", "t3.large\n    admins: [bob]")
         analysis, notebook = json.loads(self.cli("access", "--json").stdout)["instances"]
         for instance, sudo in ((analysis, {"alice", "bob", "carol"}), (notebook, {"alice", "carol"})):
-            self.assertEqual({one["user"] for one in instance["logins"] if one["sudo"]}, sudo)
+            self.assertEqual({one["user"] for one in instance["logins"] if one["sudo"]}, sudo | {"csisadmin"})
             self.assertEqual(set(re.findall(r"user (\w+) \d+ \w+ sudo", self.generate(f"*{instance['name']}.tf"))), sudo)
         self.assertEqual({one["storage"]: one["writable"] for one in analysis["mounts"]}, {"results": False, "homes": True})
         self.assertEqual(

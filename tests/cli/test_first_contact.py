@@ -158,14 +158,14 @@ class Wishes(Newcomer):
         self.start()
         original = self.read(FILE)
         project, instance, storage = ("id: minimal\n", "{}\n"), ("  - name: web\n", "    {}\n"), ("  - name: data\n", "    {}\n")
-        user, mount = ("  - name: owner\n", "    {}\n"), ("mount_point: /data", ", {}")
+        user = ("  - name: owner\n", "    {}\n")
         for key, places, answer in (
             ("bucket", (project, instance, storage), "`bucket_name`"),
-            ("read_only", (storage, mount), "`access: {read: [s3://BUCKET]}`"),
+            ("read_only", (storage,), "`{name: NAME, read_only: true}`"),
             ("kms_key", (project, instance, storage), "default key for EBS"),
             ("allowed_ips", (project, instance), "`ssh_from: [192.0.2.0/24]`"),
             ("swap", (project, instance), "Swap is not set up"),
-            ("quota", (project, instance, storage, user), "quotas are not supported"),
+            ("quota", (project, instance, storage, user), "`limits: {home: 10 GiB}`"),
             ("env", (project, instance), "Environment variables are not managed"),
             ("cron", (project, instance), "Scheduled jobs are not managed"),
             ("capacity_reservation", (project, instance), "Capacity Blocks are not supported"),

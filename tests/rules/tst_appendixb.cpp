@@ -125,9 +125,8 @@ private Q_SLOTS:
         QCOMPARE(errors(after), QStringList{}); // what is recorded is compared with what is declared, both in clear
         QVERIFY(before.emitted && after.emitted);
         QVERIFY(before.emission.launchParams.contains(u"web"_s) && after.emission.launchParams.contains(u"web"_s));
-        const QString digest = before.emission.launchParams.value(u"web"_s).userDataSha256;
-        QVERIFY(!digest.isEmpty());
-        QCOMPARE(after.emission.launchParams.value(u"web"_s).userDataSha256, digest);
+        // This digest is committed and never compared, so it is of the encrypted text.
+        QVERIFY(after.emission.launchParams.value(u"web"_s).userDataSha256 != before.emission.launchParams.value(u"web"_s).userDataSha256);
         const QString path = u"generated/instance-image/machines/instance-generation/user-data-web.sh.tftpl"_s;
         const lifecycle::EmittedFile *first = before.emission.file(path);
         const lifecycle::EmittedFile *second = after.emission.file(path);

@@ -96,8 +96,9 @@ private Q_SLOTS:
         others.sort();
         // These choose the root module, or are part of another key's argument.
         QCOMPARE(others.join(u' '),
-                 u"instances.availability_zone instances.ephemeral instances.home instances.mount_root "
-                 "instances.packages instances.runtime instances.type instances.updates instances.users "
+                 u"instances.availability_zone instances.ephemeral instances.home instances.limits "
+                 "instances.mount_root instances.packages instances.runtime instances.type instances.updates "
+                 "instances.users "
                  "storages.replaces_volume storages.type"_s);
     }
 

@@ -231,10 +231,14 @@ CommandAnswer withItem(const TreeOptions &options, const model::ItemRef &wanted,
     if (const auto failed = loadFailure(tree))
         return *failed;
     QList<model::ItemRef> found;
+    QStringList declared;
     for (const QString &kind : kinds) {
         if (tree->configuration->item({kind, name}) || isOrWasDeployed(tree->meta, {kind, name}))
             found.append({kind, name});
+        declared += tree->configuration->names(kind);
     }
+    if (const QStringList near = didYouMean(name, declared); found.isEmpty() && !near.isEmpty())
+        return {2, {}, {tr("'%1' is neither declared nor deployed").arg(name) + didYouMeanText(near)}};
     const Result<model::ItemRef> item = onlyItem(found, name);
     return item ? command(*item) : CommandAnswer{2, {}, {item.error().message}};
 }

@@ -56,10 +56,11 @@ def switch_read_only(state: State, declaration: Declaration, mount: Mount) -> No
     prepare_options(state, declaration, mount)
     mode = "ro" if wanted else "rw"
     if mount_options(mount.path)[0] != mode:
-        try:
-            run("mount", "-i", "-o", "remount," + mode, mount.path)
+        flags, source = mount_entry(mount.path)[5][2:], mount_entry(mount.path)[-2]
+        try:  # with a source, mount ignores /etc/fstab, whose options NFS may have negotiated down
+            run("mount", "-i", "-o", f"remount,{mode}{flags}", source, mount.path)
         except Problem as error:
-            raise Waiting(f"it becomes read-only once no program has a file open for writing ({error})") if wanted else error from None
+            raise Waiting("it becomes read-only once no program has a file open for writing") if "busy" in str(error) else error from None
     volume["read_only"] = wanted
 
 
