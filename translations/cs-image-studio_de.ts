@@ -8635,7 +8635,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Wie viel jede Person von der Instanz nutzen darf. Das Senken einer Grenze löscht nichts.</translation>
     </message>
     <message>
-        <source>Limits for each person</source>
+        <source>Limits per person</source>
         <translation>Grenzen je Person</translation>
     </message>
     <message>
@@ -8691,8 +8691,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Die Größe der Dateien einer Person auf dem `home`-Volume, etwa 10 GiB.</translation>
     </message>
     <message>
-        <source>Home directory</source>
-        <translation>Home-Verzeichnis</translation>
+        <source>Size of the home</source>
+        <translation>Größe des Home-Verzeichnisses</translation>
     </message>
     <message>
         <source>In csis.yaml, gives sudo and an account on every instance. Separate files list the `admins` of a group.</source>

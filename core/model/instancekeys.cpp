@@ -165,7 +165,7 @@ void describeDailyUse(schema::Describe<Instance> &d)
             {.name = u"limits"_s,
              .type = FieldType::Object,
              .doc = Say::tr("What each person can use of the instance. Lowering a limit deletes nothing."),
-             .form = {Say::tr("Limits for each person"), Section::Access, Traits::Permanent}},
+             .form = {Say::tr("Limits per person"), Section::Access, Traits::Permanent}},
             limitsKind)
         .add(&Instance::secrets,
              {.name = u"secrets"_s,

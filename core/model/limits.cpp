@@ -80,7 +80,7 @@ const Kind &limitsKind()
                      .doc = Say::tr("The size of a person's files on the `home` volume, such as 10 GiB."),
                      .check = checkLimitSize,
                      .synonyms = {u"disk"_s, u"quota"_s, u"storage"_s},
-                     .form = {Say::tr("Home directory"), Section::General}},
+                     .form = {Say::tr("Size of the home"), Section::General}},
                     limitSizeReader(&Limits::home))
             .done();
     return kind;

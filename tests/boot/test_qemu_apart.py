@@ -88,7 +88,7 @@ class Apart(Workstation):
         self.assertIn("ASIAGUEST", self.output("bob", f"curl -s {MOCK}/latest/meta-data/iam/security-credentials/role"))
         self.assertEqual(self.output("bob", f"curl -sXPUT {MOCK}/latest/api/token"), "token")
         for path in ("latest/user-data", "2021-01-03/user-data/", "latest/meta-data/../user-data", "latest/meta-data/%2e%2e/user-data"):
-            self.assertEqual(self.output("bob", f"curl -s --path-as-is {MOCK}/{path}"), "Only root can read this.")
+            self.assertEqual(self.output("bob", f"curl -sm 60 --path-as-is {MOCK}/{path}"), "Only root can read this.")
         self.assertEqual(self.output("bob", "grep -rls ': secret' /var/lib/cloud/instances /var/lib/csis /run/cloud-init /var/log; :"), "")
         self.output("csisadmin", "sudo nft flush ruleset")
         self.wait_for(lambda: "Only root" in self.output("bob", f"curl -s {MOCK}/latest/user-data"), 12 * MINUTE)

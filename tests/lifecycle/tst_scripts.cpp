@@ -203,7 +203,7 @@ private Q_SLOTS:
         QVERIFY(machines->sanctions.contains(u"module.instance_left"_s));
         QVERIFY(!machines->sanctions.contains(u"module.instance_analysis.aws_volume_attachment.this"_s));
         using enum lifecycle::StepKind;
-        QCOMPARE(kinds(*machines), (QList<lifecycle::StepKind>{Clean, Init, Plan, Gate, ListEffects, ApplyCheck, Unmount, Unmount, Unmount, Unmount, Unmount, Apply, Transition, Other}));
+        QCOMPARE(kinds(*machines), (QList<lifecycle::StepKind>{Clean, Init, Plan, Gate, ListEffects, ApplyCheck, Unmount, Unmount, Unmount, Unmount, Unmount, Apply, Transition, Transition}));
         QVERIFY(machines->deferred[8].arguments.join(u' ').contains("--require-unmounted analysis:gone"_L1));
         // The machine that stands keeps its name and its record.
         const lifecycle::EmittedFile *record = made.emission.file(u"meta-state/launch-params.yaml"_s);

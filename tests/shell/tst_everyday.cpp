@@ -56,6 +56,26 @@ class TestEveryday : public QObject
 private Q_SLOTS:
     void initTestCase() { look::Look::instance().install(*qApp); }
 
+    void theFormLimitsPeopleAndACommandShowsTheirAccess()
+    {
+        Studio studio(u"minimal"_s);
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        openActive(studio);
+        forms::ItemForm &form = *formOf(studio, {u"instances"_s, u"web"_s});
+        form.setMoreShown(true);
+        setField(studio, u"memory"_s, u"4 GiB"_s);
+        setField(studio, u"processes"_s, u"500"_s);
+        click(form, u"data · /data"_s);
+        tick(form, u"read_only"_s);
+        QTRY_VERIFY(projectText(studio).contains("read_only: true"_L1));
+        QVERIFY2(projectText(studio).simplified().contains("limits: memory: 4 GiB processes: 500"_L1),
+                 qPrintable(projectText(studio)));
+        form.ensureWidgetVisible(field(studio, u"processes"_s), 0, 200);
+        keepPictures(&studio.window(), u"form-limits"_s);
+        runFromPalette(studio, u"who can reach"_s);
+        finishCommand(studio, u"Show"_s);
+    }
+
     void aVolumeShowsWhatIsInEffectAndOnlyWhatApplies()
     {
         Studio studio(u"minimal"_s);
