@@ -64,8 +64,9 @@ QString limitEntry(const model::LimitKey &key)
 
 terraform::SourceList filterSources(const InstanceView &instance)
 {
-    terraform::SourceList sources =
-        groupSources(instance) + firstBootSources(instance) + liveSources(instance);
+    terraform::SourceList sources = groupSources(instance) + liveSources(instance);
+    if (instance.firstBoot)
+        sources += instance.firstBoot->sources;
     if (!instance.anyFileSystem.isEmpty())
         sources.append({{u"storages"_s, instance.anyFileSystem}, u"type"_s});
     return sources;
