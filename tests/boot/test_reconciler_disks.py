@@ -135,7 +135,7 @@ class Disks(Throwaway):
             image=f"mkdir -p /efs/fs-old '/mnt/a b'; printf '%s\\n' '{stale}' '# /dev/x /data xfs defaults 0 0' >/etc/fstab; mount -a"
         )
         self.output("bob", "touch '/mnt/a b/file' /data/research/file; test -e /efs/fs-new/file")
-        self.assertEqual(self.sh("grep -c daemon-reload /systemctl.log"), "2")
+        self.assertEqual(self.sh("grep -c daemon-reload /systemctl.log"), "3")  # each mount, and the protection of services
         del self.mounts["new"]  # as after `unmount storage --confirm`
         self.update()
         self.assertRegex(self.sh("cat /etc/fstab"), r"\A# /dev/x.*\nUUID=\S+ /data xfs defaults,nofail,x-systemd.growfs 0 2\Z")

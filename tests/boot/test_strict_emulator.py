@@ -180,11 +180,12 @@ class StrictEmulator(StrictAccount):
         self.assertIn(f"limits it to /csis/{role}/", self.cli("bootstrap", "--yes", "--no-endpoints").text)
         self.assertNotIn("Parameter Store", self.cli("validate", "--account", code=1).text)
         self.assertEqual([one["PolicyName"] for one in iam.list_attached_role_policies(RoleName=role)["AttachedPolicies"]], [NARROW])
-        (parameters,), (buckets,) = (
+        (parameters, others), (buckets,) = (
             iam.get_role_policy(RoleName=role, PolicyName=name)["PolicyDocument"]["Statement"]
             for name in ("csis-parameters", "csis-buckets")
         )
         self.assertEqual(parameters["Resource"], f"arn:aws:ssm:*:123456789012:parameter/csis/{role}/*")
+        self.assertEqual((others["Effect"], others["Resource"]), ("Deny", parameters["Resource"]))
         self.assertEqual(buckets["Action"], ["s3:GetObject", "s3:ListBucket"])
         self.assertIn("arn:aws:s3:::roles-123456789012-us-east-2-exports/*", buckets["Resource"])
 

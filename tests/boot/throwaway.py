@@ -106,7 +106,7 @@ class Throwaway(SimulatedServices):
         self.write_project()
         self.generate()
         module = self.read("generated/*/*/*/*-instance-analysis.tf").replace("$${", "${")
-        module = re.sub(r"data\.\S+?storage_(\w+)\.([^,\n]+)", lambda match: json.dumps(self.id_of(*match.groups())), module)
+        module = re.sub(r"data\.\S+?storage_(\w+)\.(?!security)([^,\n]+)", lambda match: json.dumps(self.id_of(*match.groups())), module)
         entries = re.findall(r'(?m)^    (?:join\(" ", \[)?(".*")(?:\]\))?,$', module.partition("accounts = [")[2])
         self.publish("\n".join(" ".join(json.loads(f"[{entry}]")) for entry in entries), time.time())
         return self.render(self.read("generated/*/*/*/user-data-analysis.sh.tftpl"))

@@ -117,6 +117,8 @@ private Q_SLOTS:
         QString quoted = m_stub;
         QVERIFY(edit(m_tree + u"/cfg/tools.yml"_s, "binary: tofu", "binary: '" + quoted.replace(u"'"_s, u"''"_s).toUtf8() + '\''));
         QVERIFY(edit(m_tree + u"/cfg/tools.yml"_s, "version: \">=1.6,<2\"", "description: stands in"));
+        // The script would ask AWS for a bucket's policy.
+        QVERIFY(edit(m_tree + u"/storages/storages.yaml"_s, "type: buckets\n    bucket_name: quickstart-example-archive", "type: disks"));
         CSIS_ENDS_WITH(generate({u"storage"_s, u"instance-image"_s}), 0);
         const QString moved = m_folder.filePath(u"moved "_s + hard);
         QVERIFY(QDir().rename(m_tree, moved));

@@ -254,8 +254,9 @@ private Q_SLOTS:
         VERIFY_HAS(summaryOf(run.review), "member loses access to web, and");
         VERIFY_HAS(summaryOf(run.review), "When gpu starts: member loses access to gpu");
         QCOMPARE(runreview::ReviewText::headline(run.review), u"Applied, but not everything is in effect"_s);
-        VERIFY_HAS(conclusionOf(run), "Instance gpu – is_enabled of member: true → false; remove the access "
-                                      "of member and end their sessions. gpu is stopped.");
+        VERIFY_HAS(conclusionOf(run),
+                   "Instance gpu – is_enabled of member: true → false; remove the access "
+                   "of member and end their sessions; remove the filter for EFS. gpu is stopped.");
         QCOMPARE(run.sent<events::Remaining>().first().items.first().settings.first().consequence,
                  Consequence::Waiting);
         VERIFY_HAS(m_lab->command("status").out,

@@ -70,7 +70,8 @@ class AccountView:
             ],
         }
         for kind, listed in parts.items():
-            self.put("(common)", **{kind: sorted({json.dumps(tags_of(tags) | {"Name": None}, sort_keys=True) for tags in listed})})
+            texts = [json.dumps(tags_of(tags) | {"Name": None}, sort_keys=True) for tags in listed]
+            self.put("(common)", **{kind: sorted({re.sub(r"instance/i-\w+", "instance", text) for text in texts})})
         self.put("(common)", ports=sorted({rule.get("FromPort") for one in groups for rule in one["IpPermissions"]}))
         return self
 

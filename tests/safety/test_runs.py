@@ -42,7 +42,7 @@ class Runs(ProjectTest):
         path = self.root / "calls"
         lines = path.read_text().splitlines() if path.exists() else []
         path.write_text("")
-        return [line.removesuffix(" sandbox") for line in lines]
+        return [line.partition(" SANDBOX")[0] for line in lines]
 
     def terminal(self, command, typed="", code=0, **variables):
         ours, theirs = pty.openpty()

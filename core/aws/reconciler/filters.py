@@ -20,6 +20,7 @@ DefaultDependencies=no
 Wants=network-pre.target
 Before=network-pre.target
 After=nftables.service
+Description=Packet filter of cs-image-system
 RequiresMountsFor={STATE}
 ConditionPathExists={FILTER_RULES}
 [Service]
