@@ -27,17 +27,22 @@ ModuleFeatures moduleFeatures(const Files &files, const SourceTree &tree)
             base = value.text();
     }
     static const QRegularExpression notLocal(uR"([:{\[]|^\w+\.\w.*/)"_s);
-    const auto variablesOf = [&](QStringView module) {
-        return files.read(
-            QDir::cleanPath(u"%1/%2/variables.tf"_s.arg(QDir(tree.root).filePath(base), module)));
+    const auto directoryOf = [&](QStringView module) {
+        return QDir::cleanPath(u"%1/%2"_s.arg(QDir(tree.root).filePath(base), module));
     };
+    const auto variablesOf = [&](QStringView module) {
+        return files.read(directoryOf(module) + u"/variables.tf"_s);
+    };
+    const bool isLocal = !base.contains(notLocal);
+    QStringList missing{u"aws_instance"_s, u"aws_storage_ebs"_s, u"aws_storage_efs"_s, u"aws_storage_s3"_s};
+    missing.removeIf([&](const QString &module) { return !isLocal || files.isFolder(directoryOf(module)); });
     const Result<QByteArray> variables = variablesOf(u"aws_instance");
     if (!variables)
-        return {.compresses = !base.contains(notLocal)};
+        return {.compresses = isLocal, .missing = missing};
     static const QRegularExpression accounts(uR"(\bvariable\s+"?accounts\b)"_s);
     const Result<QByteArray> efs = variablesOf(u"aws_storage_efs");
     return {variables->contains("user_data_base64"), QString::fromUtf8(*variables).contains(accounts), true,
-            !efs || efs->contains("admit_own_group")};
+            !efs || efs->contains("admit_own_group"), missing};
 }
 
 } // namespace csis::config

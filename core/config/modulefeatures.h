@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QStringList>
+
 namespace csis {
 class Files;
 } // namespace csis
@@ -20,6 +22,7 @@ struct ModuleFeatures
     bool publishesAccounts = true;
     bool isRead = false;        ///< it is local, and exists
     bool admitsAttached = true; ///< the EFS module has `mount_targets: attached`
+    QStringList missing = {};   ///< the modules that a local `module_source_base` does not have
 
     friend bool operator==(const ModuleFeatures &, const ModuleFeatures &) = default;
 };

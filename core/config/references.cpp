@@ -443,7 +443,12 @@ void Resolver::instances()
 {
     for (model::Instance &instance : m_c.instances) {
         instance.type = owner(instance, instance.type, u"instance_builders"_s);
+        const bool namesRuntime = !meansDefault(instance.runtime);
         instance.runtime = reference(instance, u"runtime"_s, u"runtime_builders"_s, instance.runtime);
+        // The builder decides where it is launched. Only another program may read the instance's own key.
+        const auto *builder = static_cast<const model::Builder *>(m_state.naming.named(m_c, u"instance_builders"_s, instance.type));
+        if (builder && !(namesRuntime && dynamic_cast<const model::ElsewhereBuilder *>(builder)))
+            instance.runtime = builder->runtime;
         if (!instance.image.isEmpty())
             instance.image = reference(instance, u"image"_s, u"images"_s, instance.image);
         attachments(instance);

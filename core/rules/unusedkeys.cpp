@@ -234,12 +234,13 @@ void checkOwnRuntime(const config::Configuration &configuration, Findings &findi
     if (written.isMissing() || meansDefault(written.text()))
         return;
     const model::Builder *builder = configuration.builder(builderClass, entry.type);
-    if (builder && !builder->runtime.isEmpty() && builder->runtime != entry.runtime &&
-        configuration.builder(config::BuilderClass::Runtime, entry.runtime))
+    const model::Builder *named =
+        configuration.builder(config::BuilderClass::Runtime, safeName(written.text()));
+    if (builder && named && !builder->runtime.isEmpty() && builder->runtime != named->name)
         findings.add(entry, written,
                      RuleText::tr("'%1' is created on runtime '%2', which is that of its builder '%3'. To "
                                   "use '%4', set `type` to a builder with that runtime.")
-                         .arg(entry.name, builder->runtime, builder->name, entry.runtime));
+                         .arg(entry.name, builder->runtime, builder->name, named->name));
 }
 
 void checkUnusedKeys(const Subject &subject, Findings &findings)
