@@ -103,7 +103,7 @@ class FirstAccount(StrictAccount):
     def check_old_versions(self):
         """An instance can restore its own group's objects from a bucket's backup, but cannot destroy the backup."""
         policy = self.aws("iam").get_role_policy(RoleName="csis-lab-us-east-2", PolicyName="csis-buckets")["PolicyDocument"]
-        bucket, group = policy["Statement"][0]["Resource"].split("/")[:2]
+        bucket, group = policy["Statement"][0]["Resource"][0].split("/")[:2]
         allowed = [
             Check("s3:GetObjectVersion", f"{bucket}/{group}/a"),
             Check("s3:ListBucketVersions", bucket, (("s3:prefix", f"{group}/"),)),

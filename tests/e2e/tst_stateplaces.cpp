@@ -55,7 +55,7 @@ QMap<QString, QString> emission(const QString &tree)
         const QString path = walk.next();
         const QString name = QDir(tree).relativeFilePath(path).replace(u".gitignore"_s, u"gitignore"_s);
         if (!name.endsWith(".tfbackend.hcl"_L1) && !name.endsWith("run-summary.json"_L1))
-            files.insert(name, name.contains("/reconciler"_L1) ? QString() : apartFromStates(fileBytes(path))); // the golden copies are cut short
+            files.insert(name, apartFromStates(fileBytes(path)));
     }
     return files;
 }
@@ -168,15 +168,17 @@ private Q_SLOTS:
             for (QByteArray *text : {&here, &there, &disksFile, &bucketsFile})
                 text->replace("PORT", port);
         }
+        const QStringList generate{u"generate"_s, u"identity"_s, u"storage"_s, u"instance-image"_s, u"--no-tool"_s};
+        const QString example = m_tree + u"-own"_s;
+        QVERIFY(copyFolder(m_tree, example));
+        CSIS_ENDS_WITH(runProgram(generate, example, m_variables), 0);
         QVERIFY(writeBytes(m_tree + u"/cfg/state.yml"_s,
                            "state_backends:\n  - name: here\n    is_default: true\n    " + here + "\n  - name: team-bucket\n    aliases: [bucket]\n    " + there + '\n'));
 
         // The emission is the example's own apart from where states are kept, and as the tool lays it out.
-        const Printed generated = call({u"generate"_s, u"identity"_s, u"storage"_s, u"instance-image"_s, u"--no-tool"_s});
+        const Printed generated = call(generate);
         CSIS_ENDS_WITH(generated, 0);
-        QMap<QString, QString> golden;
-        const QString goldenTree = sourceDir() + u"/tests/golden/complete"_s;
-        golden = emission(goldenTree);
+        const QMap<QString, QString> golden = emission(example);
         const QMap<QString, QString> made = emission(m_tree);
         QCOMPARE(made.keys(), golden.keys());
         for (const QString &name : golden.keys())

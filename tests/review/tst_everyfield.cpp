@@ -45,7 +45,7 @@ QStringList valuesFor(const schema::Field &field, const config::Configuration &p
             u"Berlin|2h|us-east-2b|us-west-2|subnet-0a1b2c3d|vpc-0a1b2c3d|sg-0a1b2c3d|snap-0a1b2c3d|fs-"
             u"0a1b2c3d|ami-0a1b2c3d|"
             "s3://other|arn:aws:iam::aws:policy/other|192.0.2.0/24|"
-            "'210987654321'|'>=1.0'|600|false|ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAICCCCCCCCCCCCCCCCCCCtxDJHRPDui7bWMs6y1other00"_s
+            "'210987654321'|'>=1.0'|600|4GiB|false|ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAICCCCCCCCCCCCCCCCCCCtxDJHRPDui7bWMs6y1other00"_s
                 .split(u'|');
     for (QString &value : values)
         value = field.isList() ? u'[' + value + u']' : value;

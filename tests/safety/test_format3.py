@@ -29,7 +29,7 @@ def keep_the_old_defaults(project):
 
 def root_modules(project):
     """Without the entries that the declaration has gained besides the accounts, and the limit on retries."""
-    added = re.compile(r'(?m)^ +("(mounts|owner|package|updates) |join\(" ", \["mount |max_retries ).*\n| +(?= = )')
+    added = re.compile(r'(?m)^ +("(filter|guards|mounts|owner|package|updates) |join\(" ", \["mount |max_retries ).*\n| +(?= = )')
     patterns = ("generated/**/*.tf", "generated/**/guards.json")
     return {
         path.relative_to(project): added.sub("", without_program(path.read_text()))

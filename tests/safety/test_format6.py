@@ -35,8 +35,8 @@ class Format6(ProjectTest):
     def test_03_nothing_is_replaced(self):
         self.assertEqual(self.running(), sorted(one["id"] for one in self.record("resources")["instances"].values()))
         run = self.plan()
-        self.assertEqual((len(run.named("plan")), run.count("replace", "destroy")), (4, 0))
-        plans = [json.loads(pathlib.Path(plan["path"]).read_text()) for plan in run.named("plan")]
+        self.assertEqual((len(run.named("plan")), run.count("replace", "destroy")), (5, 0))  # the account's is first
+        plans = [json.loads(pathlib.Path(plan["path"]).read_text()) for plan in run.named("plan")[1:]]
         changed = {one["type"] for plan in plans for one in plan["resource_changes"] if one["change"]["actions"] != ["no-op"]}
         self.assertLessEqual(changed, {"aws_ssm_parameter"})  # a newer reconciler
         self.assertRegex(self.cli("bootstrap", "--plan").stderr, r"0 to add, \d+ to change, 0 to destroy")  # the tag of its UUID
