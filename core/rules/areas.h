@@ -38,6 +38,7 @@ QList<Rule> releaseRules();
 QList<Rule> reportRules();
 QList<Rule> projectRules();
 QList<Rule> mountRules();
+QList<Rule> referenceRules();
 // Without a judgement: what is said while a tree is read.
 QList<Rule> readingRules();
 QList<Rule> executableRules();

@@ -93,7 +93,17 @@ void judgeZones(const Subject &subject, Findings &findings)
         const auto isZoned = [&](const model::Storage *storage) {
             return storage && subject.facts->of(*storage).isZoned;
         };
-        if (instance.availabilityZone.isEmpty() && std::ranges::none_of(mounted, isZoned))
+        // A volume without a zone is where its own runtime puts it. Another region is storage.unreachable.
+        const auto zoneInOtherRuntime = [&](const model::Storage *storage) {
+            const Facts::Stored known = storage ? subject.facts->of(*storage) : Facts::Stored();
+            if (!known.traits || !known.traits->zonal || known.isZoned || known.builder->runtime == instance.runtime)
+                return QString();
+            const auto *own = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, instance.runtime);
+            const model::AwsRuntime *other = aws::runtimeOf(configuration, *known.builder);
+            return own && other && own->region == other->region ? runtimePlacement(*other, true).zone : QString();
+        };
+        const auto hasZone = [&](const model::Storage *storage) { return isZoned(storage) || !zoneInOtherRuntime(storage).isEmpty(); };
+        if (instance.availabilityZone.isEmpty() && std::ranges::none_of(mounted, hasZone))
             continue; // nothing but its runtime places it
         QList<Claim> claims;
         if (const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, instance.runtime)) {
@@ -103,7 +113,7 @@ void judgeZones(const Subject &subject, Findings &findings)
                 claims.append({place.zone, place.who, runtime->ref(), u"networking"_s});
             for (const model::Storage *storage : mounted) {
                 const model::StorageTraits *traits = storage ? subject.facts->of(*storage).traits : nullptr;
-                if (hasOwnZone && traits && traits->zonal && !isZoned(storage))
+                if (hasOwnZone && traits && traits->zonal && !hasZone(storage))
                     claims.append({place.zone, RuleText::tr("storage '%1'").arg(storage->name), storage->ref(), u"name"_s});
             }
         }
@@ -111,6 +121,8 @@ void judgeZones(const Subject &subject, Findings &findings)
         for (const model::Storage *storage : mounted) {
             if (isZoned(storage))
                 claims.append({storage->availabilityZone, RuleText::tr("storage '%1'").arg(storage->name), storage->ref(), u"availability_zone"_s});
+            else if (const QString zone = zoneInOtherRuntime(storage); !zone.isEmpty())
+                claims.append({zone, RuleText::tr("storage '%1'").arg(storage->name), storage->ref(), u"type"_s});
         }
         QMap<QString, QStringList> zones; // zone -> claimants, in the order met
         for (const Claim &claim : std::as_const(claims)) {

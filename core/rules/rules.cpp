@@ -82,7 +82,7 @@ const QList<Rule> &allRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingChangeRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
         + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules() + separationRules() + imageFitRules() + sshRules() + institutionRules()
-        + misleadingInputRules() + launchSourceRules();
+        + misleadingInputRules() + launchSourceRules() + referenceRules();
     return rules;
 }
 

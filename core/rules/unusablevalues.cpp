@@ -140,10 +140,6 @@ private:
                      tr("`home` is empty, so a replacement loses the home directories. Remove the key, "
                         "or write `none` if you want that."))
                 .severity = Severity::Error;
-        if (const model::Storage *home = m_project.storage(instance.home); home && home->type == "s3"_L1)
-            m_findings.add(home->ref(), u"type"_s,
-                           tr("A bucket cannot hold the home directories of '%1'. Use `ebs` or `efs`.")
-                               .arg(instance.name));
     }
 
     void checkSchedule(const model::Instance &instance, const model::Schedule &schedule)
@@ -216,8 +212,21 @@ void checkProjectId(const Subject &subject, Findings &findings)
 
 void checkUnusableValues(const Subject &subject, Findings &findings)
 {
-    if (subject.configuration.isSingleFile)
+    const config::Configuration &project = subject.configuration;
+    if (project.isSingleFile)
         ValueChecker(subject, findings).check();
+    for (const model::Instance &instance : project.instances) {
+        const model::Storage *home = instance.home.isEmpty() ? nullptr : project.storage(instance.home);
+        if (!home || !project.builderAs<model::S3Builder>(config::BuilderClass::Storage, home->type))
+            continue;
+        if (project.isSingleFile)
+            findings.add(home->ref(), u"type"_s,
+                         ValueChecker::tr("A bucket cannot hold the home directories of '%1'. Use `ebs` or `efs`.")
+                             .arg(instance.name));
+        else
+            findings.add(instance.ref(), u"home"_s,
+                         ValueChecker::tr("A bucket cannot hold home directories. Name an EBS or EFS storage."));
+    }
 }
 
 QList<Diagnostic> tagsCutByComments(const yaml::Node &singleFile, const QByteArray &text)
