@@ -69,8 +69,40 @@ private Q_SLOTS:
         QCOMPARE(view.model()->index(0, 0).data().toString(), u"cfg/a.yml  2"_s);
         view.model()->setGrouping(Grouping::ByRule);
         QCOMPARE(view.model()->rowCount(), 2);
-        QCOMPARE(view.model()->index(1, 0).data().toString(), u"ref.unknown  2"_s);
-        QCOMPARE(view.model()->index(0, ProblemModel::Place, view.model()->index(1, 0)).data().toString(), u"cfg/a.yml:4"_s);
+        QCOMPARE(view.model()->index(0, 0).data().toString(), u"ref.unknown  2"_s);
+        QCOMPARE(view.model()->index(0, ProblemModel::Place, view.model()->index(0, 0)).data().toString(), u"cfg/a.yml:4"_s);
+    }
+
+    void manyWarningsTakeOneLineBelowTheErrors()
+    {
+        ProblemView view;
+        QAbstractItemModelTester tester(view.model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
+        QList<Diagnostic> found;
+        for (int i = 0; i < 49; ++i)
+            found.append(finding(u"cfg/%1.yml"_s.arg(i % 7), i, u"field.no-effect"_s, Severity::Warning, u"Nothing reads key %1"_s.arg(i)));
+        found << finding(u"z.yml"_s, 1, u"other"_s, Severity::Warning, u"A single one"_s)
+              << finding(u"z.yml"_s, 2, u"ref.unknown"_s, Severity::Error, u"No such image"_s);
+        const auto lines = [&] {
+            QStringList texts;
+            for (QModelIndex row = view.tree()->model()->index(0, 0); row.isValid(); row = view.tree()->indexBelow(row))
+                texts.append(row.data().toString());
+            return texts;
+        };
+        view.setDiagnostics(found);
+        const QStringList folded{u"z.yml  2"_s, u"No such image"_s, u"A single one"_s, u"49 of this kind, such as: Nothing reads key 0"_s};
+        QCOMPARE(lines(), folded);
+        QCOMPARE(view.asText().count(u'\n'), 51);
+        view.filter()->setText(u"key 48"_s);
+        QCOMPARE(lines().last(), u"Nothing reads key 48"_s);
+        view.filter()->clear();
+        QCOMPARE(lines(), folded);
+
+        // It stays open while the user fixes one after the other.
+        view.tree()->setCurrentIndex(view.tree()->model()->index(1, 0));
+        QTest::keyClick(view.tree(), Qt::Key_Return);
+        view.setDiagnostics(found.mid(1));
+        QCOMPARE(lines().size(), 4 + 48);
+        QCOMPARE(view.model()->index(0, ProblemModel::Place, view.model()->index(1, 0)).data().toString(), u"cfg/1.yml:2"_s);
     }
 
     void aNewListKeepsWhatIsStillThere()

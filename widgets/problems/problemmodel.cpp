@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/problems/problemmodel.h"
 
+#include "core/base/problemfolding.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 
@@ -37,18 +38,42 @@ QList<ProblemModel::Group> ProblemModel::grouped(const QList<Diagnostic> &diagno
 {
     QList<Group> groups;
     QHash<QString, qsizetype> at;
+    const ProblemFolding folding(diagnostics);
     for (qsizetype i = 0; i < diagnostics.size(); ++i) {
-        const QString key = keyOf(diagnostics.at(i));
+        const bool folds = folding.folds(diagnostics.at(i));
+        const QString key = folds ? u"1%1%2"_s.arg(int(diagnostics.at(i).severity)).arg(diagnostics.at(i).id) : u'0' + keyOf(diagnostics.at(i));
         const auto known = at.constFind(key);
         if (known == at.cend()) {
             at.insert(key, groups.size());
-            groups.append({m_nextId++, key, {i}});
+            groups.append({m_nextId++, key, {i}, folds});
         } else {
             groups[*known].rows.append(i);
         }
     }
+    const auto severityOf = [&](qsizetype row) { return diagnostics.at(row).severity; };
+    for (Group &group : groups) {
+        std::ranges::stable_sort(group.rows, {}, severityOf);
+        group.key.prepend(QString::number(int(severityOf(group.rows.first()))));
+    }
     std::ranges::sort(groups, {}, &Group::key);
     return groups;
+}
+
+QVariant ProblemModel::foldData(const Group &group, int column, int role) const
+{
+    const Diagnostic &first = m_diagnostics.at(group.rows.first());
+    const QString line = ProblemFolding::lineOf(first.message, group.rows.size());
+    switch (role) {
+    case Qt::DisplayRole: return column == Message ? line : column == Rule ? first.id : QString();
+    case Qt::DecorationRole:
+        return column == Message ? look::icon(severityName(first.severity), roleOf(first.severity)) : QVariant();
+    case Qt::ForegroundRole:
+        return column == Message ? QVariant() : QVariant(look::Look::instance().colour(look::Role::Muted));
+    case Qt::ToolTipRole: return line;
+    case Qt::AccessibleTextRole: return column == Message ? u"%1: %2"_s.arg(severityName(first.severity), line) : QString();
+    case FoldRole: return group.key;
+    default: return {};
+    }
 }
 
 void ProblemModel::setDiagnostics(const QList<Diagnostic> &diagnostics)
@@ -66,6 +91,7 @@ void ProblemModel::setDiagnostics(const QList<Diagnostic> &diagnostics)
         m_diagnostics = diagnostics;
         for (int i = 0; i < int(m_groups.size()); ++i) {
             const QModelIndex group = index(i, 0);
+            Q_EMIT dataChanged(group, group.siblingAtColumn(ColumnCount - 1));
             Q_EMIT dataChanged(index(0, 0, group), index(rowCount(group) - 1, ColumnCount - 1, group));
         }
         return;
@@ -178,11 +204,14 @@ QVariant ProblemModel::data(const QModelIndex &index, int role) const
         return {};
     if (index.internalId() == 0) {
         const Group &group = m_groups.at(index.row());
+        if (group.isFold)
+            return foldData(group, index.column(), role);
         if (index.column() != Message)
             return {};
+        const QString name = keyOf(m_diagnostics.at(group.rows.first()));
         switch (role) {
         case Qt::DisplayRole:
-            return u"%1  %2"_s.arg(group.key.isEmpty() ? tr("The whole project") : group.key).arg(group.rows.size());
+            return u"%1  %2"_s.arg(name.isEmpty() ? tr("The whole project") : name).arg(group.rows.size());
         case Qt::DecorationRole:
             return look::icon(m_grouping == Grouping::ByFile ? u"file"_s : u"gate"_s, look::Role::Muted);
         case Qt::FontRole: {
@@ -191,7 +220,7 @@ QVariant ProblemModel::data(const QModelIndex &index, int role) const
             return bold;
         }
         case Qt::AccessibleTextRole:
-            return tr("%1, %n problem(s)", nullptr, int(group.rows.size())).arg(group.key);
+            return tr("%1, %n problem(s)", nullptr, int(group.rows.size())).arg(name);
         default:
             return {};
         }
@@ -206,7 +235,8 @@ QVariant ProblemModel::data(const QModelIndex &index, int role) const
             return finding.id;
         if (finding.where.file.isEmpty())
             return {};
-        return m_grouping == Grouping::ByFile ? u"%1:%2"_s.arg(at.line + 1).arg(at.column + 1)
+        return m_grouping == Grouping::ByFile && !m_groups.at(groupOf(index.internalId())).isFold
+                                              ? u"%1:%2"_s.arg(at.line + 1).arg(at.column + 1)
                                               : u"%1:%2"_s.arg(finding.where.file).arg(at.line + 1);
     case Qt::DecorationRole:
         if (index.column() == Message)

@@ -12,13 +12,14 @@ namespace csis::problems {
 
 enum class Grouping { ByFile, ByRule };
 
-/// Findings in groups. A whole new list in one call; groups and rows that are still there stay.
+/// Findings in groups, errors first. A whole new list in one call; groups and rows that are still there stay.
 class ProblemModel : public QAbstractItemModel
 {
     Q_OBJECT
 public:
     enum Column { Message, Place, Rule, ColumnCount };
-    enum Role { IndexRole = Qt::UserRole, SeverityRole };
+    /// FoldRole: of a group that stands for the many warnings or notes of one rule, a text that identifies it.
+    enum Role { IndexRole = Qt::UserRole, SeverityRole, FoldRole };
 
     using QAbstractItemModel::QAbstractItemModel;
 
@@ -39,11 +40,13 @@ public:
 private:
     struct Group {
         quint64 id = 0; ///< stays the group's own while rows come and go
-        QString key;
+        QString key;    ///< identifies and orders it
         QList<qsizetype> rows; ///< places in m_diagnostics
+        bool isFold = false;
     };
     QList<Group> grouped(const QList<Diagnostic> &diagnostics) const;
     QString keyOf(const Diagnostic &diagnostic) const;
+    QVariant foldData(const Group &group, int column, int role) const;
     qsizetype groupOf(quint64 id) const { return m_places.value(id, -1); }
     void placeGroups();
 

@@ -122,11 +122,11 @@ ProblemView::ProblemView(QWidget *parent)
 
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_proxy->setText(text);
+        expandGroups();
         refresh();
     });
     connect(m_grouping, &QComboBox::currentIndexChanged, this, [this](int index) {
         m_model->setGrouping(index == 0 ? Grouping::ByFile : Grouping::ByRule);
-        m_tree->expandAll();
     });
     connect(m_tree, &QTreeView::doubleClicked, this, [this] {
         if (const Diagnostic *finding = current())
@@ -146,13 +146,27 @@ ProblemView::ProblemView(QWidget *parent)
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this, &ProblemView::refreshButtons);
     connect(m_tree, &QTreeView::customContextMenuRequested, this, &ProblemView::showMenu);
     connect(m_proxy, &QAbstractItemModel::rowsInserted, m_tree, [this](const QModelIndex &parent, int first, int last) {
-        if (!parent.isValid()) {
-            for (int row = first; row <= last; ++row)
-                m_tree->expand(m_proxy->index(row, 0));
-        }
+        if (!parent.isValid())
+            expandGroups(first, last);
     });
-    connect(m_proxy, &QAbstractItemModel::modelReset, m_tree, &QTreeView::expandAll);
+    connect(m_proxy, &QAbstractItemModel::modelReset, m_tree, [this] { expandGroups(); });
+    connect(m_tree, &QTreeView::expanded, this, [this](const QModelIndex &group) {
+        if (m_filter->text().isEmpty())
+            m_openFolds.insert(group.data(ProblemModel::FoldRole).toString());
+    });
+    connect(m_tree, &QTreeView::collapsed, this,
+            [this](const QModelIndex &group) { m_openFolds.remove(group.data(ProblemModel::FoldRole).toString()); });
     refresh();
+}
+
+// A filter shows what it has found inside the folds.
+void ProblemView::expandGroups(int first, int last)
+{
+    for (int row = first; row <= last && row < m_proxy->rowCount(); ++row) {
+        const QModelIndex group = m_proxy->index(row, 0);
+        const QString fold = group.data(ProblemModel::FoldRole).toString();
+        m_tree->setExpanded(group, fold.isEmpty() || m_openFolds.contains(fold) || !m_filter->text().isEmpty());
+    }
 }
 
 void ProblemView::setDiagnostics(const QList<Diagnostic> &diagnostics)

@@ -6,6 +6,7 @@
 #include "widgets/problems/problemmodel.h"
 
 #include <QPointer>
+#include <QSet>
 #include <QWidget>
 
 class QBoxLayout;
@@ -63,6 +64,7 @@ protected:
 
 private:
     void refresh();
+    void expandGroups(int first = 0, int last = INT_MAX);
     void setJudged(bool judged);
     void showMenu(const QPoint &at);
     void refreshButtons();
@@ -74,6 +76,7 @@ private:
     FixSource m_source;
     QList<Fix> m_fixes; ///< of the chosen finding
     int m_asked = 0; ///< counts the questions for them; only the last one's answer is taken
+    QSet<QString> m_openFolds; ///< those that the user has opened, by ProblemModel::FoldRole
     QPointer<QMenu> m_menu;
     ProblemModel *m_model;
     ProblemProxy *m_proxy;
