@@ -138,7 +138,8 @@ QString fallbackValue(const Configuration &tree, const schema::Field &field, con
 QList<Mention> mentionsToRemove(const Loaded &loaded, const model::ItemRef &ref,
                                 const QList<Mention> &mentions, Referrers referrers)
 {
-    QList<Mention> found = referrers == Referrers::Keep ? QList<Mention>() : mentions;
+    QList<Mention> found =
+        referrers == Referrers::Keep || !loaded.configuration->item(ref) ? QList<Mention>() : mentions;
     QSet<std::pair<QString, qsizetype>> kept;
     if (referrers == Referrers::Remove) {
         for (const Fallback &fallback : fallbacksOf(loaded, ref, found))
@@ -146,7 +147,7 @@ QList<Mention> mentionsToRemove(const Loaded &loaded, const model::ItemRef &ref,
     }
     found.removeIf([&](const Mention &one) {
         const bool goesWithItem = one.from == ref && one.key != "name"_L1;
-        return goesWithItem || kept.contains({one.where.file, one.where.range.begin.offset});
+        return goesWithItem || one.byDefault || kept.contains({one.where.file, one.where.range.begin.offset});
     });
     return found;
 }
@@ -192,7 +193,7 @@ QList<Fallback> fallbacksOf(const Loaded &loaded, const model::ItemRef &ref, con
 {
     QList<Fallback> found;
     for (const Mention &mention : mentions) {
-        if (mention.from == ref)
+        if (mention.from == ref || mention.byDefault)
             continue;
         const yaml::Node root = loaded.documents.value(mention.where.file).root;
         const Position at = mention.where.range.begin;

@@ -3,6 +3,7 @@
 #include "core/config/itemedits.h"
 
 #include "core/base/names.h"
+#include "core/config/inactiveoverlays.h"
 #include "core/config/namedvalues.h"
 #include "core/config/say.h"
 #include "core/model/registry.h"
@@ -30,6 +31,9 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
         return failure(u"edit.name-taken"_s, Say::tr("It needs a name"));
     if (const model::Item *other = itemOf({ref.kind, canonical}); other && other != item)
         return failure(u"edit.name-taken"_s, Say::tr("The name %1 is taken").arg(name));
+    // The overlay's entry would become a change of this item.
+    if (const QString file = declarationOf(loaded, {ref.kind, canonical}).file; !file.isEmpty() && !itemOf({ref.kind, canonical}))
+        return failure(u"edit.name-taken"_s, Say::tr("The name %1 is taken in %2").arg(name, file));
     QMap<QString, QList<TextEdit>> edits;
     edits[item->file].append({own.range(), yaml::writeScalar(name, own.style())});
     edits[item->file] += keepImpliedValues(*item);
@@ -37,10 +41,10 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
         const yaml::Node root = loaded.documents.value(mention.where.file).root;
         const Position at = mention.where.range.begin;
         const yaml::Node scalar = yaml::at(root, yaml::pathAt(root, at.line, at.column));
-        if (safeName(scalar.text()) != ref.name)
+        if (mention.byDefault || safeName(scalar.text()) != ref.name)
             continue;
         const QString text = yaml::writeScalar(name, mention.style == yaml::Style::Plain ? yaml::Style::Flow : mention.style);
-        if (const QList<TextEdit> kept = renameKeepingMountPoint(*loaded.configuration, mention, ref.name, text); !kept.isEmpty()) {
+        if (const QList<TextEdit> kept = renameKeepingMountPoint(*loaded.configuration, root, mention, ref.name, text); !kept.isEmpty()) {
             edits[mention.where.file] += kept;
             continue;
         }
@@ -62,7 +66,7 @@ QStringList filesFor(const Loaded &loaded, const QStringList &files, const QStri
     QStringList found;
     for (const QString &file : files) {
         const schema::Kind *document = model::documentKindOf(file);
-        if (document && document->field(kind) && !file.startsWith("overlays/"_L1))
+        if (document && document->field(kind) && !isInOverlayFolder(file))
             found.append(file);
     }
     std::ranges::stable_sort(found, std::ranges::greater(),

@@ -6,6 +6,7 @@
 #include "core/base/plainmessage.h"
 #include "core/config/emptyproject.h"
 #include "core/config/impliedvalues.h"
+#include "core/config/inactiveoverlays.h"
 #include "core/config/loadstate.h"
 #include "core/config/projectdefaults.h"
 #include "core/config/singlefileloader.h"
@@ -53,7 +54,8 @@ void takeFiles(LoadState &state, QHash<QString, CachedFilePtr> &cache)
     const QHash<QString, CachedFilePtr> known = std::exchange(cache, {});
     for (const auto &[path, bytes] : state.tree.files.asKeyValueRange()) {
         const QString folder = folderOf(path);
-        if (folder.isEmpty() && !state.options.overlays.contains(path) && !state.cfgFiles.contains(path))
+        const bool isUsed = !folder.isEmpty() || state.options.overlays.contains(path) || state.cfgFiles.contains(path);
+        if (!isUsed && !isInOverlayFolder(path))
             continue;
         CachedFilePtr file = known.value(path);
         if (!file || file->bytes != bytes) {
@@ -61,7 +63,8 @@ void takeFiles(LoadState &state, QHash<QString, CachedFilePtr> &cache)
             refresh(*file, bytes, state.tree.root);
         }
         cache.insert(path, file);
-        state.files.push_back(std::move(file));
+        if (isUsed)
+            state.files.push_back(std::move(file));
     }
 }
 
@@ -187,8 +190,9 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
     takeFiles(state, m_cache->files);
     state.configuration.digest = digestOfFiles(state.files);
     Loaded loaded;
-    for (const CachedFilePtr &file : state.files) {
+    for (const CachedFilePtr &file : std::as_const(m_cache->files))
         loaded.documents.insert(file->path, file->document);
+    for (const CachedFilePtr &file : state.files) {
         if (file->folder == "cfg"_L1)
             state.cfgFiles.append(file->path);
         else if (!file->folder.isEmpty())
@@ -201,7 +205,7 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
     }
 
     for (auto file = tree.unreadable.begin(); file != tree.unreadable.end(); ++file) {
-        if (!options.overlays.contains(file.key()))
+        if (!options.overlays.contains(file.key()) && !isInOverlayFolder(file.key()))
             state.error(file->id, file->message, {file.key(), {}});
     }
     if (tree.files.contains(model::singleFile) && !options.overlays.contains(model::singleFile))

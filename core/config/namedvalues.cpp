@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/config/namedvalues.h"
 
+#include "core/config/inactiveoverlays.h"
+#include "core/config/projectedit.h"
 #include "core/model/singlefile.h"
-#include "core/yaml/derived.h"
 #include "core/yaml/edits.h"
+
+#include <QDir>
 
 #include <algorithm>
 
@@ -34,24 +37,30 @@ QList<TextEdit> keepImpliedValues(const model::Item &item)
     return {};
 }
 
-QList<TextEdit> renameKeepingMountPoint(const Configuration &configuration, const Mention &mention,
-                                        const QString &storage, const QString &text)
+QList<TextEdit> renameKeepingMountPoint(const Configuration &configuration, const yaml::Node &root,
+                                        const Mention &mention, const QString &storage, const QString &text)
 {
-    const model::Instance *instance =
-        mention.key == "storages.name"_L1 ? configuration.instance(mention.from.name) : nullptr;
-    if (!instance || instance->mountRoot.isEmpty())
+    if (mention.key != "storages.name"_L1)
         return {};
-    const auto mount = std::ranges::find(instance->storages, storage, &model::StorageMapping::storage);
-    if (mount == instance->storages.end() || mount->node.entry(u"mount_point") ||
-        instance->placeOf(mount->node).file != mention.where.file)
+    // The mount is read from its file, which may be an inactive overlay.
+    const QString &file = mention.where.file;
+    const yaml::Node written = yaml::at(root, entryPath(root, mention.from));
+    const model::Instance *instance = configuration.instance(mention.from.name);
+    const bool overridesRoot =
+        isInOverlayFolder(file) && !configuration.overlays.contains(file) && written.entry(u"mount_root");
+    const QString mountRoot =
+        instance && !overridesRoot ? instance->mountRoot : written.find(u"mount_root").text();
+    const QList<yaml::Node> mounts = yaml::asList(written.find(u"storages"));
+    const auto mount = std::ranges::find(mounts, mention.where.range, [](const yaml::Node &one) {
+        return (one.isScalar() ? one : one.find(u"name")).range();
+    });
+    if (mountRoot.isEmpty() || mount == mounts.end() || mount->entry(u"mount_point"))
         return {};
-    const QString path = yaml::writeScalar(mount->mountPoint, yaml::Style::Flow);
-    if (!yaml::writtenForm(mount->node).isScalar())
-        return {insertBeforeName(yaml::writtenForm(mount->node), u"mount_point"_s, path),
-                {mention.where.range, text}};
+    const QString path = yaml::writeScalar(QDir::cleanPath(mountRoot + u'/' + storage), yaml::Style::Flow);
+    if (!mount->isScalar())
+        return {insertBeforeName(*mount, u"mount_point"_s, path), {mention.where.range, text}};
     const QString entry = u"{name: %1, mount_point: %2}"_s.arg(text, path);
-    const bool isWholeList = yaml::writtenForm(instance->node.find(u"storages")).isScalar();
-    return {{mention.where.range, isWholeList ? u"[%1]"_s.arg(entry) : entry}};
+    return {{mention.where.range, written.find(u"storages").isScalar() ? u"[%1]"_s.arg(entry) : entry}};
 }
 
 } // namespace csis::config

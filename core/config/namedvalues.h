@@ -12,7 +12,7 @@ QList<TextEdit> keepImpliedValues(const model::Item &item);
 
 /// Puts `text` in place of the storage's name in an attachment whose mount point comes from `mount_root`, and
 /// writes that mount point. Empty for any other mention.
-QList<TextEdit> renameKeepingMountPoint(const Configuration &configuration, const Mention &mention,
-                                        const QString &storage, const QString &text);
+QList<TextEdit> renameKeepingMountPoint(const Configuration &configuration, const yaml::Node &root,
+                                        const Mention &mention, const QString &storage, const QString &text);
 
 } // namespace csis::config

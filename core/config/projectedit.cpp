@@ -5,6 +5,7 @@
 #include "core/base/linediff.h"
 #include "core/base/names.h"
 #include "core/config/impliedvalues.h"
+#include "core/config/inactiveoverlays.h"
 #include "core/config/say.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
@@ -314,7 +315,10 @@ void ProjectEdit::remove(const Place &place)
 void ProjectEdit::removeEntry(const Place &place)
 {
     const Place holder = place.parent();
-    const bool goesToo = at(holder).size() <= 1 && holder.path.size() > 1 && !mustStayWhenEmpty(holder.path);
+    // Without its list, an overlay would leave the project's list in effect.
+    const bool isInOverlay = m_loaded.configuration && isOverlay(*m_loaded.configuration, place.file);
+    const bool goesToo =
+        at(holder).size() <= 1 && holder.path.size() > 1 && !mustStayWhenEmpty(holder.path) && !isInOverlay;
     remove(goesToo ? holder : place);
 }
 

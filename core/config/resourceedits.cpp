@@ -3,7 +3,9 @@
 #include "core/config/resourceedits.h"
 
 #include "core/base/names.h"
+#include "core/config/inactiveoverlays.h"
 #include "core/config/say.h"
+#include "core/config/syntaxerrors.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/schema/shorthand.h"
@@ -41,6 +43,14 @@ QString typedValue(const schema::Field *field, const QString &value)
 Result<QList<FileEdit>> renameKeepingResource(const Loaded &loaded, const QMap<QString, QByteArray> &files,
                                               const model::ItemRef &item, const QString &name)
 {
+    // A reference in the unread part of an overlay would keep the old name.
+    for (const auto &[file, document] : loaded.documents.asKeyValueRange()) {
+        if (isInOverlayFolder(file) && std::ranges::any_of(document.diagnostics, losesText) &&
+            QString::fromUtf8(files.value(file)).contains(item.name, Qt::CaseInsensitive))
+            return failure(
+                u"edit.unsupported"_s,
+                Say::tr("%1 names %2, but has a syntax error. Fix that first.").arg(file, item.name));
+    }
     Result<QList<FileEdit>> edits = renameItem(loaded, item, name, mentionsOf(loaded, item));
     if (!edits || (item.kind != "storages"_L1 && item.kind != "instances"_L1 && item.kind != "users"_L1) ||
         safeName(name) == item.name)

@@ -49,10 +49,11 @@ void readApply(ApplyFlag &flag, const yaml::Node &node, const Field &field, sche
     flag.on = !flag.names.isEmpty();
 }
 
-void addApply(Describe<ConfigMap> &d, const QString &name, ApplyFlag ConfigMap::*member, const QString &doc, const QString &defaultText = u"false"_s)
+void addApply(Describe<ConfigMap> &d, const QString &name, const QString &refersTo, ApplyFlag ConfigMap::*member, const QString &doc,
+              const QString &defaultText = u"false"_s)
 {
     d.custom({.name = name, .type = FieldType::TextList, .defaultText = defaultText, .choices = {u"true"_s, u"false"_s},
-              .mayBeEncrypted = false, .oneTextForList = true, .effect = Effect::Gate,
+              .refersTo = refersTo, .mayBeEncrypted = false, .oneTextForList = true, .effect = Effect::Gate,
               .doc = doc + u' ' + Say::tr("true, false, or the names of builders and runtimes.")},
              [member](ConfigMap &config, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                  readApply(config.*member, node, field, binder);
@@ -114,10 +115,10 @@ const Kind &configMapKind()
         Describe<ConfigMap> d({.key = u"config"_s, .singular = Say::tr("settings"),
                                .doc = Say::tr("Project settings, and any keys of your own for templates."),
                                .unknown = UnknownKeys::Keep});
-        addApply(d, u"apply_identity"_s, &ConfigMap::applyIdentity, Say::tr("Which identity root modules may apply:"));
-        addApply(d, u"apply_storage"_s, &ConfigMap::applyStorage, Say::tr("Which storage root modules may apply:"));
-        addApply(d, u"apply_instances"_s, &ConfigMap::applyInstances, Say::tr("Which instance root modules may apply:"));
-        addApply(d, u"apply_release"_s, &ConfigMap::applyRelease, Say::tr("With `bake_images`, which releases tag their AMIs:"), u"true"_s);
+        addApply(d, u"apply_identity"_s, u"identity_roots"_s, &ConfigMap::applyIdentity, Say::tr("Which identity root modules may apply:"));
+        addApply(d, u"apply_storage"_s, u"storage_roots"_s, &ConfigMap::applyStorage, Say::tr("Which storage root modules may apply:"));
+        addApply(d, u"apply_instances"_s, u"instance_roots"_s, &ConfigMap::applyInstances, Say::tr("Which instance root modules may apply:"));
+        addApply(d, u"apply_release"_s, u"release_runtimes"_s, &ConfigMap::applyRelease, Say::tr("With `bake_images`, which releases tag their AMIs:"), u"true"_s);
         d.add(&ConfigMap::useStateBackends, {.name = u"use_state_backends"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Tooling,
                                              .doc = Say::tr("Root modules store their state in the declared backends and can read each other's outputs. Without a backend, the default is false.")})
             .add(&ConfigMap::moduleSourceBase,

@@ -3,6 +3,7 @@
 #include "core/rules/verdict.h"
 
 #include "core/base/plainmessage.h"
+#include "core/config/inactiveoverlays.h"
 #include "core/lifecycle/moves.h"
 #include "core/rules/finish.h"
 
@@ -17,6 +18,15 @@ namespace csis::rules {
 int Verdict::count(Severity severity) const
 {
     return int(std::ranges::count(diagnostics, severity, &Diagnostic::severity));
+}
+
+QList<Diagnostic> Verdict::allProblems() const
+{
+    if (overlayProblems.isEmpty())
+        return diagnostics;
+    QList<Diagnostic> all = diagnostics + overlayProblems;
+    std::ranges::stable_sort(all, {}, [](const Diagnostic &one) -> const QString & { return one.where.file; });
+    return all;
 }
 
 VerdictPtr withAges(const VerdictPtr &verdict, const live::AccountLook &account)
@@ -90,7 +100,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
         verdict.pending = review::pendingChanges(configuration, moved, {.omitsUnseen = true});
         const Subject subject{configuration, moved, run.dryRun, tree.files.value(config::stateReportFile), {}, outside.executables.get(),
                               outside.account.get(), nullptr, {}, &verdict.pending, std::ranges::none_of(verdict.diagnostics, stops), true,
-                              verdict.loaded.documents};
+                              config::activeDocuments(verdict.loaded.documents, configuration)};
         verdict.diagnostics += validate(subject);
         if (!subject.loads)
             verdict.pending = {};
@@ -105,7 +115,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
                 }
             }
         }
-        verdict.silenced = finish(verdict.diagnostics, subject, tree.files, verdict.loaded.documents);
+        verdict.silenced = finish(verdict.diagnostics, subject, tree.files, subject.documents);
     }
     if (!verdict.emitted) {
         const auto first = std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity);

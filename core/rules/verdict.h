@@ -33,8 +33,12 @@ struct Verdict {
     std::shared_ptr<const QMap<QString, QByteArray>> onDisk;
     QMap<QString, QString> unreadable; ///< what is there and could not be read, with the reason
     double milliseconds = 0;       ///< time the job took
+    /// Of the inactive overlays. They block nothing, and may be of a slightly earlier text.
+    QList<Diagnostic> overlayProblems = {};
 
     int count(Severity severity) const;
+    /// `diagnostics` and `overlayProblems`, sorted by file and place.
+    QList<Diagnostic> allProblems() const;
 };
 
 /// What was found out beside the tree itself. Null: nobody asked.

@@ -29,6 +29,18 @@ class Commands(typed.TypedInput):
         self.cli("remove", "storage:c", "instance:web")
         self.assertNotRegex(self.read(FILE), "name: (c|web)")
 
+    def test_inactive_overlays_are_renamed_and_validated(self):
+        overlay = "overlays/trial.yaml"
+        self.write(overlay, "storages:\n  - name: data\n    tags: {Tier: slow}\n")
+        self.cli("rename", "storage", "data", "west")
+        self.assertIn("- name: west\n", self.read(overlay))
+        self.cli("validate")
+        self.cli("remove", "storage", "west")
+        self.assertNotIn("west", self.read(overlay))
+        self.write(overlay, 'instances:\n  - name: "web\n')
+        self.assertIn(overlay + ":2:", self.cli("validate", code=1).text)
+        self.cli("rename", "alice", "ann")
+
     def test_an_ambiguous_name_lists_the_choices(self):
         text = PROJECT.replace("data", "web")
         self.write(FILE, text)

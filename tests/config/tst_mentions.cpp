@@ -38,9 +38,49 @@ private Q_SLOTS:
         const config::Loaded loaded = config::Loader().load(test::treeOf(test::sourceDir() + u"/examples/complete"_s), {});
         QVERIFY(loaded.configuration);
         QStringList places;
-        for (const config::Mention &mention : config::mentionsOf(loaded, {kind, name}))
-            places.append(mention.where.file + u' ' + mention.key);
+        for (const config::Mention &mention : config::mentionsOf(loaded, {kind, name})) {
+            if (!mention.byDefault)
+                places.append(mention.where.file + u' ' + mention.key);
+        }
         QTEST(places, "places");
+    }
+
+    void anOmittedKeyNamesTheDefault()
+    {
+        const config::Loaded loaded = config::Loader().load(test::smallTree(
+            {{u"storages/more.yaml"_s, "storages:\n  - {name: said, type: default}\n  - {name: named, type: aws-ebs}\n"},
+             {u"overlays/a.yaml"_s, "storages:\n  - {name: named, size: 9}\n  - {name: added}\n  - {name: gone, undeclare: true}\n"}}));
+        const auto users = [&](const QString &kind, const QString &name) {
+            QStringList found;
+            for (const config::Mention &mention : config::mentionsOf(loaded, {kind, name}))
+                found.append(mention.from.name + u'.' + mention.key + (mention.byDefault ? u"?"_s : QString()));
+            return found.join(u' ');
+        };
+        QCOMPARE(users(u"storage_builders"_s, u"aws-ebs"_s), u"added.type? data_vol.type? said.type? named.type"_s);
+        // Instances and storages have the runtime of their builder.
+        QCOMPARE(users(u"runtime_builders"_s, u"aws-main"_s), u"pckr.runtime? machines.runtime? aws-ebs.runtime?"_s);
+        QCOMPARE(users(u"state_backends"_s, u"disk"_s).count("aws-ebs.state_configuration?"_L1), 1);
+        QCOMPARE(users(u"executables"_s, u"tofu"_s).count("machines.executable?"_L1), 1);
+    }
+
+    // Go to definition and find references agree: each reference leads to the item that lists it.
+    void everyReferenceLeadsToItsItem()
+    {
+        const QString folder = test::sourceDir() + u"/examples/complete"_s;
+        const config::Loaded loaded = config::Loader().load(test::treeOf(folder, {u"overlays/rehearsal.yaml"_s}), {});
+        QSet<QString> keys;
+        for (const auto &[file, document] : loaded.documents.asKeyValueRange()) {
+            for (const config::Mention &mention : config::mentionsIn(loaded, file, document.root)) {
+                const Position at = mention.where.range.begin;
+                QVERIFY2(!config::declarationOf(loaded, mention.to).file.isEmpty(), qPrintable(file + u' ' + mention.key));
+                QVERIFY(std::ranges::contains(config::mentionsOf(loaded, mention.to), mention.where, &config::Mention::where));
+                if (mention.byDefault)
+                    continue;
+                QCOMPARE(config::mentionAt(loaded, file, document.root, at.line, at.column).value_or(config::Mention()).to, mention.to);
+                keys.insert(mention.key);
+            }
+        }
+        QVERIFY(keys.contains({u"source_image"_s, u"config.apply_storage"_s, u"name"_s, u"storages.name"_s}));
     }
 
     void aBaseImageIsNamed()
@@ -79,7 +119,8 @@ private Q_SLOTS:
         for (const config::Mention &mention : config::mentionsOf(loaded, {u"images"_s, u"webimg"_s}))
             places.append(mention.from.name + u' ' + mention.key + (mention.byTemplate ? u" by template"_s : QString()));
         QCOMPARE(places, (QStringList{u"web image by template"_s, u"two image"_s, u"three image by template"_s}));
-        const QList<config::Mention> runtime = config::mentionsOf(loaded, {u"runtime_builders"_s, u"aws-main"_s});
+        QList<config::Mention> runtime = config::mentionsOf(loaded, {u"runtime_builders"_s, u"aws-main"_s});
+        runtime.removeIf([](const config::Mention &one) { return one.byDefault; });
         QCOMPARE(runtime.size(), 1);
         QVERIFY(runtime.first().byTemplate);
         QCOMPARE(runtime.first().key, u"config.apply_storage"_s);
@@ -101,7 +142,7 @@ private Q_SLOTS:
         QCOMPARE(places(u"instances"_s, u"web"_s), QStringList{u"over/a.yaml web name"_s});
         QCOMPARE(places(u"images"_s, u"webimg"_s),
                  (QStringList{u"instances/web.yaml web image"_s, u"over/a.yaml web image"_s, u"over/a.yaml new image by template"_s}));
-        QCOMPARE(places(u"runtime_builders"_s, u"aws-main"_s), QStringList{u"over/a.yaml  config.apply_storage"_s});
+        QCOMPARE(places(u"runtime_builders"_s, u"aws-main"_s).filter(u"over/"_s), QStringList{u"over/a.yaml  config.apply_storage"_s});
     }
 };
 

@@ -14,5 +14,6 @@ csis_test(rules_misplaced_lines SOURCES tst_misplacedlines.cpp USES csis_core_ru
 csis_test(rules_every_key SOURCES tst_everykey.cpp USES csis_core_rules LABELS slow)
 csis_test(rules_studio_text STANDALONE SOURCES tst_studiotext.cpp factsfile.h factsfile.cpp USES csis_core_rules)
 csis_test(rules_appendix_b SOURCES tst_appendixb.cpp USES csis_core_rules)
+csis_test(rules_overlays SOURCES tst_overlays.cpp ../config/trees.h ../config/trees.cpp USES csis_core_rules)
 csis_test(rules_explain SOURCES tst_explain.cpp ../config/trees.h ../config/trees.cpp USES csis_core_rules)
 csis_test(rules_settings_table SOURCES tst_settingstable.cpp USES csis_core_rules)

@@ -6,6 +6,7 @@
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
+#include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/look.h"
 #include "widgets/outline/outlineview.h"
@@ -282,6 +283,78 @@ private Q_SLOTS:
         QTest::keyClick(studio.window().tabs()->openFile(storages)->editor(), Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(!textOf(studio, u"storages/more.yaml"_s).contains(u"scratch"_s));
         QVERIFY(textOf(studio, storages).contains(u"scratch"_s));
+    }
+
+    void inactiveOverlaysArePartOfTheProject()
+    {
+        Studio studio;
+        const QString trial = u"overlays/trial.yaml"_s;
+        QVERIFY(QDir(studio.tree()).mkdir(u"overlays"_s));
+        studio.write(trial, "storages:\n  - name: homes\n    tagz: {Tier: slow}\n");
+        openActive(studio);
+        shell::MainWindow &window = studio.window();
+        press(window, Qt::Key_P, Qt::ControlModifier);
+        QTest::keyClicks(window.palette()->input(), u"trial.yaml"_s);
+        QTest::keyClick(window.palette()->input(), Qt::Key_Return);
+        QTRY_COMPARE(window.tabs()->currentFile(), trial);
+        editor::YamlEditor *editor = window.tabs()->currentView()->editor();
+        QTRY_COMPARE(editor->diagnosticsAt(2, -1).value(0).id, u"schema.unknown-key"_s);
+        QVERIFY(window.workspace()->verdict()->emitted);
+        QCOMPARE(window.workspace()->verdict()->count(Severity::Error), 0);
+        editor->goTo(2, 5);
+        test::keepPictures(&window, u"inactive-overlay"_s);
+        acceptQuickFix(studio);
+        QTRY_VERIFY(textOf(studio, trial).contains("    tags: "_L1));
+        QVERIFY(studio.settle());
+        QTRY_VERIFY(editor->diagnosticsAt(2, -1).isEmpty());
+
+        editor->goTo(1, 11);
+        QTest::keyClick(editor, Qt::Key_F12);
+        QCOMPARE(window.tabs()->currentFile(), storages);
+        QTRY_COMPARE(window.workspace()->selection()->item().name, u"homes"_s);
+        choose(studio, {u"storages"_s, u"homes"_s});
+        press(window, Qt::Key_F2);
+        shell::EditSheet *sheet = sheetOf(studio);
+        QVERIFY(sheet);
+        retype(sheet->findChild<QLineEdit *>(), u"people"_s);
+        apply(sheet);
+        QVERIFY(textOf(studio, trial).contains("  - name: people\n"_L1));
+    }
+
+    void anOverriddenLineLeadsToItsOverlay()
+    {
+        Studio studio;
+        const QString trial = u"overlays/trial.yaml"_s;
+        QVERIFY(QDir(studio.tree()).mkdir(u"overlays"_s));
+        studio.write(trial, "instances:\n  - name: analysis\n    machine_type: m6i.4xlarge\n");
+        openActive(studio);
+        shell::MainWindow &window = studio.window();
+        window.workspace()->setOverlays({trial});
+        QTRY_VERIFY(!window.workspace()->configuration()->overlays.isEmpty());
+        window.workspace()->jump({instances, {}});
+        editor::YamlEditor *editor = window.tabs()->currentView()->editor();
+        QVERIFY(editor->find(u"name: analysis"_s) && editor->find(u"machine_type"_s));
+        editor->moveCursor(QTextCursor::EndOfLine);
+        QTRY_COMPARE(editor->notes()->text(editor->textCursor().block()),
+                     u"trial.yaml sets m6i.4xlarge · Ctrl+click"_s);
+        test::keepPictures(&window, u"overridden-line"_s);
+        QTest::mouseClick(editor->viewport(), Qt::LeftButton, Qt::ControlModifier, editor->cursorRect().center() + QPoint(40, 0));
+        QCOMPARE(window.tabs()->currentFile(), trial);
+        QCOMPARE(window.tabs()->currentView()->editor()->caretLine(), 2);
+    }
+
+    void deletingADefaultBuilderNamesItsUsers()
+    {
+        Studio studio(u"complete"_s);
+        openActive(studio);
+        for (const shell::PaletteEntry &entry : studio.window().workspace()->itemActions({u"storage_builders"_s, u"disks"_s})) {
+            if (entry.id == "item.delete"_L1)
+                entry.run();
+        }
+        const shell::EditSheet *sheet = sheetOf(studio);
+        QVERIFY(sheet);
+        CSIS_SHOWS(*sheet, u"storage results · type by default"_s);
+        QVERIFY2(sheet->notesText().contains("It is the default in 2"_L1), qPrintable(sheet->notesText()));
     }
 
     void referencesAreListed()

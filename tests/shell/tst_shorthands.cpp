@@ -4,7 +4,6 @@
 #include "tests/shell/sheets.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
-#include "widgets/editpage/treeassist.h"
 #include "widgets/forms/itemform.h"
 #include "widgets/look/look.h"
 #include "widgets/operations/itemedits.h"
@@ -158,12 +157,14 @@ private Q_SLOTS:
 
     void aNameLeadsToItsStorage()
     {
-        const shell::TreeAssist assist;
+        config::Loader loader;
         for (const QString &mounts : {u" data"_s, u" [data]"_s, u"\n      - data"_s}) {
             const QString text = u"instances:\n  - name: web\n    storages:"_s + mounts;
             const int column = int(text.section(u'\n', -1).indexOf("data"_L1)) + 1;
-            const auto found = assist.referenceAt(projectFile, text, int(text.count(u'\n')), column);
-            QCOMPARE(found.kind + u':' + found.name, u"storages:data"_s);
+            const config::Loaded loaded = loadText(loader, text.toUtf8());
+            const auto found = config::mentionAt(loaded, projectFile, loaded.documents.value(projectFile).root,
+                                                 int(text.count(u'\n')), column);
+            QCOMPARE(found.value_or(config::Mention()).to, (model::ItemRef{u"storages"_s, u"data"_s}));
         }
     }
 

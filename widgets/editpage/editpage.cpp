@@ -271,7 +271,7 @@ void EditPage::connectViews()
     connect(m_workspace, &Workspace::projectChanged, this, &EditPage::clear);
     connect(m_workspace, &Workspace::verdictChanged, this,
             [this, problems = findChild<QDockWidget *>(u"problems"_s)] {
-                const qsizetype count = m_workspace->verdict()->diagnostics.size();
+                const qsizetype count = m_workspace->latest()->allProblems().size();
                 problems->setWindowTitle(count > 0 ? tr("Problems %1").arg(count) : tr("Problems"));
                 if (std::exchange(m_justOpened, false))
                     showFirstItem();
@@ -369,11 +369,12 @@ void EditPage::connectRefresh()
     add(u"marks"_s, {}, [this, editorFixes] {
         editorFixes->setVerdict(m_workspace->latest());
         if (m_workspace->latest())
-            m_workspace->tabs()->setDiagnostics({m_workspace->latest(), &m_workspace->latest()->diagnostics});
+            m_workspace->tabs()->setDiagnostics(
+                std::make_shared<const QList<Diagnostic>>(m_workspace->latest()->allProblems()));
     });
     addCalm(u"problems"_s, u"problems"_s, [this, listFixes] {
         listFixes->setVerdict(m_workspace->latest());
-        m_problems->setDiagnostics(m_workspace->latest() ? m_workspace->latest()->diagnostics
+        m_problems->setDiagnostics(m_workspace->latest() ? m_workspace->latest()->allProblems()
                                                          : QList<Diagnostic>());
     });
     add(u"hcl"_s, u"preview"_s, [this] { m_hcl->refresh(); });

@@ -4,6 +4,7 @@
 
 #include "core/cost/costtext.h"
 #include "core/review/rowtext.h"
+#include "core/rules/decidedvalues.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/linenotes.h"
 #include "widgets/editpage/changemarks.h"
@@ -35,6 +36,13 @@ LineHints::LineHints(Workspace *workspace) : QObject(workspace), m_workspace(wor
     connect(workspace->tabs(), &EditorTabs::currentFileChanged, this, &LineHints::refresh,
             Qt::QueuedConnection);
     connect(workspace->tabs(), &EditorTabs::hintsNeeded, this, &LineHints::refresh, Qt::QueuedConnection);
+    connect(
+        workspace->tabs(), &EditorTabs::caretMoved, this,
+        [this](const QString &, int line) {
+            if (line != m_caretLine && (m_links.contains(line) || m_links.contains(m_caretLine)))
+                refresh();
+        },
+        Qt::QueuedConnection);
     connect(workspace->live(), &LiveStatus::summaryChanged, this, &LineHints::refresh);
 }
 
@@ -50,7 +58,9 @@ void LineHints::refresh()
     const auto isWanted = [&](const model::Item &item) {
         return isInView({item.file, item.node.range()}) && !hintRevealsSecret(*project, item.ref());
     };
+    m_links.clear();
     if (tabs->showsHints()) {
+        addDecidedValues();
         addChanges(*editor->document());
         for (const overview::Attention &one : m_workspace->live()->summary()->attention) {
             if (const model::Item *item =
@@ -72,6 +82,9 @@ void LineHints::refresh()
             }
         }
     }
+    m_caretLine = editor->caretLine();
+    if (m_links.contains(m_caretLine) && m_hints.contains(m_caretLine))
+        m_hints[m_caretLine].append(tr("Ctrl+click"));
     editor->notes()->setHints(std::exchange(m_hints, {}));
 }
 
@@ -89,6 +102,16 @@ void LineHints::add(const Location &where, const QString &hint)
         m_hints[toText.line(where.file, line)].append(hint);
 }
 
+void LineHints::addDecidedValues()
+{
+    const rules::Verdict &verdict = *m_workspace->verdict();
+    for (const rules::DecidedValue &value : rules::decidedValues(verdict.loaded, verdict.meta, m_view)) {
+        add({m_view.file, {{value.line}, {value.line}}}, value.text);
+        if (!value.source.file.isEmpty())
+            m_links.insert(m_workspace->shown().toText.line(m_view.file, value.line));
+    }
+}
+
 void LineHints::addInstance(const model::Instance &instance)
 {
     const auto project = m_workspace->configuration();
@@ -97,13 +120,15 @@ void LineHints::addInstance(const model::Instance &instance)
         const cost::InstanceType *type =
             charge.meter == cost::Meter::Instance ? cost::instanceType(charge.variant) : nullptr;
         Location where = project->locate(instance.ref(), u"machine_type"_s);
+        const QString source = where.file;
         const bool isWritten = !instance.machineType.isEmpty() && where.file == instance.file;
         if (!type || (!isWritten && project->sealed)) // the runtime's default may be encrypted
             continue;
-        if (!isWritten) {
+        if (!isWritten)
             where = project->locate(instance.ref());
+        // Otherwise addDecidedValues() has named the type.
+        if (!isWritten && project->isSingleFile && !project->overlays.contains(source))
             add(where, type->name);
-        }
         cost::InstanceType brief = *type;
         if (brief.architecture == "x86_64"_L1)
             brief.architecture.clear();

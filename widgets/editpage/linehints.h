@@ -6,7 +6,8 @@
 
 namespace csis::shell {
 
-/// Gives the lines in view their hints: hardware, prices, schedules, and the consequences of changed values.
+/// Gives the lines in view their hints: hardware, prices, schedules, what decides a value, and the
+/// consequences of changed values.
 class LineHints : public QObject
 {
     Q_OBJECT
@@ -17,6 +18,7 @@ public:
 private:
     void refresh();
     void addChanges(const QTextDocument &text);
+    void addDecidedValues();
     void addInstance(const model::Instance &instance);
     bool isInView(const Location &where) const;
     void add(const Location &where, const QString &hint);
@@ -25,6 +27,8 @@ private:
     Workspace *m_workspace;
     Location m_view; ///< the visible lines, as Workspace::verdict() counts them
     QMap<int, QStringList> m_hints;
+    QSet<int> m_links; ///< the lines whose hint leads somewhere
+    int m_caretLine = -1;
 };
 
 } // namespace csis::shell

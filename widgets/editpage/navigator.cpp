@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/editpage/navigator.h"
 
+#include "core/rules/decidedvalues.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/look/icons.h"
@@ -59,13 +60,36 @@ Navigator::Navigator(Workspace *workspace, ReferencesView *references)
                  });
 }
 
+std::optional<Mention> Navigator::mentionAt(const QString &file, int line, int column) const
+{
+    const yaml::Node root = yaml::read({file, m_workspace->tabs()->document(file)->bytes()}).root;
+    return config::mentionAt(m_workspace->verdict()->loaded, file, root, line, column);
+}
+
+Location Navigator::sourceOfValue(const QString &file, int line) const
+{
+    const rules::Verdict &verdict = *m_workspace->verdict();
+    const Location shown = m_workspace->shown().fromText.map({file, {{line}, {line}}});
+    for (const rules::DecidedValue &value : rules::decidedValues(verdict.loaded, verdict.meta, shown)) {
+        if (!value.source.file.isEmpty())
+            return value.source;
+    }
+    return {};
+}
+
 void Navigator::definition(const QString &file, int line, int column)
 {
     if (!m_workspace->verdict() || !m_workspace->verdict()->loaded.configuration)
         return;
-    const Reference reference =
-        m_assist.referenceAt(file, m_workspace->tabs()->document(file)->text(), line, column);
-    const Location where = reference.name.isEmpty() ? Location() : m_assist.locate(reference);
+    const std::optional<Mention> mention = mentionAt(file, line, column);
+    Location where =
+        mention ? config::declarationOf(m_workspace->verdict()->loaded, mention->to) : Location();
+    // A click on a hint puts the cursor at the end of the line.
+    const bool isAtHint =
+        column >= m_workspace->tabs()->document(file)->text().section(u'\n', line, line).size();
+    if (const Location source = sourceOfValue(file, line);
+        !source.file.isEmpty() && (isAtHint || where.file.isEmpty()))
+        where = source;
     if (where.file.isEmpty())
         m_workspace->showStatus(tr("No definition here"));
     else
@@ -77,16 +101,9 @@ void Navigator::referencesAt(const QString &file, int line, int column)
     if (!m_workspace->verdict() || !m_workspace->verdict()->loaded.configuration)
         return;
     // Prefer the item that the cursor refers to over the one that contains it.
-    const Reference reference =
-        m_assist.referenceAt(file, m_workspace->tabs()->document(file)->text(), line, column);
-    if (!reference.name.isEmpty()) {
-        const Location where = m_assist.locate(reference);
-        if (const model::Item *named = where.file.isEmpty()
-                                           ? nullptr
-                                           : m_workspace->verdict()->loaded.configuration->itemAt(
-                                                 where.file, where.range.begin.line))
-            return showMentions(named->ref());
-    }
+    if (const std::optional<Mention> mention = mentionAt(file, line, column);
+        mention && !config::declarationOf(m_workspace->verdict()->loaded, mention->to).file.isEmpty())
+        return showMentions(mention->to);
     if (const model::Item *item = m_workspace->verdict()->loaded.configuration->itemAt(
             file, m_workspace->shown().fromText.line(file, line)))
         showMentions(item->ref());
@@ -122,7 +139,7 @@ void Navigator::showMentions(const model::ItemRef &item)
             found.places.append({mention.where, lineOf(mention.where),
                                  mention.byTemplate ? tr("%1, by a template").arg(mentionText(mention))
                                                     : mentionText(mention)});
-        const Location declared = verdict->loaded.configuration->locate(item);
+        const Location declared = config::declarationOf(verdict->loaded, item);
         if (!declared.file.isEmpty()) {
             const auto before = std::ranges::find_if(
                 found.places, [&](const FoundPlace &place) { return place.where.file >= declared.file; });
@@ -148,7 +165,7 @@ void Navigator::nextProblem(bool forward)
         return;
     // Search the whole project, starting at the cursor.
     QList<Location> places;
-    for (const Diagnostic &finding : m_workspace->latest()->diagnostics) {
+    for (const Diagnostic &finding : m_workspace->latest()->allProblems()) {
         if (!finding.where.file.isEmpty())
             places.append(finding.where);
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/mentions.h"
 #include "widgets/editpage/references.h"
 #include "widgets/editpage/treeassist.h"
 #include "widgets/workspace/palette.h"
@@ -24,6 +25,9 @@ Q_SIGNALS:
     void referencesFound();
 
 private:
+    std::optional<config::Mention> mentionAt(const QString &file, int line, int column) const;
+    /// The overlay, builder or setting that decides the value on a line.
+    Location sourceOfValue(const QString &file, int line) const;
     void definition(const QString &file, int line, int column);
     void referencesAt(const QString &file, int line, int column);
     void nextProblem(bool forward);

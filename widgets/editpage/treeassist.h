@@ -9,13 +9,7 @@
 
 namespace csis::shell {
 
-/// What a scalar names: an item of a kind.
-struct Reference {
-    QString kind;
-    QString name;
-};
-
-/// Completion, hover and definition from the schema and the tree as it was judged last.
+/// Completion and hover from the schema and the tree as it was judged last.
 class TreeAssist : public editor::SchemaAssist
 {
 public:
@@ -29,11 +23,6 @@ public:
     editor::Proposals complete(const QString &path, const QString &text, int line, int column) const override;
     /// On a text with templates what it becomes, and where each part came from.
     editor::HoverText hover(const QString &path, const QString &text, int line, int column) const override;
-
-    /// What the value at a place names; empty when it is no reference.
-    Reference referenceAt(const QString &path, const QString &text, int line, int column) const;
-    /// Where the item is declared that answers to a name or alias.
-    Location locate(const Reference &reference) const;
 
 private:
     std::shared_ptr<const config::Loaded> m_loaded;

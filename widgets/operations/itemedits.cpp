@@ -22,7 +22,8 @@ QString kindWord(const QString &kind)
 
 QString mentionText(const Mention &mention)
 {
-    return mention.from.name.isEmpty() ? mention.key : u"%1 %2 · %3"_s.arg(kindWord(mention.from.kind), mention.from.name, mention.key);
+    const QString key = mention.byDefault ? QCoreApplication::translate("csis::shell", "%1 by default").arg(mention.key) : mention.key;
+    return mention.from.name.isEmpty() ? key : u"%1 %2 · %3"_s.arg(kindWord(mention.from.kind), mention.from.name, key);
 }
 
 } // namespace csis::shell

@@ -13,6 +13,7 @@
 #include "core/lifecycle/renameedits.h"
 #include "core/meta/resources.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/operations/userremoval.h"
 #include "core/rules/recordnames.h"
 #include "core/rules/trialedit.h"
@@ -136,11 +137,17 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
                            ? ItemOperations::tr("Nothing in the project refers to it.")
                            : ItemOperations::tr("%n place(s) refer to it: %1.", nullptr, int(places.size()))
                                  .arg(joinedSome(places));
-    made.ticks = places.isEmpty() ? 0 : fallbacks.isEmpty() || referrers == Referrers::Keep ? 1 : 2;
-    made.apply = places.isEmpty() || referrers == Referrers::Keep
-                     ? ItemOperations::tr("Delete")
-                     : ItemOperations::tr("Delete with references");
-    if (!places.isEmpty() && referrers == Referrers::Keep)
+    const int byDefault = int(std::ranges::count(mentions, true, &Mention::byDefault));
+    const bool isNamed = places.size() > byDefault;
+    if (byDefault > 0)
+        made.notes.append(
+            ItemOperations::tr("It is the default in %n place(s), which lose it. First make another "
+                               "entry the default, or name one there.",
+                               nullptr, byDefault));
+    made.ticks = !isNamed ? 0 : fallbacks.isEmpty() || referrers == Referrers::Keep ? 1 : 2;
+    made.apply = !isNamed || referrers == Referrers::Keep ? ItemOperations::tr("Delete")
+                                                          : ItemOperations::tr("Delete with references");
+    if (isNamed && referrers == Referrers::Keep)
         made.notes.append(ItemOperations::tr("References to it are kept and become errors."));
     made.notes += fallbackNotes(fallbacks, referrers);
     if (item.kind == "users"_L1) {

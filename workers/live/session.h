@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/rules/verdict.h"
+#include "workers/live/overlaycheck.h"
 #include "workers/live/treedisk.h"
 
 #include <QElapsedTimer>
@@ -152,6 +153,7 @@ private:
     void run(Job job);
     void takeOutcome(const Outcome &outcome);
     void deliver(const Outcome &outcome);
+    void takeOverlayProblems(const QList<Diagnostic> &problems);
     void buffersChanged();
     void setBase(const QString &file, const QByteArray &base);
     void inquire(bool again);
@@ -193,6 +195,7 @@ private:
     std::unique_ptr<Job> m_first;     ///< waits for the tree to be read; taken in the thread that read it
     QElapsedTimer m_sinceDelivery;
     QTimer m_journalTimer;
+    OverlayCheck m_overlayCheck;
 
     QThread m_thread;
     TreeDisk *m_treeDisk;

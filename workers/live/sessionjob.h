@@ -51,6 +51,7 @@ struct Session::Job {
     quint64 number = 0;
     quint64 generation = 0;
     bool first = false;
+    rules::VerdictPtr delivered = {}; ///< the last one
 
     Outcome judge();
 };

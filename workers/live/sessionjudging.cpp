@@ -38,6 +38,8 @@ Session::Outcome Session::Job::judge()
     run.dryRun = true;
     auto verdict = std::make_shared<rules::Verdict>(memory->judge(tree, load, run, outside));
     verdict->number = number;
+    if (delivered)
+        verdict->overlayProblems = OverlayCheck::carriedOver(*delivered, *verdict);
     config::explainSlips(verdict->diagnostics, tree.files);
     rules::addKeyFileFixes(verdict->diagnostics, {verdict->loaded, tree.files, verdict->meta}, files::DiskFiles(), environment);
     for (Diagnostic &problem : verdict->diagnostics)
@@ -89,7 +91,7 @@ void Session::start()
 {
     m_running = true;
     Q_EMIT busyChanged(true);
-    run({m_judge, m_keys, m_disk, m_buffers, m_stored, m_overlays, m_outside, m_started, m_lifecycles, m_preparation, m_prepared, m_wanted, m_generation, false});
+    run({m_judge, m_keys, m_disk, m_buffers, m_stored, m_overlays, m_outside, m_started, m_lifecycles, m_preparation, m_prepared, m_wanted, m_generation, false, m_verdict});
 }
 
 void Session::run(Job job)
@@ -128,6 +130,17 @@ void Session::deliver(const Outcome &outcome)
     m_verdict = outcome.verdict;
     m_prepared = outcome.prepared;
     inquire(false);
+    m_overlayCheck.request(*m_verdict, m_started, std::bind_front(&Session::takeOverlayProblems, this));
+    Q_EMIT verdictReady(m_verdict);
+}
+
+void Session::takeOverlayProblems(const QList<Diagnostic> &problems)
+{
+    if (!m_verdict || m_delivered != m_wanted || m_verdict->overlayProblems == problems)
+        return;
+    auto checked = std::make_shared<rules::Verdict>(*m_verdict);
+    checked->overlayProblems = problems;
+    m_verdict = droppedElsewhere<const rules::Verdict>(std::move(checked));
     Q_EMIT verdictReady(m_verdict);
 }
 

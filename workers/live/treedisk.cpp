@@ -3,6 +3,7 @@
 #include "workers/live/treedisk.h"
 
 #include "core/base/text.h"
+#include "core/config/inactiveoverlays.h"
 #include "core/config/sandboxsources.h"
 #include "core/lifecycle/sandboxed.h"
 #include "core/model/singlefile.h"
@@ -29,8 +30,8 @@ namespace csis::live {
 namespace {
 
 // Where files are read and saved.
-const QStringList watchedFolders{u"cfg"_s, u"groups"_s, u"storages"_s, u"images"_s, u"instances"_s, u"meta-state"_s};
-const QStringList writtenFolders = watchedFolders + QStringList{u"overlays"_s, u"generated"_s};
+const QStringList watchedFolders{u"cfg"_s, u"groups"_s, u"storages"_s, u"images"_s, u"instances"_s, u"overlays"_s, u"meta-state"_s};
+const QStringList writtenFolders = watchedFolders + QStringList{u"generated"_s};
 
 constexpr int settleMilliseconds = 120; // editors and tools write in bursts
 constexpr qsizetype largestStored = 4 * 1024 * 1024;
@@ -181,6 +182,7 @@ void TreeDisk::read(bool first)
         config::useSandboxRecords(*tree, config::readTree(disk, m_root + u'/' + lifecycle::sandboxFolder).value_or(config::SourceTree()));
     else if (const auto backends = files::BackendCache::load(m_root, tree->files))
         tree->files.insert(backends->files);
+    config::readInactiveOverlays(disk, *tree, m_overlays);
     Q_EMIT treeRead(*tree, readStored(), first);
     watch();
     if (!first)

@@ -159,7 +159,7 @@ QString misusedOption(const Removal &removal, bool hasResources, bool hasUsers)
 
 CommandAnswer removeItem(const TreeOptions &options, const model::ItemRef &item, const Removal &removal)
 {
-    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    const Result<LoadedTree> tree = loadWholeProject(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
     Result<QList<model::RemovalRequest>> requests = requestsWithHome(*tree, item, removal);
@@ -245,7 +245,7 @@ CommandAnswer withItem(const TreeOptions &options, const model::ItemRef &wanted,
 
 CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &item, const QString &name)
 {
-    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    const Result<LoadedTree> tree = loadWholeProject(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
     const model::Item *declared = tree->configuration->item(item);
@@ -284,7 +284,7 @@ CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &i
 
 CommandAnswer removeResources(const TreeOptions &options, const Removal &removal)
 {
-    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    const Result<LoadedTree> tree = loadWholeProject(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
     // A mistyped name removes nothing.
@@ -317,7 +317,7 @@ CommandAnswer removeResources(const TreeOptions &options, const Removal &removal
     if (!hasUsers)
         return {0, lines, {}};
     // Where their files stay depends on what has just been removed.
-    const Result<LoadedTree> rest = items.isEmpty() ? tree : loadTree(options, files::SystemClock().now());
+    const Result<LoadedTree> rest = items.isEmpty() ? tree : loadWholeProject(options, files::SystemClock().now());
     const std::optional<CommandAnswer> failed = loadFailure(rest);
     CommandAnswer answer = failed ? *failed : removeUsers(*rest, *leavers, removal.isDryRun);
     answer.out = lines + answer.out;

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/tree.h"
 
+#include "core/config/inactiveoverlays.h"
 #include "core/config/sandboxsources.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/undeclaredmounts.h"
 #include "core/rules/finish.h"
+#include "core/rules/overlayproblems.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/moduleupgrade.h"
 #include "workers/files/system.h"
@@ -23,6 +25,30 @@ QMap<QString, QString> textsOf(const config::ConfigurationPtr &configuration)
     return configuration && configuration->opened ? configuration->opened->texts : QMap<QString, QString>();
 }
 
+Result<config::SourceTree> readSource(const TreeOptions &options)
+{
+    const files::DiskFiles disk;
+    Result<config::SourceTree> source = config::readTree(disk, options.root, options.overlays);
+    if (!source)
+        return source;
+    source->files.insert(options.edited);
+    if (options.target == Target::Sandbox) {
+        const QString folder = QDir(source->root).filePath(targetPath(Target::Sandbox, {}));
+        config::useSandboxRecords(*source, config::readTree(disk, folder).value_or(config::SourceTree()));
+    }
+    return source;
+}
+
+Result<config::SourceTree> readWholeSource(const TreeOptions &options)
+{
+    Result<config::SourceTree> source = readSource(options);
+    if (source) {
+        config::readInactiveOverlays(files::DiskFiles(), *source, options.overlays);
+        source->files.insert(options.edited);
+    }
+    return source;
+}
+
 } // namespace
 
 QString moduleDirectory(const config::Configuration &configuration)
@@ -32,16 +58,22 @@ QString moduleDirectory(const config::Configuration &configuration)
 
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
 {
+    return readSource(options).transform([&](const config::SourceTree &source) { return loadFiles(source, options, started); });
+}
+
+Result<LoadedTree> loadWholeProject(const TreeOptions &options, Clock::Instant started)
+{
+    return readWholeSource(options).transform([&](const config::SourceTree &source) { return loadFiles(source, options, started); });
+}
+
+QList<Diagnostic> validateInactiveOverlays(const TreeOptions &options, Clock::Instant started)
+{
     const files::DiskFiles disk;
-    Result<config::SourceTree> source = config::readTree(disk, options.root, options.overlays);
-    if (!source)
-        return std::unexpected(source.error());
-    source->files.insert(options.edited);
-    if (options.target == Target::Sandbox) {
-        const QString folder = QDir(source->root).filePath(targetPath(Target::Sandbox, {}));
-        config::useSandboxRecords(*source, config::readTree(disk, folder).value_or(config::SourceTree()));
-    }
-    return loadFiles(*source, options, started);
+    const files::SystemEnvironment environment;
+    secrets::Opener opener(environment, disk);
+    return rules::validateInactiveOverlays(
+        readWholeSource(options).value_or(config::SourceTree()),
+        {.overlays = options.overlays, .undeclare = {}, .environment = &environment, .started = started, .opener = &opener});
 }
 
 LoadedTree loadFiles(const config::SourceTree &source, const TreeOptions &options, Clock::Instant started)
@@ -83,9 +115,10 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
     if (tree.configuration) {
         const live::ExecutableLook executables = tools::askExecutables(*tree.configuration, environment);
         const rules::Subject subject{*tree.configuration, tree.meta, dryRun, tree.stateReport, migrating, &executables, account, nullptr,
-                                     files::moduleTexts(moduleDirectory(*tree.configuration)), nullptr, tree.loads, false, tree.documents};
+                                     files::moduleTexts(moduleDirectory(*tree.configuration)), nullptr, tree.loads, false,
+                                     config::activeDocuments(tree.documents, *tree.configuration)};
         found += rules::validate(subject);
-        result.silenced = rules::finish(found, subject, tree.texts, tree.documents);
+        result.silenced = rules::finish(found, subject, tree.texts, subject.documents);
     }
     return result;
 }

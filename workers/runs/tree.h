@@ -42,7 +42,11 @@ QString moduleDirectory(const config::Configuration &configuration);
 
 /// Reads and loads a tree. Errors: those of config::readTree.
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started);
-/// The same for files that have been read already.
+/// The same with the inactive overlays among its texts and documents, for commands that check or edit references.
+Result<LoadedTree> loadWholeProject(const TreeOptions &options, Clock::Instant started);
+/// The problems of those overlays.
+QList<Diagnostic> validateInactiveOverlays(const TreeOptions &options, Clock::Instant started);
+/// As loadTree(), for files that have been read already.
 LoadedTree loadFiles(const config::SourceTree &source, const TreeOptions &options, Clock::Instant started);
 
 struct Validated {

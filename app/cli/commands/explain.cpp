@@ -71,7 +71,7 @@ QJsonObject json(const rules::Explanation &one)
     for (const config::Mention &mention : one.mentions)
         mentions.append(QJsonObject{{u"kind"_s, mention.from.kind}, {u"item"_s, mention.from.name}, {u"key"_s, mention.key},
                                     {u"file"_s, mention.where.file}, {u"line"_s, mention.where.range.begin.line + 1},
-                                    {u"by_template"_s, mention.byTemplate}});
+                                    {u"by_template"_s, mention.byTemplate}, {u"by_default"_s, mention.byDefault}});
     QJsonArray emitted;
     for (const rules::EmittedPart &part : one.emitted)
         emitted.append(QJsonObject{{u"file"_s, part.path}, {u"first"_s, part.first}, {u"last"_s, part.last}, {u"key"_s, part.key}});
@@ -113,7 +113,7 @@ void printExplanation(const rules::Explanation &one)
         printLine(tr("referred to by"));
     for (const config::Mention &mention : one.mentions)
         printLine(u"  %1 %2.%3 (%4)"_s.arg(mention.from.kind, mention.from.name, mention.key, placeText(mention.where))
-                  + (mention.byTemplate ? tr(", by a template") : QString()));
+                  + (mention.byTemplate ? tr(", by a template") : mention.byDefault ? tr(", by default") : QString()));
     if (!one.emitted.isEmpty())
         printLine(tr("emits"));
     for (const rules::EmittedPart &part : one.emitted)
@@ -162,7 +162,7 @@ public:
     int execute(const GlobalOptions &global) override
     {
         const Result<runs::LoadedTree> tree =
-            runs::loadTree(treeOptions(global), files::SystemClock().now());
+            runs::loadWholeProject(treeOptions(global), files::SystemClock().now());
         if (!tree || !tree->configuration) {
             complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `%1`").arg(mention(Remedies::validate())) : tree.error().message));
             return 1;

@@ -68,7 +68,7 @@ public:
     int execute(const GlobalOptions &global) override
     {
         const Result<runs::LoadedTree> tree =
-            runs::loadTree(treeOptions(global), files::SystemClock().now());
+            runs::loadWholeProject(treeOptions(global), files::SystemClock().now());
         runs::Validated validated;
         QList<Diagnostic> &found = validated.found;
         if (tree) {
@@ -87,6 +87,7 @@ public:
                 }
             }
             validated = runs::validateTree(*tree, !global.noDryRun, tools::toolEnvironment(), {}, m_account ? &account : nullptr);
+            found += runs::validateInactiveOverlays(treeOptions(global), files::SystemClock().now());
             // Studio checks unasked, so the rule only warns.
             for (const QString &runtime : std::as_const(unreachable))
                 found.append({u"account.identity"_s, Severity::Error,
