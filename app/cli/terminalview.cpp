@@ -181,11 +181,16 @@ void TerminalView::showResult(const Followed &followed, bool isDone)
     const std::array results{tr("deleted"),  tr("replaced"),          tr("rolled back"), tr("moved"),
                              tr("archived"), tr("no longer managed"), tr("renamed"),     tr("grown"),
                              tr("updated"),  tr("restored"),          tr("created"),     tr("imported"),
-                             tr("prepared")};
+                             tr("prepared"), tr("launched"),          tr("removed")};
     // An earlier pass only gets an item ready for its deletion or replacement.
     const bool isEarlierPass = followed.item.action == runreview::ReviewAction::Update &&
                                followed.item.verb <= review::Verb::Archive;
-    const review::Verb verb = isEarlierPass ? review::Verb::Update : followed.item.verb;
+    review::Verb verb = isEarlierPass ? review::Verb::Update : followed.item.verb;
+    if (verb == review::Verb::LaunchAndRemove && followed.item.action == runreview::ReviewAction::Destroy)
+        verb = review::Verb::VerifyAndRemove;
+    else if (verb == review::Verb::VerifyAndRemove &&
+             followed.item.action != runreview::ReviewAction::Destroy)
+        verb = review::Verb::Update;
     const QString time =
         followed.timer.isValid() ? u" (%1 s)"_s.arg(followed.timer.elapsed() / 1000) : QString();
     message(u"  %1: %2%3"_s.arg(followed.item.title,

@@ -211,7 +211,7 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
             ifSet("obstacle", &T::obstacle), always("power", &T::power),
             ifSet("updatesAtBoot", &T::updatesAtBoot), always("monthly", &T::monthly),
             ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice),
-            ifSet("advice", &T::advice));
+            ifSet("advice", &T::advice), ifSet("ephemeral", &T::isEphemeral));
 CSIS_FIELDS(Forecast, always("items", &T::items), ifSet("drift", &T::drift));
 CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),

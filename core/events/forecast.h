@@ -58,6 +58,8 @@ struct PendingItem
     bool isUnfinished = false;      ///< an instance whose launch did not finish exists, and is billed
     bool changesHostKey = false;    ///< a replacement answers at the same fixed address
     QList<HomeLocation> homes = {}; ///< of those who lose their login in `access`
+    /// The apply verifies and removes it. It launches it first, unless an earlier run has left it running.
+    bool isEphemeral = false;
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }

@@ -255,11 +255,11 @@ Consequence consequenceOf(const PendingItem &item)
 bool isApplicable(const PendingItem &item)
 {
     const bool waits = item.waitsForStart();
-    return item.obstacle.isEmpty() &&
-           (item.action != PendingItem::Action::Update || (!waits && !item.updates.isEmpty()) ||
-            std::ranges::any_of(item.settings, [&](const SettingChange &one) {
-                return one.obstacle.isEmpty() && !(waits && one.isInside);
-            }));
+    return item.obstacle.isEmpty() && (item.action != PendingItem::Action::Update || item.isEphemeral ||
+                                       (!waits && !item.updates.isEmpty()) ||
+                                       std::ranges::any_of(item.settings, [&](const SettingChange &one) {
+                                           return one.obstacle.isEmpty() && !(waits && one.isInside);
+                                       }));
 }
 
 QString ChangeText::offDuringSnapshot()

@@ -8,6 +8,7 @@
 #include "core/cost/estimate.h"
 #include "core/cost/plancost.h"
 #include "core/lifecycle/appliedsettings.h"
+#include "core/lifecycle/removals.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/model/instancekeys.h"
 #include "core/model/sshranges.h"
@@ -21,8 +22,12 @@ namespace csis::review {
 namespace {
 
 void describeCreation(events::PendingItem &item, const config::Configuration &configuration,
-                      lifecycle::InstanceUpdates &updates)
+                      const meta::MetaState &meta, lifecycle::InstanceUpdates &updates)
 {
+    const auto runtimeOfRoot = [&] {
+        return aws::runtimeOf(configuration,
+                              *configuration.builder(config::BuilderClass::Instance, item.root));
+    };
     const auto add = [&](const QString &key, const QString &value) {
         if (!value.isEmpty() && value != "false"_L1 && lifecycle::isPublicValue(configuration, value))
             item.settings.append({key, {}, value});
@@ -34,6 +39,14 @@ void describeCreation(events::PendingItem &item, const config::Configuration &co
             add(u"size"_s, QString::number(aws::volumeSettingsOf(*ebs, storage).size));
         add(u"snapshot_id"_s, storage.snapshotId);
         add(u"backup"_s, flagValue(storage.backup && storage.backup->enabled));
+    } else if (item.isEphemeral) {
+        const aws::InstanceView view = aws::viewOf({.configuration = configuration, .meta = meta},
+                                                   *configuration.instance(item.name), *runtimeOfRoot());
+        add(u"machine_type"_s, view.machineType);
+        add(u"image"_s, view.image);
+        add(u"internet"_s, flagValue(view.internet));
+        for (const aws::MountView &mount : view.mounts)
+            item.attached.append(mount.storage);
     } else if (const std::optional<aws::InstanceView> view =
                    updates.viewOf(*configuration.instance(item.name))) {
         add(u"machine_type"_s, view->machineType);
@@ -43,9 +56,8 @@ void describeCreation(events::PendingItem &item, const config::Configuration &co
             add(model::sshFromKey, listValue(view->sshFrom));
         add(u"schedule"_s, view->schedule ? RowText::schedule(*view->schedule) : QString());
         add(u"idle_stop"_s, view->idleMinutes > 0 ? model::idleStopValue(view->idleMinutes) : QString());
-        const model::AwsRuntime *runtime =
-            aws::runtimeOf(configuration, *configuration.builder(config::BuilderClass::Instance, item.root));
-        if (const QList<model::PortRange> ports = aws::viewOf(*runtime).internalPorts; !ports.isEmpty())
+        if (const QList<model::PortRange> ports = aws::viewOf(*runtimeOfRoot()).internalPorts;
+            !ports.isEmpty())
             add(model::internalPortsKey, model::portsValue(ports));
         for (const aws::MountView &mount : view->mounts)
             item.attached.append(mount.storage);
@@ -106,6 +118,22 @@ void addPrice(events::PendingItem &item, const config::Configuration &configurat
 
 } // namespace
 
+QList<Pending> ephemeralLaunches(const config::Configuration &configuration, const meta::MetaState &meta,
+                                 const QStringList &roots)
+{
+    QList<Pending> launches;
+    for (const model::Instance &instance : configuration.instances) {
+        if (instance.ephemeral && roots.contains(instance.type) &&
+            !lifecycle::isDeployed(meta, instance.ref()))
+            launches.emplace_back(events::PendingItem{.root = instance.type,
+                                                      .kind = instance.kind,
+                                                      .name = instance.name,
+                                                      .action = Pending::Action::Create,
+                                                      .isEphemeral = true});
+    }
+    return launches;
+}
+
 events::Forecast forecastOf(const PendingChanges &pending, const config::Configuration &configuration,
                             const meta::MetaState &meta, const QStringList &roots,
                             const cost::PriceBook &prices)
@@ -118,7 +146,7 @@ events::Forecast forecastOf(const PendingChanges &pending, const config::Configu
             continue;
         events::PendingItem &item = forecast.items.emplace_back(found);
         if (item.action == events::PendingItem::Action::Create)
-            describeCreation(item, configuration, updates);
+            describeCreation(item, configuration, meta, updates);
         addPrice(item, configuration, meta, declared, prices);
     }
     return forecast;

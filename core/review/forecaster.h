@@ -8,6 +8,11 @@
 // The pending changes as a run reports them.
 namespace csis::review {
 
+/// The ephemeral instances that an apply of `roots` launches. They are no pending changes, because they are
+/// gone again afterward.
+QList<Pending> ephemeralLaunches(const config::Configuration &configuration, const meta::MetaState &meta,
+                                 const QStringList &roots);
+
 /// Those of `roots`, with their prices and with the main settings of each new item.
 events::Forecast forecastOf(const PendingChanges &pending, const config::Configuration &configuration,
                             const meta::MetaState &meta, const QStringList &roots,

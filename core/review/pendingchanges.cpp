@@ -73,7 +73,7 @@ private:
         if (hasUnknown)
             m_changes.unknown.append(item.ref());
         if (item.action == Action::Update && item.settings.isEmpty() && item.inside.isEmpty() &&
-            item.immutable.isEmpty())
+            item.immutable.isEmpty() && !item.isEphemeral)
             return;
         item.location = m_configuration.locate(item.ref());
         m_changes.items.append(std::move(item));
@@ -208,8 +208,8 @@ private:
         Pending item{{instance.type, instance.kind, instance.name}};
         if (const auto launch = m_meta.launchParams.constFind(instance.name);
             launch == m_meta.launchParams.cend() || !launch->launched) {
-            item.action =
-                instance.ephemeral ? Action::Update : Action::Create; // no run leaves an ephemeral one behind
+            // Every apply launches an ephemeral one, so that is no difference. See ephemeralLaunches().
+            item.action = instance.ephemeral ? Action::Update : Action::Create;
             item.isUnfinished = lifecycle::isDeployed(m_meta, instance.ref());
             keep(std::move(item));
             return;
@@ -219,6 +219,7 @@ private:
         const aws::InstanceCall call{rootOf(m_instanceRoots, *builder, *runtime), view};
         item.action = view.replaced ? Action::Replace : Action::Update;
         item.keepsSnapshot = view.replaced && view.finalSnapshot;
+        item.isEphemeral = instance.ephemeral && m_meta.launchParams[instance.name].ephemeral;
         ItemComparison comparison(m_configuration, m_meta, item);
         compareLaunch(m_scope, call, comparison, item);
         for (const aws::MountView &mount : view.mounts) {

@@ -66,6 +66,8 @@ Verb RowText::verbOf(const events::PendingItem &item)
     using enum events::PendingItem::Action;
     if (item.kind == aws::accountsKind)
         return item.action == Create ? Verb::Prepare : Verb::Update;
+    if (item.isEphemeral && !item.isDeleted())
+        return item.action == Create ? Verb::LaunchAndRemove : Verb::VerifyAndRemove;
     if (item.action == Destroy)
         return Verb::Delete;
     if (item.action == Forget)
@@ -86,9 +88,14 @@ Verb RowText::verbOf(const events::PendingItem &item)
 
 QString RowText::word(Verb verb)
 {
-    const std::array words{tr("Delete"),        tr("Replace"), tr("Roll back"), tr("Move"),   tr("Archive"),
-                           tr("Stop managing"), tr("Rename"),  tr("Grow"),      tr("Update"), tr("Restore"),
-                           tr("Create"),        tr("Import"),  tr("Prepare")};
+    const std::array words{tr("Delete"),        tr("Replace"),
+                           tr("Roll back"),     tr("Move"),
+                           tr("Archive"),       tr("Stop managing"),
+                           tr("Rename"),        tr("Grow"),
+                           tr("Update"),        tr("Restore"),
+                           tr("Create"),        tr("Import"),
+                           tr("Prepare"),       tr("Launch, verify, remove"),
+                           tr("Verify, remove")};
     return words.at(std::size_t(verb));
 }
 
@@ -157,6 +164,11 @@ QList<ChangeLine> RowText::fate(const events::PendingItem &item, const QStringLi
     const Verb verb = verbOf(item);
     if (verb == Verb::StopManaging)
         return {{tr("It stays in AWS, and is still billed.")}};
+    if (verb == Verb::LaunchAndRemove)
+        return {{tr("It is ephemeral, so it is billed only for the minutes that it runs.")}};
+    if (verb == Verb::VerifyAndRemove)
+        return {
+            {tr("It is ephemeral, but an earlier run did not remove it. It is billed until it is removed.")}};
     if (!item.isDeleted())
         return {};
     if (verb == Verb::Delete && !item.obstacle.isEmpty())
@@ -203,7 +215,7 @@ QList<ChangeLine> RowText::lines(const events::PendingItem &item, const QStringL
     if (item.action == Create)
         return item.isUnfinished
                    ? QList<ChangeLine>{{tr("It exists and is billed, but its launch did not finish.")}}
-                   : all;
+                   : fate(item, mountedOn);
     static const QStringList accessKeys{u"users"_s, u"admin"_s, u"is_enabled"_s, u"managed"_s, u"name"_s};
     const QString schedule = wholeSchedule(item);
     if (!schedule.isEmpty())

@@ -26,7 +26,9 @@ enum class Verb {
     Restore,
     Create,
     Import,
-    Prepare
+    Prepare,
+    LaunchAndRemove, ///< an ephemeral instance, which is verified in between
+    VerifyAndRemove  ///< one that an earlier run has left running
 };
 
 /// One change of an item, with its consequence.

@@ -158,12 +158,30 @@ bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &p
     return expected->action == ExpectedItem::Action::Update && unlistedChanges(planned, *expected).isEmpty();
 }
 
+bool Approval::coversTeardown(const QString &root, const Review &now) const
+{
+    QList<ItemChanges> items = now.items;
+    items.removeIf([&](const ItemChanges &item) { return item.root != root || item.applied; });
+    const auto wasAnnounced = [this](const ItemChanges &item) {
+        const auto row = std::ranges::find(m_shown.rows, item.item, &ChangeRow::item);
+        return item.isTeardown && row != m_shown.rows.end() &&
+               (row->verb == review::Verb::LaunchAndRemove || row->verb == review::Verb::VerifyAndRemove);
+    };
+    return !now.loading && items.removeIf(wasAnnounced) > 0 &&
+           std::ranges::all_of(items, [](const ItemChanges &item) { return isExpected({}, item); });
+}
+
 bool Approval::cover(const events::Ask &question, const Review &now)
 {
     const QString &root = question.root;
-    if (root.isEmpty() || m_asked.contains(root))
+    if (root.isEmpty())
         return false;
+    const bool wasAsked = m_asked.contains(root);
     m_asked.insert(root);
+    if (coversTeardown(root, now))
+        return true;
+    if (wasAsked)
+        return false;
     QList<ItemChanges> items = now.items;
     items.removeIf([&](const ItemChanges &item) { return item.root != root; });
     if (m_shown.approvable.contains(root))

@@ -17,12 +17,14 @@ public:
     explicit Approval(Review shown) : m_shown(std::move(shown)) {}
 
     /// Whether the plan that `question` is about needs no new approval. `now` must have its plan details.
-    /// Each root module is covered once at most.
+    /// Each root module is covered once at most, and once more for the removal of its ephemeral instances.
     bool cover(const events::Ask &question, const Review &now);
     /// What that plan has beyond the approved review, in sentences.
     QStringList news(const events::Ask &question, const Review &now) const;
 
 private:
+    bool coversTeardown(const QString &root, const Review &now) const;
+
     Review m_shown;
     QSet<QString> m_asked;
 };

@@ -38,6 +38,7 @@ void mergePass(ItemChanges &whole, const ItemChanges &pass)
     whole.resources += pass.resources;
     whole.effects += pass.effects;
     whole.findings += pass.findings;
+    whole.isTeardown |= pass.isTeardown;
     whole.applied &= pass.applied;
     whole.blocked |= pass.blocked;
     whole.isAdopted |= pass.isAdopted;
@@ -64,13 +65,6 @@ events::PendingItem asPlanned(events::PendingItem pending, const ItemChanges &pl
         pending.settings.clear();
     }
     return pending;
-}
-
-review::Verb verbOfAction(ReviewAction action)
-{
-    using enum review::Verb;
-    constexpr std::array verbs{Delete, Replace, StopManaging, Update, Create, Import, Rename};
-    return verbs.at(std::size_t(action));
 }
 
 // Whether the value came from AWS, and is one that the item's entry can have.
@@ -117,6 +111,13 @@ QList<ChangeLine> accountLines(const ItemChanges &planned, const events::Pending
 }
 
 } // namespace
+
+review::Verb verbOfAction(ReviewAction action)
+{
+    using enum review::Verb;
+    constexpr std::array verbs{Delete, Replace, StopManaging, Update, Create, Import, Rename};
+    return verbs.at(std::size_t(action));
+}
 
 void ChangeRows::addTo(Review &review, const events::Forecast &forecast)
 {
@@ -374,7 +375,8 @@ void ChangeRows::addUnlisted(ChangeRow &row, const Subject &subject) const
     for (const events::Change &change : planned.findings) {
         for (const gate::Loss &loss : change.losses) {
             // The row of a replacement already says what it loses.
-            if (planned.action == ReviewAction::Replace && loss.lossClass == gate::LossClass::Loss)
+            if ((planned.action == ReviewAction::Replace || planned.isTeardown) &&
+                loss.lossClass == gate::LossClass::Loss)
                 continue;
             if (loss.lossClass >= gate::LossClass::Exposure && loss.rule != "import"_L1 &&
                 loss.rule != "forget"_L1 && !isImpliedExposure(loss.rule, subject.pending))
@@ -410,7 +412,10 @@ ChangeRow::State ChangeRows::stateOf(const ChangeRow &row, const Subject &subjec
         return hasBegun || hasSucceeded || !row.isApplicable ? Left : NotApplied;
     // Only the comparison after the apply knows what has happened inside an instance.
     const bool hasCompared = m_review.remaining || hasSucceeded;
-    if (planned ? isFinished && (hasCompared || (planned->applied && row.item.kind != "instances"_L1))
+    const bool hasNothingInside = row.item.kind != "instances"_L1 ||
+                                  (status > Status::Applying && subject.pending.updates.isEmpty() &&
+                                   (!subject.pending.isEphemeral || (planned && planned->isTeardown)));
+    if (planned ? isFinished && (hasCompared || (planned->applied && hasNothingInside))
                 : hasCompared && (hasSucceeded || subject.pending.changedInAws.isEmpty()) &&
                       m_review.status != Status::Cancelled)
         return Done;

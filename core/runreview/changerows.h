@@ -8,6 +8,8 @@
 
 namespace csis::runreview {
 
+review::Verb verbOfAction(ReviewAction action);
+
 /// Makes the rows of a review. The pending changes give each row its place and its words. The plans add what
 /// those lack, and the apply adds the progress and the result.
 class ChangeRows

@@ -162,6 +162,8 @@ QString GateText::evidence(const Review &review, const ItemChanges &item, const 
         return tr("Allowed, because an earlier run did not finish creating it.");
     if (gate::isPublishedProgram(change.address))
         return tr("Allowed, because it holds no data.");
+    if (item.isTeardown)
+        return tr("Allowed, because the instance is ephemeral.");
     if (review.kind != events::RunKind::Project)
         return GateReview::tr("Allowed by the gate: %1")
             .arg(change.declaredBy.isEmpty() ? change.reason : change.declaredBy);
@@ -190,7 +192,7 @@ QStringList GateText::findings(const Review &review)
                     (change.replaces() ? tr("%1: %2 is replaced. %3") : tr("%1: %2 is deleted. %3"))
                         .arg(title, part(change.type, change.address), evidence(review, item, change)));
             for (const gate::Loss &loss : change.losses) {
-                if (loss.lossClass < gate::LossClass::Exposure)
+                if (loss.lossClass < gate::LossClass::Exposure || item.isTeardown)
                     continue;
                 lines.append((loss.sanctionedBy.isEmpty() ? tr("%1: %2. The gate blocks that.")
                                                           : tr("%1: %2. Allowed, because you requested it."))

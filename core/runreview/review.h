@@ -53,6 +53,7 @@ struct ItemChanges
     bool isExposed = false;              ///< the gate found that it widens access, even if that is allowed
     QStringList exposures = {};          ///< the rules that found it
     QList<events::Change> findings = {}; ///< the changes that the gate had to allow or block
+    bool isTeardown = false;             ///< it only removes an ephemeral instance that the forecast has
 
     qsizetype finishedResources() const
     {

@@ -3,6 +3,7 @@
 #include "core/runreview/reviewbuilder.h"
 
 #include "core/aws/accountsettings.h"
+#include "core/aws/addresses.h"
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
@@ -50,6 +51,22 @@ void addAdvice(RunBlock &block, const QString &message, const Advice &advice)
         if (!block.remedies.contains(Remedy{remedy}))
             block.remedies.append({remedy});
     }
+}
+
+// Only the module of an ephemeral instance has an index, so a durable instance of that name never counts.
+bool onlyRemovesEphemeral(const ItemChanges &planned)
+{
+    const QString module = aws::moduleAddress(planned.item) + u"[0]."_s;
+    return planned.action == ReviewAction::Destroy && !planned.blocked && !planned.isExposed &&
+           planned.effects.count(events::EffectKind::Stop) == planned.effects.size() &&
+           std::ranges::all_of(planned.resources, [&](const ResourceChange &change) {
+               return change.action == ReviewAction::Destroy && change.address.startsWith(module);
+           });
+}
+
+cost::Difference priceOf(const events::PendingItem &item)
+{
+    return {.monthly = item.monthly, .addsUsage = item.addsUsage, .hasUnknown = item.hasUnknownPrice};
 }
 
 } // namespace
@@ -342,6 +359,12 @@ void ReviewBuilder::addForecast(Review &review) const
     for (const events::PendingItem &one : m_forecast->items) {
         if (!one.root.isEmpty() && !m_roots.value(one.root).gate)
             expected.append(one);
+        for (ItemChanges &planned : review.items) {
+            if (one.isEphemeral && planned.item == one.ref() && onlyRemovesEphemeral(planned)) {
+                planned.isTeardown = true;
+                planned.destroysData = false;
+            }
+        }
         if (one.action != events::PendingItem::Action::Create || one.kind != "storages"_L1)
             continue;
         // No apply ever finished this storage, so no instance has mounted it.
@@ -365,6 +388,11 @@ void ReviewBuilder::addCosts(Review &review) const
 {
     QHash<model::ItemRef, cost::Difference> differences;
     std::optional<cost::Difference> total;
+    QSet<model::ItemRef> tornDown;
+    for (const ItemChanges &item : std::as_const(review.items)) {
+        if (item.isTeardown)
+            tornDown.insert(item.item);
+    }
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         review.hasUnplannedRoots |= !root.gate && !name.isEmpty() && !m_forecast;
         if (!root.gate || root.gate->unchanged)
@@ -373,7 +401,10 @@ void ReviewBuilder::addCosts(Review &review) const
         const cost::PlanCost plan = isPriced ? root.details->cost : cost::PlanCost();
         cost::Difference sum{.hasUnknown = !isPriced};
         for (const auto &[address, difference] : plan.differences.asKeyValueRange()) {
-            differences[m_gates.itemAt(address, name)] += difference;
+            const model::ItemRef item = m_gates.itemAt(address, name);
+            if (tornDown.contains(item))
+                continue;
+            differences[item] += difference;
             sum += difference;
         }
         review.priceSources += plan.sources;
@@ -381,8 +412,16 @@ void ReviewBuilder::addCosts(Review &review) const
             total = total.value_or(cost::Difference()) += sum;
     }
     for (const events::PendingItem &one : review.expected.value_or(QList<events::PendingItem>()))
-        total = total.value_or(cost::Difference()) +=
-            {.monthly = one.monthly, .addsUsage = one.addsUsage, .hasUnknown = one.hasUnknownPrice};
+        total = total.value_or(cost::Difference()) += priceOf(one);
+    // Only the last plan of a root module has prices.
+    for (const events::PendingItem &one : forecast().items) {
+        if (differences.contains(one.ref()) ||
+            !std::ranges::contains(m_earlierPasses, one.ref(), &ItemChanges::item))
+            continue;
+        differences.insert(one.ref(), priceOf(one));
+        if (review.status != Review::Status::AwaitingApproval)
+            total = total.value_or(cost::Difference()) += priceOf(one);
+    }
     review.priceSources.removeDuplicates();
     for (ItemChanges &item : review.items)
         item.cost = differences.value(item.item);

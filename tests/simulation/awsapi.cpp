@@ -274,7 +274,9 @@ Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
     if (const QString id = instance[u"id"].toString(); body[u"Comment"].toString().startsWith("status "_L1) &&
                                                        !SimulatedAccount().find(u"report"_s, id).isEmpty())
         return {200, R"({"Command": {"CommandId": ")" + id.toUtf8() + "\"}}"};
-    // The ID carries what an unmount prints.
+    // The ID carries what a verification or an unmount prints.
+    if (body[u"Comment"].toString().startsWith("verify "_L1))
+        return {200, R"({"Command": {"CommandId": "c)" + "csis-launch: applied"_ba.toHex() + "\"}}"};
     const QString printed = QRegularExpression(u"unmounted: [^']+"_s)
                                 .match(body[u"Parameters"][u"commands"].toVariant().toStringList().join(u' '))
                                 .captured();

@@ -137,6 +137,12 @@ void sendForecast(RunContext &context)
             context.accountForecast.append(item);
     }
     pending.items.removeIf([](const review::Pending &item) { return item.kind == aws::accountsKind; });
+    QStringList launching;
+    for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
+        if (root.mayApply && root.lifecycle == "instance-image"_L1 && !context.request.isShutdown)
+            launching.append(root.name);
+    }
+    pending.items += review::ephemeralLaunches(*context.emitted, context.tree.meta, launching);
     context.forecast = review::forecastOf(pending, *context.emitted, context.tree.meta, context.plannedRoots,
                                           cloud::cachedPrices());
     context.forecast.items += context.accountForecast;

@@ -27,6 +27,13 @@ bool needsApproval(StepKind kind)
            kind == StepKind::Transition;
 }
 
+// The teardown of ephemeral instances plans again after the apply. Reports count that as another pass.
+int teardownsBefore(const QList<PlannedStep> &steps, qsizetype next)
+{
+    const auto end = steps.begin() + next;
+    return int(std::ranges::count(std::ranges::find(steps.begin(), end, StepKind::Apply, &PlannedStep::kind), end, StepKind::Plan, &PlannedStep::kind));
+}
+
 } // namespace
 
 RootSteps::RootSteps(const QString &lifecycle, const QString &root, const QString &phase)
@@ -204,7 +211,8 @@ void RootRun::finishStep(const process::Outcome &outcome)
     }
     if (reviews && m_status == Status::Ok && !m_gate.passed())
         setStatus(Status::Failed);
-    if (reviews && nextKind() != StepKind::ListEffects)
+    // A gate that was stopped has no result.
+    if (reviews && nextKind() != StepKind::ListEffects && !(m_status == Status::Failed && m_session.stopped()))
         finishReview();
 }
 
@@ -247,7 +255,8 @@ QString RootRun::planDigest() const
 
 QString RootRun::runFile(const QString &suffix) const
 {
-    return m_session.folder->file(m_steps.parent.id + (m_pass > 1 ? u".pass%1"_s.arg(m_pass) : QString()) + suffix);
+    const int pass = m_pass + teardownsBefore(m_steps.steps, m_next);
+    return m_session.folder->file(m_steps.parent.id + (pass > 1 ? u".pass%1"_s.arg(pass) : QString()) + suffix);
 }
 
 // Decrypted values stay in the working copy. The run folder gets a copy without them.
@@ -300,10 +309,11 @@ void RootRun::rejectUnreadable(const QString &file)
 
 void RootRun::announceGate() const
 {
+    const int pass = m_pass + teardownsBefore(m_steps.steps, m_next);
     if (m_gate.counts)
         m_session.events.send(events::Plan{name(), *m_gate.counts, m_digest,
                                            m_gate.report.isEmpty() ? QString() : runFile(u".plan.json"_s),
-                                           m_pass > 1 ? std::optional(m_pass) : std::nullopt});
+                                           pass > 1 ? std::optional(pass) : std::nullopt});
     m_session.events.send(m_gate);
 }
 
