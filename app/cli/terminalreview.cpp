@@ -265,9 +265,7 @@ void TerminalReview::showNextStep(const QStringList &apply)
     else if (std::ranges::any_of(now.rows, [](const runreview::ChangeRow &row) { // an account has said why
                  return !row.outstanding.isEmpty() && row.item.kind != aws::accountsKind;
              }))
-        m_view.message(tr("Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.")
-                           .arg(unappliedIn(now).join(u", "_s)),
-                       Color::Yellow);
+        m_view.message(tr("Not applied: %1.").arg(unappliedIn(now).join(u", "_s)), Color::Yellow);
     else if (options.stopsAtGate() && isUndone)
         m_view.message(tr("There is nothing to apply, but not everything is in effect. See the warnings."),
                        Color::Yellow);

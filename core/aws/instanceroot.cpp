@@ -330,7 +330,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
                                          const QSet<model::ItemRef> &blocked)
 {
     const model::AwsRuntime *runtime = runtimeOf(scope.configuration, *owner.builder);
-    if (!runtime || (!scope.runtimeScope().isEmpty() && scope.runtimeScope() != runtime->name))
+    if (!runtime || !scope.includes(*owner.builder, runtime->name))
         return {};
     InstanceRoot root;
     const meta::Resources resources(scope.meta);

@@ -17,6 +17,11 @@ namespace csis::aws {
 using terraform::Source;
 using terraform::SourceList;
 
+bool Scope::includes(const model::Builder &builder, const QString &runtime) const
+{
+    return (runtimeScope().isEmpty() || runtimeScope() == runtime) && (onlyBuilders.isEmpty() || onlyBuilders.contains(builder.name));
+}
+
 bool Scope::mayApply(const model::ApplyFlag &flag, const model::Builder &builder, const QString &runtime) const
 {
     if (!applyRuntime.isEmpty())

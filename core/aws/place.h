@@ -26,9 +26,12 @@ struct Scope {
     QStringList recreated = {}; ///< module calls whose vanished resources the user allows to be created again
     QMap<QString, QString> stoppedTypes = {}; ///< by instance: the type that it has in AWS, if it is stopped and another is declared
     QMap<model::ItemRef, Leftover> leftovers = {};
+    QStringList onlyBuilders = {};
 
     /// The one runtime whose roots are emitted, empty for all.
     QString runtimeScope() const { return onlyRuntime.isEmpty() ? applyRuntime : onlyRuntime; }
+    /// Whether the run has the root module of this builder. `runtime` is empty for one that belongs to none.
+    bool includes(const model::Builder &builder, const QString &runtime) const;
     /// True when a root of this lifecycle may apply.
     bool mayApply(const model::ApplyFlag &flag, const model::Builder &builder, const QString &runtime) const;
 };

@@ -112,7 +112,7 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
                                        const StorageFileMaker &makeFile, const QSet<model::ItemRef> &blocked)
 {
     const model::AwsRuntime *runtime = runtimeOf(scope.configuration, *owner.builder);
-    if (!runtime || (!scope.runtimeScope().isEmpty() && scope.runtimeScope() != runtime->name))
+    if (!runtime || !scope.includes(*owner.builder, runtime->name))
         return {};
     StorageRoot root;
     root.storages = viewsOf(scope, owner, attachments);

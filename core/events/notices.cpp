@@ -61,6 +61,7 @@ constexpr auto noticeRows = [] {
         {.kind = RootTagsLost, .id = "tags.lost", .meaning = NotDone},
 
         {.kind = UnencryptedRoot, .id = "instance.unencrypted", .meaning = Nothing},
+        {.kind = HeldBack, .id = "root.held-back", .meaning = NotDone, .isResult = true},
         {.kind = PendingInside, .id = "instance.pending", .meaning = Nothing},
         {.kind = InstanceUnread, .id = "instance.unread", .meaning = NotChecked},
         {.kind = SettingsUnknown, .id = "settings.unknown", .meaning = NotChecked},

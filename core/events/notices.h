@@ -42,6 +42,7 @@ enum class Notice {
     RootTagsLost,
 
     UnencryptedRoot,
+    HeldBack,
     PendingInside,
     InstanceUnread,
     SettingsUnknown,

@@ -45,6 +45,10 @@ struct RunOptions {
     QMap<model::ItemRef, aws::Leftover> leftovers;
     /// What proveRemovals() found. A run always sets it. A preview reads no history, and assumes that there is proof.
     std::optional<QMap<model::ItemRef, QString>> proofs;
+    QStringList onlyBuilders = {}; ///< --only-builder, by their own names
+
+    /// Whether some runtimes or builders are left out.
+    bool isScoped() const { return !onlyRuntime.isEmpty() || !applyRuntime.isEmpty() || !onlyBuilders.isEmpty(); }
 };
 
 /// One lifecycle of the emission.

@@ -213,11 +213,10 @@ private:
         m_emission.lifecycles.append(made);
     }
 
-    // A run over all runtimes replaces the lifecycle's folder; one of a single runtime leaves the others' roots.
+    // A run over all runtimes replaces the lifecycle's folder; one of a single runtime or of some builders leaves the others' roots.
     void own(Lifecycle lifecycle, const QString &folder)
     {
-        const QString scope = m_scope.runtimeScope();
-        if (scope.isEmpty()) {
+        if (!m_options.isScoped()) {
             m_emission.ownedFolders.append(folder);
             return;
         }
@@ -232,7 +231,7 @@ private:
         for (const config::BuilderClass builderClass : std::as_const(classes)) {
             for (const config::BuilderPtr &builder : m_configuration.builders.value(builderClass)) {
                 const model::AwsRuntime *runtime = aws::runtimeOf(m_configuration, *builder);
-                if (runtime && runtime->name == scope)
+                if (runtime && m_scope.includes(*builder, runtime->name))
                     m_emission.ownedFolders.append(folder + u'/' + builder->name);
             }
         }
@@ -282,7 +281,8 @@ Emission Emitter::emit(const config::Configuration &configuration, const meta::M
             recreated.append(allowed.address.section(u'.', 0, 1));
     }
     const aws::Scope scope{tree, meta, options.runId, options.dryRun, options.onlyRuntime, options.applyRuntime, options.overlays,
-                           options.migrateState, options.aliases, options.givenUp, recreated, options.stoppedTypes, options.leftovers};
+                           options.migrateState, options.aliases, options.givenUp, recreated, options.stoppedTypes, options.leftovers,
+                           options.onlyBuilders};
     Emission made = Generation(*m_memory, scope, options, reviewIntent(configuration, meta, options)).take();
     sealValues(made.files, configuration.encryptedValues);
     return made;

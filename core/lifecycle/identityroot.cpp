@@ -69,7 +69,7 @@ terraform::GatedRoot gatedRoot(const aws::Scope &scope, const model::Builder &bu
 std::optional<terraform::RootResult> identityRoot(const aws::Scope &scope, const model::Builder &builder)
 {
     // It belongs to no runtime, so a run of one runtime leaves it out.
-    if (!identity::hasIdentityRoot(builder) || !scope.runtimeScope().isEmpty())
+    if (!identity::hasIdentityRoot(builder) || !scope.includes(builder, {}))
         return std::nullopt;
     const config::Configuration &configuration = scope.configuration;
     terraform::RootResult result;

@@ -33,6 +33,13 @@ QString word(const QString &argument, const QString &root)
     return shellQuote(argument);
 }
 
+QString commandLine(const QString &folder, const Step &step, const QString &root)
+{
+    return u"( cd \"%1\" && cd \"$(cs-image-system materialize . --root-dir \"$CSIS_ROOT\")\" && %2 )"_s.arg(literal(folder), shellLine(step, root));
+}
+
+const QStringList enterSandbox{u"sandbox=$(cs-image-system --root-dir \"$CSIS_ROOT\" sandbox env)"_s, u"eval \"$sandbox\""_s};
+
 QString up(const QString &folder)
 {
     return QStringList(folder.count(u'/') + 1, u".."_s).join(u'/');
@@ -78,8 +85,8 @@ EmittedFile runnerScript(Lifecycle lifecycle, const QString &folder, const QStri
               why);
     // Neither target may run with the other's states or credentials.
     if (folder.startsWith(sandboxFolder)) {
-        text.line(u"sandbox=$(cs-image-system --root-dir \"$CSIS_ROOT\" sandbox env)"_s, why);
-        text.line(u"eval \"$sandbox\""_s, why);
+        for (const QString &line : enterSandbox)
+            text.line(line, why);
     } else {
         text.line(u"[ \"${CSIS_TARGET:-}\" != sandbox ] || exec \"$CSIS_ROOT/%1/generated/%2/run-%2.sh\""_s.arg(sandboxFolder, name), why);
     }
@@ -90,12 +97,22 @@ EmittedFile runnerScript(Lifecycle lifecycle, const QString &folder, const QStri
             text.line(QString(), why);
             text.line(u"# --- phase: %1 ---"_s.arg(phase), why);
         }
-        const QString start = u"( cd \"%1\" && cd \"$(cs-image-system materialize . --root-dir \"$CSIS_ROOT\")\" && "_s.arg(
-            literal(result->root.folder.sliced(folder.size() + 1)));
         for (const terraform::SourcedStep &step : result->deferred)
-            text.line(start + shellLine(step.step, root) + u" )"_s, result->sources + step.sources);
+            text.line(commandLine(result->root.folder.sliced(folder.size() + 1), step.step, root), result->sources + step.sources);
     }
     return text.file(folder + u"/run-%1.sh"_s.arg(name), 0755);
+}
+
+QString commandsOf(const Root &root, const QString &project)
+{
+    QStringList lines{u"("_s, u"set -euo pipefail"_s, u"CSIS_ROOT="_s + shellQuote(project), u"cd \"$CSIS_ROOT\""_s};
+    if (root.folder.startsWith(sandboxFolder))
+        lines += enterSandbox;
+    else
+        lines.append(u"[ \"${CSIS_TARGET:-}\" != sandbox ] || { echo 'These commands are for the cloud, but CSIS_TARGET is sandbox.' >&2; exit 1; }"_s);
+    for (const Step &step : root.deferred)
+        lines.append(commandLine(root.folder, step, project));
+    return lines.join(u'\n') + u"\n)\n"_s;
 }
 
 EmittedFile finalScript(const QString &generated)

@@ -20,6 +20,9 @@ inline QString runIdComment()
 EmittedFile runnerScript(Lifecycle lifecycle, const QString &folder, const QString &runId, const QString &root,
                          const QList<const terraform::RootResult *> &roots);
 
+/// The commands of one root module as its runner script has them, to paste into a shell. A failure stops them.
+QString commandsOf(const Root &root, const QString &project);
+
 /// generated/final_execution.sh.
 EmittedFile finalScript(const QString &generated);
 

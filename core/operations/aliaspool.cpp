@@ -28,10 +28,11 @@ QList<Launch> launches(const config::Configuration &configuration, const meta::M
     if (!options.lifecycles.contains(lifecycle::Lifecycle::InstanceImage))
         return list;
     const aws::Scope scope{.configuration = configuration, .meta = meta, .runId = options.runId, .dryRun = options.dryRun,
-                           .onlyRuntime = options.onlyRuntime, .applyRuntime = options.applyRuntime, .overlays = options.overlays};
+                           .onlyRuntime = options.onlyRuntime, .applyRuntime = options.applyRuntime, .overlays = options.overlays,
+                           .onlyBuilders = options.onlyBuilders};
     for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);
-        if (!runtime || (!scope.runtimeScope().isEmpty() && scope.runtimeScope() != runtime->name))
+        if (!runtime || !scope.includes(*owner.builder, runtime->name))
             continue;
         const bool mayApply = scope.mayApply(configuration.settings.config.applyInstances, *owner.builder, runtime->name);
         aws::InstanceViews views(scope, *runtime);

@@ -5,6 +5,7 @@
 #include "core/base/plainmessage.h"
 #include "core/config/inactiveoverlays.h"
 #include "core/lifecycle/moves.h"
+#include "core/lifecycle/runscope.h"
 #include "core/rules/finish.h"
 
 #include <QCoreApplication>
@@ -53,7 +54,7 @@ VerdictPtr withAges(const VerdictPtr &verdict, const live::AccountLook &account)
 
 struct Judge::Memory {
     config::Loader loader;
-    lifecycle::Emitter emitter;
+    lifecycle::PreviewEmitter emitter;
     QMap<QString, QByteArray> recordFiles;
     QMap<QString, QString> texts; ///< by marker, that they were read with
     std::optional<meta::Read> records; ///< of recordFiles
@@ -80,6 +81,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
 {
     Verdict verdict;
     verdict.tree = tree;
+    verdict.run = run;
     verdict.loaded = m_memory->loader.load(tree, options);
     verdict.digest = verdict.loaded.configuration->digest;
     verdict.diagnostics = verdict.loaded.diagnostics;

@@ -24,6 +24,7 @@ struct Verdict {
     QList<Diagnostic> diagnostics; ///< of load, rules and generation, sorted by file and place
     QList<Silenced> silenced;      ///< what comments of the tree silence, each with its reason
     lifecycle::Emission emission;
+    lifecycle::RunOptions run;     ///< the run that it is for; `emission` also has the root modules outside of that
     bool emitted = false;          ///< an emission was made; without one the preview keeps its last good state
     QString stopped;               ///< why there is no emission, in words
     meta::MetaState meta;

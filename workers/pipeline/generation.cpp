@@ -9,6 +9,7 @@
 #include "core/operations/ephemerals.h"
 #include "core/secrets/markers.h"
 #include "workers/files/emissionwriter.h"
+#include "workers/pipeline/appliedcopies.h"
 #include "workers/pipeline/buildlifecycles.h"
 #include "workers/pipeline/initstamp.h"
 #include "workers/pipeline/testedprovider.h"
@@ -77,6 +78,13 @@ StageResult Generation::prepare()
         if (std::ranges::find(m_run.emission.roots, name, &lifecycle::Root::name) ==
             m_run.emission.roots.end())
             return m_run.fail(tr("--migrate-state: '%1' is not a root module of this run").arg(name));
+    }
+    for (const QString &name : std::as_const(m_request.onlyBuilders)) {
+        if (!std::ranges::contains(m_run.emission.roots, name, &lifecycle::Root::name))
+            return m_run.fail(
+                tr("The builder %1 has no root module in this run. Check that it has entries, and "
+                   "that the run includes its lifecycle and its runtime.")
+                    .arg(name));
     }
     m_run.summary.bakePlan = lifecycle::bakePlan(*m_run.tree.configuration, m_run.tree.meta, options);
     for (const auto &[series, action] : m_run.summary.bakePlan.asKeyValueRange())
@@ -254,6 +262,7 @@ StageResult Generation::regenerate()
                         emission.files.append(file);
                 }
             }
+            keepAppliedCopies(m_run, emission);
             return files::writeEmission(m_request.root, emission, targetPath(m_request.target, {}));
         });
     return written

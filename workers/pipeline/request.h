@@ -33,6 +33,7 @@ struct RunRequest : events::RunSettings {
     QStringList only;        ///< the bake surface
     QString onlyRuntime;
     QString applyRuntime;
+    QStringList onlyBuilders;
     QStringList overlays;    ///< absolute paths
     QStringList undeclare;
     QList<gate::GuardSanction> allowedChanges;

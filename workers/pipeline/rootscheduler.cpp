@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/lifecycle/intent.h"
 #include "core/terraform/backendstateless.h"
+#include "workers/pipeline/heldback.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/runs/say.h"
 
@@ -59,7 +60,23 @@ void RootScheduler::run()
         m_accounts.apply(questionsOf({}, rootsOf("storage"_L1) + rootsOf("instance-image"_L1)));
     finish(plan(rootsOf("identity"_L1)), true);
     m_context.request.applies() ? applyAll() : planAll();
+    if (m_context.request.applies() && !mustStop())
+        noteHeldBack(m_context, heldBack());
     m_accounts.close(!mustStop() && !m_context.stepFailed && !m_context.declined);
+}
+
+QList<lifecycle::Root> RootScheduler::heldBack() const
+{
+    QList<lifecycle::Root> roots;
+    for (const PlannedRoot &planned : m_roots) {
+        const auto hasChanges = [&](const ProjectRoot &run) {
+            return &run.root() == planned.root && run.hasChanges();
+        };
+        if (!planned.root->mayApply && (m_context.summary.waiting.contains(planned.root->name) ||
+                                        std::ranges::any_of(m_runs, hasChanges)))
+            roots.append(*planned.root);
+    }
+    return roots;
 }
 
 // A root module that has no plan yet is expected to ask.
@@ -192,6 +209,8 @@ QStringList RootScheduler::lackingStorages(const lifecycle::Root &root) const
 bool RootScheduler::mustWait(const PlannedRoot &planned)
 {
     const lifecycle::Root &root = *planned.root;
+    const QStringList unapplied =
+        lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
     QStringList producers;
     const QStringList lacking = lackingStorages(root);
     const bool hasOthers =
@@ -200,13 +219,14 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
         });
     if (m_context.request.stopsAtGate() ||
         (!lacking.isEmpty() && !(hasOthers && operations::canPostpone(root, m_context.tree.meta, lacking))))
-        producers = lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
+        producers = unapplied;
     for (const ProjectRoot &run : m_runs) {
         // Its state has other GIDs than Okta until it is applied.
         const bool hasNewGids = run.root().lifecycle == "identity"_L1 &&
                                 root.dependsOn.contains(run.root().name) && run.hasChanges() &&
                                 (m_context.request.stopsAtGate() || !run.root().mayApply);
-        if (run.status() == RootRun::Status::Declined || hasNewGids)
+        const bool isHeldBack = !run.root().mayApply && unapplied.contains(run.root().name);
+        if (run.status() == RootRun::Status::Declined || hasNewGids || isHeldBack)
             producers.append(run.root().name);
     }
     if (m_context.lacksStateBucket)

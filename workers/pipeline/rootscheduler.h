@@ -33,6 +33,8 @@ private:
     static qsizetype questionsOf(const Runs &planned, const Batch &waiting);
     void planAll();
     void applyAll();
+    /// Those that have changes, but may not be applied.
+    QList<lifecycle::Root> heldBack() const;
     Runs applyStorages(const Runs &storages);
     void applyInstances(const Runs &instances);
     Batch takeIndependent(Batch &waiting, const Runs &storages) const;

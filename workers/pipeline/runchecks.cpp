@@ -74,7 +74,8 @@ QStringList runtimesWithOnlyAnAccount(const RunContext &context)
     const RunRequest &request = context.request;
     const config::Configuration &configuration = *context.emitted;
     QStringList runtimes;
-    if (request.target != Target::Cloud || request.isShutdown || !context.covers({aws::instancesKind, {}}))
+    if (request.target != Target::Cloud || request.isShutdown || !request.onlyBuilders.isEmpty() ||
+        !context.covers({aws::instancesKind, {}}))
         return runtimes;
     for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);

@@ -53,6 +53,7 @@ lifecycle::RunOptions RunContext::options() const
     options.only = request.only;
     options.onlyRuntime = request.onlyRuntime;
     options.applyRuntime = request.applyRuntime;
+    options.onlyBuilders = request.onlyBuilders;
     options.overlays = request.overlays;
     options.undeclared = request.undeclare;
     options.migrateState = request.migrateState;

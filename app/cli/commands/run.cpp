@@ -36,6 +36,7 @@ struct RunArguments {
     QStringList releaseLock;
     QStringList adopt;
     QStringList discard;
+    QStringList onlyBuilders;
     QString onlyRuntime;
     QString applyRuntime;
     QString events;
@@ -152,6 +153,10 @@ QString unknownName(const RunArguments &arguments, const config::Configuration &
         if (rootName(configuration, root).isEmpty())
             return tr("--migrate-state: no builder is called '%1'; pass the name of a storage or instance builder").arg(root);
     }
+    for (const QString &builder : arguments.onlyBuilders) {
+        if (rootName(configuration, builder).isEmpty())
+            return tr("--only-builder: no builder is called '%1'; pass the name of a storage or instance builder").arg(builder);
+    }
     QStringList unknown;
     for (const QString &only : arguments.only) {
         const QString image = only.section(u'@', 0, 0);
@@ -213,6 +218,7 @@ QStringList applyArguments(const RunArguments &arguments, const GlobalOptions &g
         }
     };
     add(u"--undeclare"_s, global.undeclare);
+    add(u"--only-builder"_s, arguments.onlyBuilders);
     add(u"--only-runtime"_s, {arguments.onlyRuntime});
     add(u"--apply-runtime"_s, {arguments.applyRuntime});
     add(u"--allow-change"_s, arguments.allowChange);
@@ -297,6 +303,8 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
         for (const QString &root : arguments.migrateState)
             request.migrateState.append(rootName(*tree->configuration, root));
     }
+    for (const QString &builder : arguments.onlyBuilders)
+        request.onlyBuilders.append(rootName(*tree->configuration, builder));
     request.onlyRuntime = canonicalRuntime(*tree->configuration, arguments.onlyRuntime);
     request.applyRuntime = canonicalRuntime(*tree->configuration, arguments.applyRuntime);
 
@@ -351,6 +359,7 @@ public:
         options.flag("--state-query,!--no-state-query", a.stateQuery,
                      a.kind == RunKind::Generate ? "Has no effect: generate does not check for drift" : "Check for drift first (default)");
         options.text("--only-runtime", a.onlyRuntime, "Limit the run to this runtime").takesRuntime();
+        options.list("--only-builder", a.onlyBuilders, "Limit the run to the root module of this builder").takesName({u"storage_builders"_s, u"instance_builders"_s});
         options.text("--apply-runtime", a.applyRuntime, "Allow this runtime's root modules to be applied in this run").takesRuntime();
         options.text("--events", a.events, eventsHelp).takesFile();
         options.flag("--move", a.move, "Treat an entry that replaced another as a rename");

@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// Says which setting keeps these root modules from being applied, and offers to apply their runtime once.
+void noteHeldBack(const RunContext &run, const QList<lifecycle::Root> &roots);
+
+} // namespace csis::runs
