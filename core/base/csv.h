@@ -22,4 +22,8 @@ Result<QString> decode(const QByteArray &bytes, bool *isWindows1252 = nullptr);
 /// comments, which begin with # and a space, are left out. Error: "csv.quote".
 Result<QList<Row>> read(const QString &text);
 
+/// RFC 4180, in UTF-8 with a byte order mark. A cell that a spreadsheet would take for a formula gets a
+/// leading apostrophe.
+QByteArray write(const QList<QStringList> &rows);
+
 } // namespace csis::csv

@@ -39,6 +39,7 @@ struct PastRunReader {
         if (finished.duration)
             step.seconds = double(*finished.duration) / 1000;
     }
+    void take(const events::ResourceProgress &) { run.hasApplied = true; }
     void take(const events::Forecast &forecast) { run.changes = forecast.items; }
     void take(const events::Remaining &remaining) { run.remaining = remaining; }
     void take(const events::Ask &ask) { run.isShutdown |= ask.id == events::Ask::shutdown; }

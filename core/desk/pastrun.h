@@ -46,6 +46,7 @@ struct PastRun {
     std::optional<events::Remaining> remaining = {};
     bool isShutdown = false;
     bool going = false;            ///< its process still lives (said by who looks at the computer)
+    bool hasApplied = false;       ///< OpenTofu has begun to change a resource
 };
 
 /// Reads the events of a run; output is passed over. Nothing when there is no run-started. A line that is no JSON

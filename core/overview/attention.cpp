@@ -6,12 +6,12 @@
 #include "core/base/remedies.h"
 #include "core/overview/health.h"
 #include "core/overview/overviewtext.h"
+#include "core/review/runhistory.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
 #include <cmath>
-#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -33,6 +33,7 @@ public:
     {
         addUnreadStatus();
         addFailedApply();
+        addStandingEphemerals();
         addColleagues();
         for (const DeployedRow &row : m_rows) {
             addDifference(row);
@@ -113,23 +114,40 @@ private:
         m_found.append(entry);
     }
 
-    bool hasLastApplyFailed() const
+    // A run that ended before it changed anything is no apply.
+    review::RunResult lastApplyResult() const
     {
-        for (const yaml::Record &run : m_facts.meta.runs[u"runs"_s].list() | std::views::reverse) {
-            if (run[u"step_failed"_s].boolean())
-                return true;
-            if (run[u"ok"_s].boolean() && std::ranges::any_of(run[u"apply"_s].map(), [](const auto &one) {
-                    return one.second.text() == "executed"_L1;
-                }))
-                return false;
+        using enum review::RunResult;
+        for (const review::HistoryEntry &entry : review::applyHistory(m_facts.meta)) {
+            if (entry.result == Applied || !entry.root.isEmpty() || (entry.result == Failed && !entry.origin))
+                return entry.result;
         }
-        return false;
+        return Unknown;
+    }
+
+    void addStandingEphemerals()
+    {
+        for (const auto &[name, launch] : m_facts.meta.launchParams.asKeyValueRange()) {
+            const model::ItemRef item{aws::instancesKind, name};
+            const auto row = std::ranges::find(m_rows, item, &DeployedRow::item);
+            if (!launch.ephemeral || !launch.launched ||
+                (row != m_rows.end() && (row->state == "missing"_L1 || row->state == "terminated"_L1)))
+                continue;
+            m_found.append({u"apply.ephemeral"_s,
+                            Level::Warning,
+                            item,
+                            tr("The ephemeral instance %1 was not removed, and is still billed.").arg(name),
+                            {review(), {Fix::ShowRuns, tr("Show the runs")}},
+                            tr("not removed")});
+        }
     }
 
     void addFailedApply()
     {
         const QStringList unfinished = namesOf(&DeployedRow::isUnfinished);
         const QList<Button> buttons{review(), {Fix::ShowRuns, tr("Show the runs")}};
+        const review::RunResult last =
+            m_facts.pending.isEmpty() ? review::RunResult::Unknown : lastApplyResult();
         if (!unfinished.isEmpty())
             m_found.append(
                 {u"apply.unfinished"_s,
@@ -137,7 +155,13 @@ private:
                  {},
                  tr("An apply has not finished its work on %1.").arg(OverviewText::some(unfinished)),
                  buttons});
-        else if (!m_facts.pending.isEmpty() && hasLastApplyFailed())
+        else if (last == review::RunResult::Stopped)
+            m_found.append({u"apply.stopped"_s,
+                            Level::Warning,
+                            {},
+                            tr("The last apply was stopped, and some changes are not applied."),
+                            buttons});
+        else if (last == review::RunResult::Failed)
             m_found.append({u"apply.failed"_s,
                             Level::Error,
                             {},

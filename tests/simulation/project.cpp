@@ -91,7 +91,8 @@ rules::Verdict SimulatedProject::validate() const
 SimulatedRun SimulatedProject::run(events::RunMode mode) const
 {
     const Clock::Instant started = files::SystemClock().now();
-    const Result<runs::LoadedTree> tree = runs::loadTree({request.root, {}, {}}, started);
+    const Result<runs::LoadedTree> tree =
+        runs::loadTree({request.root, request.overlays, request.undeclare}, started);
     std::array<int, 2> keyboard{};
     if (!tree || pipe2(keyboard.data(), O_CLOEXEC) != 0)
         return {};

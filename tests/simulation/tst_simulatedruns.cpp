@@ -2,7 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whole runs with a simulated OpenTofu and AWS. shell_tour takes the quickstart through the same with the
 // real OpenTofu.
-#include "tests/simulation/project.h"
+#include "core/base/csv.h"
+#include "core/overview/summary.h"
+#include "core/review/historytext.h"
+#include "core/runreview/reviewtext.h"
+#include "tests/simulation/lab.h"
+
+#include <QTimer>
 
 using namespace csis;
 using namespace csis::test;
@@ -18,7 +24,138 @@ class SimulatedRunsTest : public QObject
         return gates.value(std::ranges::find(gates, root, &events::Gate::root) - gates.begin());
     }
 
+    static QString attentionOf(const SimulatedProject &project)
+    {
+        overview::Facts facts{.now = QDateTime::currentDateTimeUtc()};
+        facts.setProject(project.validate());
+        QStringList texts;
+        for (const overview::Attention &one : overview::summarize(facts).attention) {
+            if (one.id.startsWith("apply."_L1))
+                texts.append(one.text);
+        }
+        return texts.join(u'\n');
+    }
+
+    static QString lastResult(const SimulatedProject &project)
+    {
+        return project.validate().meta.runs[u"runs"_s].list().back()[u"result"_s].text();
+    }
+
+    static QString rowsOf(const runreview::Review &review)
+    {
+        QStringList lines;
+        for (const runreview::ChangeRow &row : review.rows)
+            lines.append(u"%1: %2: %3"_s.arg(row.item.name, runreview::ReviewText::verb(row), row.status));
+        return lines.join(u'\n');
+    }
+
+    static void stopAt(SimulatedProject &project, events::StepKind kind)
+    {
+        project.onEvent = [kind, steps = QStringList()](const events::Event &event,
+                                                        runs::ProjectRun &run) mutable {
+            if (const auto *planned = event.as<events::StepsPlanned>()) {
+                for (const events::Step &step : planned->steps) {
+                    if (step.kind == kind)
+                        steps.append(step.id);
+                }
+            }
+            if (const auto *started = event.as<events::StepStarted>();
+                started && steps.contains(started->step)) {
+                steps.clear();
+                QTimer::singleShot(0, [&run] { run.stop(); });
+            }
+        };
+    }
+
+    static QByteArray smallProject(const QByteArray &more = {})
+    {
+        return labProject().first(labProject().indexOf("storages:\n")) + "storages:\n  - {name: data}\n" +
+               more;
+    }
+
 private Q_SLOTS:
+    void aRunHasTheResultThatItHad()
+    {
+        SimulatedProject project(smallProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        QCOMPARE(lastResult(project), u"applied"_s);
+        project.edit("{name: data}", "{name: data}\n  - {name: extra}");
+        CSIS_ENDS_WITH(project.plan(), 0);
+        QCOMPARE(lastResult(project), u"planned"_s);
+
+        for (const events::StepKind kind : {events::StepKind::Plan, events::StepKind::Gate}) {
+            stopAt(project, kind);
+            const SimulatedRun stopped = project.apply();
+            QCOMPARE(stopped.review.status, runreview::Review::Status::Stopped);
+            QVERIFY2(stopped.review.blocks.isEmpty(), qPrintable(stopped.review.blocks.value(0).title));
+            QCOMPARE(lastResult(project), u"stopped"_s);
+            QCOMPARE(attentionOf(project), QString());
+        }
+        project.onEvent = {};
+        project.approves = false;
+        CSIS_ENDS_WITH(project.apply(), 1);
+        QCOMPARE(lastResult(project), u"declined"_s);
+
+        project.approves = true;
+        const QString module = project.path(u"tfmodules/aws_storage_ebs/broken.tf"_s);
+        QVERIFY(writeBytes(module, "resource {"));
+        CSIS_ENDS_WITH(project.apply(), 1);
+        QCOMPARE(lastResult(project), u"failed"_s);
+        QCOMPARE(attentionOf(project), QString());
+        QVERIFY(QFile::remove(module));
+
+        SimulatedAccount().refuse(u"module.storage_extra.aws_ebs_volume.this"_s, u"VolumeLimitExceeded"_s);
+        CSIS_ENDS_WITH(project.apply(), 1);
+        QCOMPARE(attentionOf(project), u"The last apply failed, and some changes are not applied."_s);
+        const review::HistoryEntry failed = review::applyHistory(project.validate().meta).first();
+        QCOMPARE(review::HistoryText::change(failed.changes.value(0)), u"Create extra, not finished"_s);
+
+        project.edit("{name: data}\n  - ", "");
+        CSIS_ENDS_WITH(project.apply(), 1);
+        QCOMPARE(lastResult(project), u"blocked"_s);
+        QCOMPARE(attentionOf(project), u"The last apply failed, and some changes are not applied."_s);
+    }
+
+    void anEphemeralInstanceIsOneRowUnderOneApproval()
+    {
+        SimulatedProject project(smallProject("instances:\n  - {name: app, image: ubuntu-24.04}\n"
+                                              "  - {name: db, image: ubuntu-24.04}\n"
+                                              "  - {name: probe, image: ubuntu-24.04, ephemeral: true, "
+                                              "storages: [data]}\n"));
+        // A removal whose plan does anything else asks again, and that question is declined.
+        beforeStep(project, "verify probe", [&project] {
+            SimulatedAccount().set(u"aws_instance"_s, instanceId("app"), u"instance_type"_s, u"t3.large"_s);
+            project.approves = false;
+        });
+        const SimulatedRun declined = project.apply();
+        CSIS_ENDS_WITH(declined, 1);
+        QCOMPARE(declined.questions.size(), 2);
+        QCOMPARE(rowsOf(declined.review),
+                 u"data: Create: Done\napp-home: Create: Done\ndb-home: Create: Done\n"
+                 u"app: Create: Not finished\ndb: Create: Done\n"
+                 u"probe: Launch, verify, remove: Not finished"_s);
+        QCOMPARE(attentionOf(project),
+                 u"The ephemeral instance probe was not removed, and is still billed."_s);
+
+        SimulatedAccount().set(u"aws_instance"_s, instanceId("app"), u"instance_type"_s, u"t3.micro"_s);
+        project.onEvent = {};
+        project.approves = true;
+        for (const QString &verb : {u"Verify, remove"_s, u"Launch, verify, remove"_s}) {
+            const SimulatedRun run = project.apply();
+            CSIS_ENDS_WITH(run, 0);
+            QCOMPARE(run.questions.size(), 1);
+            QCOMPARE(rowsOf(run.questions.first()), u"probe: %1: Planned"_s.arg(verb));
+            QCOMPARE(run.questions.first().namesToConfirm(), QStringList());
+            QCOMPARE(rowsOf(run.review), u"probe: %1: Done"_s.arg(verb));
+            QCOMPARE(run.review.rows.first().weight(), review::ChangeLine::Weight::Routine);
+            QVERIFY(!run.review.cost.value_or(cost::Difference()).removesUsage);
+            QCOMPARE(run.review.rows.first().cost.addsUsage, verb.startsWith("Launch"_L1));
+            QCOMPARE(attentionOf(project), QString());
+            QVERIFY(project.validate().pending.items.isEmpty());
+        }
+        QCOMPARE(SimulatedAccount().named(u"aws_instance"_s, u"probe"_s), QJsonObject());
+    }
+
     void theLifeOfTheQuickstart()
     {
         SimulatedProject project;
@@ -36,7 +173,7 @@ private Q_SLOTS:
         QVERIFY(gateOf(planned, u"disks").passed() && gateOf(planned, u"disks").counts->create > 0);
         QVERIFY(gateOf(planned, u"machines").root.isEmpty());
         QCOMPARE(summary()[u"waiting"].toArray(), QJsonArray{u"machines"_s});
-        QCOMPARE(summary()[u"apply"][u"storage"].toString(), u"not-attempted");
+        QCOMPARE(summary()[u"apply"][u"storage"].toString(), u"not-attempted"_s);
 
         project.approves = false;
         const SimulatedRun declined = project.apply();
@@ -49,8 +186,8 @@ private Q_SLOTS:
         const SimulatedRun first = project.apply();
         CSIS_ENDS_WITH(first, 0);
         QCOMPARE(std::ranges::count_if(first.sent<events::Gate>(), &events::Gate::passed), 4);
-        QCOMPARE(summary()[u"apply"][u"storage"].toString(), u"executed");
-        QCOMPARE(summary()[u"apply"][u"instance-image"].toString(), u"executed");
+        QCOMPARE(summary()[u"apply"][u"storage"].toString(), u"executed"_s);
+        QCOMPARE(summary()[u"apply"][u"instance-image"].toString(), u"executed"_s);
         QCOMPARE(record("storage-state").count("state: active"), 4);
         QVERIFY(record("storage").contains("current_state: active") && record("runs").contains("executed"));
         QCOMPARE(record("launch-params").count("launched: true"), 2);
@@ -75,7 +212,7 @@ private Q_SLOTS:
         CSIS_ENDS_WITH(project.command("remove storage scratch"), 0);
         const SimulatedRun removal = project.apply();
         CSIS_ENDS_WITH(removal, 0);
-        QCOMPARE(gateOf(removal, u"disks").changes.value(0).sanctionedBy, u"module.storage_scratch");
+        QCOMPARE(gateOf(removal, u"disks").changes.value(0).sanctionedBy, u"module.storage_scratch"_s);
         const QByteArray states = record("storage-state");
         QVERIFY(states.contains("action: undeclared") && states.contains("state: destroyed"));
 
@@ -99,7 +236,7 @@ private Q_SLOTS:
         CSIS_ENDS_WITH(failed, 1);
         QVERIFY2(failed.err.contains("InsufficientInstanceCapacity"_L1), ending(failed.err).constData());
         const QJsonObject gpu = SimulatedAccount().named(u"aws_instance"_s, u"gpu"_s);
-        QCOMPARE(gpu[u"instance_type"].toString(), u"g5.xlarge");
+        QCOMPARE(gpu[u"instance_type"].toString(), u"g5.xlarge"_s);
 
         SimulatedAccount().refuse(u"module.instance_web.aws_instance.this"_s, {});
         CSIS_ENDS_WITH(project.apply(), 0);
@@ -118,6 +255,18 @@ private Q_SLOTS:
         const SimulatedRun second = project.apply();
         CSIS_ENDS_WITH(second, 0);
         QCOMPARE(second.review.status, runreview::Review::Status::NoChanges);
+
+        // It has no commit of the first one, so only the backend can have told it.
+        QList<review::HistoryEntry> history = review::applyHistory(project.validate().meta);
+        history.removeIf(
+            [](const review::HistoryEntry &one) { return !one.concerns({u"storages"_s, u"data"_s}); });
+        QCOMPARE(history.size(), 1);
+        const QStringList cells = csv::read(*csv::decode(review::HistoryText::csv(history)))->last().cells;
+        using enum review::HistoryText::Column;
+        QVERIFY2(cells[int(Who)].contains(QSysInfo::machineHostName()), qPrintable(cells[int(Who)]));
+        QCOMPARE(cells[int(Result)], u"applied"_s);
+        QCOMPARE(cells[int(Commit)], u"not committed"_s);
+        QVERIFY2(cells[int(Changes)].contains("Create data"_L1), qPrintable(cells[int(Changes)]));
     }
 };
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/historyview.h"
 
+#include "core/review/historytext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 #include "widgets/run/comparewindow.h"
@@ -24,18 +25,18 @@ namespace {
 
 enum HistoryColumn { What, Took };
 
-look::Role roleOf(const desk::PastRun &run)
+review::RunResult resultOfPastRun(const desk::PastRun &run)
 {
-    if (run.going)
-        return look::Role::Accent;
-    return run.verdict == "ok"_L1 ? look::Role::Ok : run.verdict == "stopped"_L1 || run.verdict == "cancelled"_L1 ? look::Role::Muted : look::Role::Error;
-}
-
-QString iconOf(const desk::PastRun &run)
-{
-    if (run.going)
-        return u"run"_s;
-    return run.verdict == "ok"_L1 ? u"ok"_s : run.verdict == "stopped"_L1 || run.verdict == "cancelled"_L1 ? u"stop"_s : u"error"_s;
+    using enum review::RunResult;
+    static const QHash<QString, review::RunResult> results{{u"refused"_s, Blocked}, {u"cancelled"_s, Declined}, {u"stopped"_s, Stopped}};
+    if (run.verdict != "ok"_L1)
+        return results.value(run.verdict, Failed);
+    if (!run.options.plans())
+        return Generated;
+    // Without an apply key, a root module has no step that applies it.
+    const bool isHeldBack = run.kind == events::RunKind::Project && !run.hasApplied && run.remaining && !run.remaining->items.isEmpty()
+                            && run.remaining->items.size() >= run.changes.size();
+    return run.options.applies() && !isHeldBack ? Applied : Planned;
 }
 
 } // namespace
@@ -68,20 +69,22 @@ QString verdictWord(const desk::PastRun &run)
 {
     if (run.going)
         return HistoryView::tr("running");
-    if (run.verdict == "ok"_L1)
-        return HistoryView::tr("ok");
-    if (run.verdict == "refused"_L1)
-        return HistoryView::tr("blocked by the gate");
-    if (run.verdict == "cancelled"_L1)
-        return HistoryView::tr("cancelled");
-    if (run.verdict == "stopped"_L1)
-        return HistoryView::tr("stopped");
-    return run.verdict.isEmpty() ? HistoryView::tr("interrupted") : HistoryView::tr("failed");
+    return run.verdict.isEmpty() ? HistoryView::tr("interrupted") : review::HistoryText::result(resultOfPastRun(run));
+}
+
+QIcon resultIcon(review::RunResult result)
+{
+    using enum review::RunResult;
+    if (result == Unknown)
+        return look::icon(u"help"_s, look::Role::Muted);
+    if (result == Declined || result == Stopped)
+        return look::icon(u"stop"_s, look::Role::Muted);
+    return result <= Applied ? look::icon(u"ok"_s, look::Role::Ok) : look::icon(u"error"_s, look::Role::Error);
 }
 
 HistoryView::HistoryView(QWidget *parent)
     : QWidget(parent), m_list(new QTreeWidget), m_count(new QLabel), m_again(new QToolButton), m_folder(new QToolButton),
-      m_compare(new QToolButton)
+      m_compare(new QToolButton), m_shared(new QToolButton)
 {
     m_list->setColumnCount(2);
     m_list->setHeaderHidden(true);
@@ -117,6 +120,10 @@ HistoryView::HistoryView(QWidget *parent)
     layout->setSpacing(0);
     layout->addLayout(row);
     layout->addWidget(m_list, 1);
+    layout->addWidget(m_shared);
+    m_shared->setAutoRaise(true);
+    m_shared->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_shared->hide();
     setFocusProxy(m_list);
 
     connect(m_list, &QTreeWidget::itemSelectionChanged, this, &HistoryView::refreshButtons);
@@ -147,9 +154,9 @@ void HistoryView::setRuns(const QList<desk::PastRun> &runs)
     for (const desk::PastRun &run : runs) {
         const bool sandbox = run.target != "cloud"_L1;
         const QString target = targetWord(sandbox ? Target::Sandbox : Target::Cloud);
-        auto *item = new QTreeWidgetItem(m_list, {u"%1\n%2 · %3"_s.arg(runName(run), target, whenText(run.started, now)),
+        auto *item = new QTreeWidgetItem(m_list, {u"%1\n%2 · %3 · %4"_s.arg(runName(run), target, whenText(run.started, now), verdictWord(run)),
                                                   run.seconds < 0 ? QString() : durationText(run.seconds)});
-        item->setIcon(What, look::icon(iconOf(run), roleOf(run)));
+        item->setIcon(What, run.going ? look::icon(u"run"_s, look::Role::Accent) : resultIcon(resultOfPastRun(run)));
         item->setSizeHint(What, {0, 2 * fontMetrics().height() + look::space});
         item->setTextAlignment(Took, Qt::AlignRight | Qt::AlignVCenter);
         item->setData(What, Qt::UserRole, run.id);
@@ -157,7 +164,6 @@ void HistoryView::setRuns(const QList<desk::PastRun> &runs)
                                                         runName(run), run.id);
         for (const int column : {What, Took})
             item->setToolTip(column, Qt::convertFromPlainText(told, Qt::WhiteSpaceNormal));
-        item->setData(What, Qt::AccessibleTextRole, u"%1, %2"_s.arg(item->text(What), verdictWord(run)));
     }
     m_count->setText(tr("%n run(s)", nullptr, int(runs.size())));
     m_filling = false;
@@ -187,6 +193,13 @@ void HistoryView::setMayStart(bool may)
 {
     m_mayStart = may;
     refreshButtons();
+}
+
+void HistoryView::setSharedHistory(QAction *action)
+{
+    if (action)
+        m_shared->setDefaultAction(action);
+    m_shared->setVisible(action != nullptr);
 }
 
 QList<desk::PastRun> HistoryView::selected() const

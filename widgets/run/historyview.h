@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/desk/pastrun.h"
+#include "core/review/runhistory.h"
 #include "widgets/run/runchoice.h"
 
 #include <QWidget>
@@ -19,6 +20,7 @@ RunChoice choiceOf(const desk::PastRun &run);
 QString whenText(const QDateTime &when, const QDateTime &now);
 /// The word for how a run ended, or that it goes on.
 QString verdictWord(const desk::PastRun &run);
+QIcon resultIcon(review::RunResult result);
 
 /// The runs that lie in the tree's folder, newest first; one that is going on is among them.
 class HistoryView : public QWidget
@@ -36,6 +38,8 @@ public:
     QToolButton *compareButton() const { return m_compare; }
     /// False while a run may not start.
     void setMayStart(bool may);
+    /// Offers the action that opens the applies of all colleagues below the list, or nothing if it is null.
+    void setSharedHistory(QAction *action);
 
 Q_SIGNALS:
     void chosen(const QString &id);
@@ -53,6 +57,7 @@ private:
     QToolButton *m_again;
     QToolButton *m_folder;
     QToolButton *m_compare;
+    QToolButton *m_shared;
     bool m_mayStart = false;
     bool m_filling = false;
 };

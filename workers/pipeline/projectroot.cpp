@@ -231,6 +231,8 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
         m_outcome = outcome.ok() ? Applied : Partial;
     if (step.kind == StepKind::Apply)
         m_registrations.retire(outcome.ok());
+    if (step.kind == StepKind::Apply || step.kind == StepKind::Transition || step.kind == StepKind::Unmount)
+        m_audit.noteStep(m_gate);
     m_context.hasApplied |= step.kind == StepKind::Apply;
     m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
     m_hasSentUpdates |= RootPass::carriesOut(step, events::EffectKind::UpdateInstances);
@@ -415,6 +417,13 @@ Result<void> ProjectRoot::checkStillCurrent()
 
 Result<void> ProjectRoot::record()
 {
+    Result<void> recorded = recordOutcome();
+    m_audit.close(recorded ? status() : Status::Failed);
+    return recorded;
+}
+
+Result<void> ProjectRoot::recordOutcome()
+{
     using enum ApplyRecorder::Outcome;
     const auto discard = qScopeGuard([this] { m_recorder.close(); });
     if (!m_outcome && hasSkippedApply())
@@ -432,6 +441,8 @@ Result<void> ProjectRoot::record()
     Result<void> confirmed;
     const Result<void> recorded =
         m_recorder.record(m_outcome == Applied && status() != Status::Ok ? Incomplete : *m_outcome, [&] {
+            const auto audit = qScopeGuard(
+                [&] { m_audit.share(confirmed && checkEphemerals() ? status() : Status::Failed); });
             if (m_outcome == Unchanged || m_context.stopped())
                 return;
             const Result<void> granted =

@@ -5,6 +5,7 @@
 #include "core/operations/planchecks.h"
 #include "workers/instances/oktaregistrations.h"
 #include "workers/instances/terminationprotection.h"
+#include "workers/pipeline/applyaudit.h"
 #include "workers/pipeline/applyrecorder.h"
 #include "workers/pipeline/rootpass.h"
 
@@ -49,6 +50,7 @@ private:
     void readSideEffects(const PlannedStep &step, const process::Outcome &outcome);
     void goOnAfter(const PlannedStep &step, bool succeeded);
     void noteFinishedItems();
+    Result<void> recordOutcome();
     void dropReceipts() const;
     Result<void> checkEphemerals() const;
 
@@ -57,6 +59,7 @@ private:
     QString m_sibling;
     RootPass m_pass{m_context, m_root};
     ApplyRecorder m_recorder;
+    ApplyAudit m_audit{m_context, m_root.name};
     gate::DetailedPlan m_appliedPlan;
     QString m_applyStep;
     std::optional<ApplyRecorder::Outcome> m_outcome;

@@ -6,6 +6,8 @@
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
+#include "core/lifecycle/removals.h"
+#include "core/meta/applied.h"
 #include "core/operations/drifttext.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/atomic.h"
@@ -108,6 +110,8 @@ int ProjectRun::run()
                  .target = {targetName(m_request.target)},
                  .tree = m_request.project(),
                  .digest = m_run.tree.configuration->digest});
+    if (m_request.applies() && !m_request.bootstrap)
+        m_run.auditedCommit = committedConfiguration(m_run.tree);
     bool ok = runStages(stages(), m_run) == StageResult::Done;
     if (m_run.stopped())
         m_run.fail(tr("stopped"));
@@ -375,7 +379,10 @@ bool ProjectRun::report(bool ok)
     const bool isEmptyPlan = ok && m_request.stopsAtGate() && m_run.summary.waiting.isEmpty() &&
                              plans.size() == m_generation.roots().size() &&
                              std::ranges::all_of(plans, &gate::PlanTerms::isEmpty);
-    if (!m_request.keepsMetaState() && !m_run.isBehind && !isEmptyPlan)
+    // The first plan after a switch from the Python program is a step of that switch.
+    const bool isFirstPlan =
+        meta::appliedRoots(m_run.tree.meta).isEmpty() && !lifecycle::deployedItems(m_run.tree.meta).isEmpty();
+    if (!m_request.keepsMetaState() && !m_run.isBehind && (!isEmptyPlan || isFirstPlan))
         ok = writeJournal(m_run, ok) == StageResult::Done && ok;
     writeSummary(m_run, ok);
     return ok;

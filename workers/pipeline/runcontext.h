@@ -7,6 +7,7 @@
 #include "core/operations/settingsdrift.h"
 #include "core/operations/untracked.h"
 #include "core/review/forecaster.h"
+#include "core/review/runhistory.h"
 #include "workers/cloud/awsclient.h"
 #include "workers/pipeline/request.h"
 #include "workers/runs/recordstore.h"
@@ -44,7 +45,9 @@ struct RunContext : RunSession
     /// cache.
     QByteArray testedLockFile;
     QList<std::shared_ptr<SharedBackend>> backends;
-    QString commit; ///< that holds the configuration of this run; empty if there is none
+    QString commit;        ///< that holds the configuration of this run; empty if there is none
+    QString auditedCommit; ///< the same for the history, which also names it with overlays or local states
+    QList<review::HistoryEntry> applies;
     gate::ReviewedPlans plannedTerms;
     QMap<QString, lifecycle::SharedRecords> sharedRecords; ///< as the backends had them at the start
     QMap<model::ItemRef, QString> proofs;

@@ -6,6 +6,7 @@
 #include "core/lifecycle/recording.h"
 #include "workers/files/atomic.h"
 #include "workers/files/publicfiles.h"
+#include "workers/pipeline/applyaudit.h"
 #include "workers/process/hints.h"
 #include "workers/runs/commit.h"
 #include "workers/runs/say.h"
@@ -18,6 +19,22 @@ namespace {
 QString summaryError(const RunContext &run)
 {
     return run.error.isEmpty() ? QString() : process::hints().portable().fill(runErrorPrefix + run.error);
+}
+
+review::RunResult resultOfRun(const RunContext &run, bool ok)
+{
+    using enum review::RunResult;
+    if (!ok && run.stopped())
+        return Stopped;
+    if (!ok)
+        return run.blocked ? Blocked : run.declined && !run.stepFailed ? Declined : Failed;
+    if (!run.request.plans())
+        return Generated;
+    // Without an apply key, a root module is only planned.
+    const auto isDone = [&](const QString &root) { return run.progress.roots.contains(root); };
+    return run.request.applies() && (!run.applies.isEmpty() || std::ranges::all_of(run.plannedRoots, isDone))
+               ? Applied
+               : Planned;
 }
 
 } // namespace
@@ -33,9 +50,10 @@ StageResult writeJournal(RunContext &run, bool ok)
     entry.set(u"dry_run"_s, run.summary.dryRun);
     entry.set(u"ok"_s, ok);
     entry.set(u"apply"_s, apply);
-    // `apply` also says "failed" after a block, and after the user has declined.
-    if (run.stepFailed && run.request.applies())
-        entry.set(u"step_failed"_s, true);
+    if (run.request.applies())
+        review::describeRun(entry, resultOfRun(run, ok), originOf(run), accountApplies(run) + run.applies);
+    else
+        review::describeRun(entry, resultOfRun(run, ok), std::nullopt, {});
     entry.set(u"error"_s, run.error.isEmpty() ? yaml::Record() : yaml::Record(summaryError(run)));
     const Result<void> added = run.takeRecords().and_then([&](const RecordStore &store) {
         const QByteArray journal = yaml::writeRecord(meta::withRun(store.read().state.runs, entry));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/team/githistory.h"
 
+#include <QDir>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -25,8 +26,9 @@ QString committedConfiguration(const LoadedTree &tree)
     const QStringList names = process::namesIn(git.call({u"ls-files"_s, u"-z"_s}).value_or(QByteArray()));
     const QSet<QString> tracked(names.begin(), names.end());
     const bool isTracked = std::all_of(tree.texts.keyBegin(), tree.texts.keyEnd(), [&](const QString &file) {
-        return tracked.contains(file) || file.startsWith("meta-state/"_L1) ||
-               file.startsWith("generated/"_L1) || file.startsWith(generated + u'/');
+        return tracked.contains(QDir(git.folder).relativeFilePath(file)) ||
+               file.startsWith("meta-state/"_L1) || file.startsWith("generated/"_L1) ||
+               file.startsWith(generated + u'/');
     });
     return isTracked ? QString::fromLatin1(head->trimmed()) : QString();
 }
