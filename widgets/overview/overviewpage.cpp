@@ -4,6 +4,7 @@
 
 #include "widgets/look/icons.h"
 #include "widgets/overview/rowcommands.h"
+#include "widgets/statepage/applyhistorywindow.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -101,6 +102,8 @@ void OverviewPage::addActions()
         m_workspace->action(u"view.state"_s)->trigger();
         m_schedule->checkDrift();
     });
+    m_workspace->actions()->add(u"state.history"_s, u"runs"_s, tr("History of applies…"), {},
+                                [this] { ApplyHistoryWindow::showFor(m_workspace); });
     m_workspace->actions()->add(u"state.import-storage"_s, u"add"_s, tr("Import a storage…"), {}, [this] {
         if (const Result<CommandRequest> request = RowCommands(m_workspace, {}).importStorage())
             Q_EMIT m_workspace->commandAsked(*request);
@@ -117,8 +120,8 @@ QWidget *OverviewPage::makeCorner()
     more->setText(tr("More"));
     more->setPopupMode(QToolButton::InstantPopup);
     more->setMenu(new QMenu(more));
-    for (const QString &id :
-         {u"state.sync"_s, u"state.import-storage"_s, u"state.import"_s, u"sandbox.reset"_s})
+    for (const QString &id : {u"state.history"_s, u"state.sync"_s, u"state.import-storage"_s,
+                              u"state.import"_s, u"sandbox.reset"_s})
         more->menu()->addAction(m_workspace->action(id));
     auto *corner = new QWidget;
     auto *row = new QHBoxLayout(corner);

@@ -4,10 +4,12 @@
 
 #include "core/base/remedies.h"
 #include "core/review/accesstext.h"
+#include "core/review/historytext.h"
 #include "core/runreview/changerows.h"
 #include "core/runreview/reviewtext.h"
 #include "widgets/run/historyview.h"
 #include "widgets/run/runname.h"
+#include "widgets/statepage/applyhistorywindow.h"
 #include "widgets/statepage/statetables.h"
 
 using namespace Qt::StringLiterals;
@@ -41,8 +43,12 @@ ItemHistory::ItemHistory(Workspace *workspace) : m_workspace(workspace)
     });
     setOpenLinks(false);
     document()->setDocumentMargin(look::space);
-    connect(this, &QTextBrowser::anchorClicked, this,
-            [workspace](const QUrl &link) { Q_EMIT workspace->pastRunNeeded(link.fragment()); });
+    connect(this, &QTextBrowser::anchorClicked, this, [workspace](const QUrl &link) {
+        if (link.hasFragment())
+            Q_EMIT workspace->pastRunNeeded(link.fragment());
+        else
+            ApplyHistoryWindow::showFor(workspace, workspace->selection()->item());
+    });
     connect(&look::Look::instance(), &look::Look::changed, this, [this] { setHtml(m_html); });
 }
 
@@ -51,7 +57,7 @@ void ItemHistory::refresh()
     const model::ItemRef item = m_workspace->selection()->item();
     QString html = tr("Select an instance, a storage or a user to see its history.");
     if (m_workspace->configuration() && !item.name.isEmpty()) {
-        const QString known = runsHtml(item) + recordsHtml(item);
+        const QString known = runsHtml(item) + sharedHtml(item) + recordsHtml(item);
         html = u"<h3>%1</h3>%2"_s.arg(item.name.toHtmlEscaped(),
                                       known.isEmpty() ? tr("Nothing is recorded about it for this target.")
                                                       : known);
@@ -87,6 +93,27 @@ QString ItemHistory::runsHtml(const model::ItemRef &item) const
                 run::verdictWord(past), lines);
     }
     return html.isEmpty() ? html : u"<h4>%1</h4>%2"_s.arg(tr("Applies from this folder"), html);
+}
+
+QString ItemHistory::sharedHtml(const model::ItemRef &item) const
+{
+    using review::HistoryText;
+    QString html;
+    for (const review::HistoryEntry &entry : review::applyHistory(m_workspace->verdict()->meta)) {
+        if (!entry.concerns(item) ||
+            std::ranges::contains(m_workspace->project()->runs, entry.run, &desk::PastRun::id))
+            continue;
+        QStringList lines{u"%1 · %2 · %3"_s.arg(run::whenText(entry.time(), QDateTime::currentDateTime()),
+                                                HistoryText::result(entry.result), HistoryText::who(entry))};
+        for (const review::AppliedChange &change : entry.changes) {
+            if (change.concerns(item))
+                lines.append(HistoryText::change(change));
+        }
+        html += u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(lines.join(u'\n').toHtmlEscaped());
+    }
+    return html.isEmpty() ? html
+                          : u"<h4>%1</h4>%2<p><a href=\"history\">%3</a></p>"_s.arg(
+                                tr("Other applies"), html, tr("History of applies…"));
 }
 
 QString ItemHistory::recordsHtml(const model::ItemRef &item) const

@@ -18,6 +18,7 @@ public:
 private:
     void refresh();
     QString runsHtml(const model::ItemRef &item) const;
+    QString sharedHtml(const model::ItemRef &item) const;
     QString recordsHtml(const model::ItemRef &item) const;
 
     Workspace *m_workspace;

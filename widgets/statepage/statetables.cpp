@@ -5,10 +5,11 @@
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
 #include "core/meta/fields.h"
-#include "core/model/registry.h"
 #include "core/review/changetext.h"
+#include "core/review/historytext.h"
 #include "core/review/rowtext.h"
 #include "widgets/effect/effect.h"
+#include "widgets/statepage/nextsteptext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -58,16 +59,6 @@ QString section(const QString &title, const QString &text)
     return text.isEmpty() ? QString() : u"%1\n%2\n\n"_s.arg(title, text);
 }
 
-// The states that a storage may be moved to, as its description has them.
-QString otherStates(const QString &now)
-{
-    const schema::Kind *kind = model::itemKind(u"storages"_s);
-    const schema::Field *field = kind ? kind->field(u"state") : nullptr;
-    QStringList states = field ? field->choices : QStringList();
-    states.removeAll(now);
-    return states.join(StateWords::tr(" or "));
-}
-
 // The entry that `moved_from` ties to a recorded name.
 template<class T> const T *renamedFrom(const QList<T> &items, const auto &recorded, const QString &name)
 {
@@ -83,17 +74,7 @@ void describeRename(StateRow &row, const model::Item &renamed)
     row.may = StateWords::tr("The next apply renames it to %1 and keeps its data.").arg(renamed.displayName);
 }
 
-QString storageMay(const model::Storage *declared, const meta::StorageRecord &record)
-{
-    if (!declared)
-        return record.state == "destroyed"_L1 ? StateWords::tr("This storage was destroyed. Only its history remains.")
-                                              : StateWords::tr("It is no longer declared. The next apply removes it if the gate allows it. Declare it again to keep it.");
-    if (declared->state != record.state)
-        return StateWords::tr("The next apply changes it from %1 to %2. Set `state: %1` to prevent that.").arg(record.state, declared->state);
-    return StateWords::tr("Its state matches the configuration. To change it, set `state:` to %1.").arg(otherStates(record.state));
-}
-
-StateTable storages(const meta::MetaState &state, const config::Configuration *tree)
+StateTable storages(const meta::MetaState &state, const config::Configuration *tree, const std::optional<NextStepText> &next)
 {
     StateTable table{u"storages"_s, StateWords::tr("Storages"),
                      {StateWords::tr("Name"), StateWords::tr("State"), StateWords::tr("Declared"),
@@ -109,8 +90,8 @@ StateTable storages(const meta::MetaState &state, const config::Configuration *t
         }
         if (declared)
             row.item = declared->ref();
-        if (tree)
-            row.may = storageMay(declared, *it);
+        if (next)
+            row.may = next->of({u"storages"_s, it.key()});
         const auto isRecorded = [&](const QString &name) { return state.storageState.contains(name); };
         if (const auto *renamed = tree && !declared && it->state != "destroyed"_L1 ? renamedFrom(tree->storages, isRecorded, it.key()) : nullptr) {
             describeRename(row, *renamed);
@@ -134,7 +115,7 @@ StateTable storages(const meta::MetaState &state, const config::Configuration *t
     return table;
 }
 
-StateTable instances(const meta::MetaState &state, const config::Configuration *tree)
+StateTable instances(const meta::MetaState &state, const config::Configuration *tree, const std::optional<NextStepText> &next)
 {
     StateTable table{u"instances"_s, StateWords::tr("Instances"),
                      {StateWords::tr("Name"), StateWords::tr("Image"), StateWords::tr("Build"),
@@ -150,11 +131,11 @@ StateTable instances(const meta::MetaState &state, const config::Configuration *
         row.cells = {it.key(), it->image, it->build, it->machineType, mounts.join(u", "_s),
                      known ? QString::number(generations->durable + generations->ephemeral) : QString(),
                      it->launched ? (it->launchedRun.isEmpty() ? StateWords::tr("yes") : dateText(it->launchedRun)) : StateWords::tr("no")};
+        if (next)
+            row.may = next->of({u"instances"_s, it.key()});
         if (const model::Instance *declared = tree ? tree->instance(it.key()) : nullptr) {
             row.item = declared->ref();
-            row.may = StateWords::tr("The Launch parameters tab lists any differences from the configuration.");
-        } else if (tree) {
-            row.may = StateWords::tr("It is no longer declared. The next apply removes it if the gate allows it. Declare it again to keep it.");
+        } else if (tree && it->launched) {
             row.role = look::Role::Change;
             row.icon = u"pending"_s;
             if (const auto *renamed = renamedFrom(tree->instances, [&](const QString &name) { return state.launchParams.value(name).launched; }, it.key()))
@@ -266,15 +247,19 @@ const yaml::Record &runList(const meta::MetaState &state)
 StateTable runs(const meta::MetaState &state)
 {
     StateTable table{u"runs"_s, StateWords::tr("Runs"), {StateWords::tr("Run"), StateWords::tr("Lifecycles"),
-        StateWords::tr("Kind"), StateWords::tr("Result"), StateWords::tr("Error")}, {}};
+        StateWords::tr("Kind"), StateWords::tr("Result"), StateWords::tr("Reason")}, {}};
     const yaml::Record::List &list = runList(state).list();
     for (std::size_t at = list.size(); at-- > 0;) {
         const yaml::Record &entry = list[at];
+        const review::RunResult result = review::resultOf(entry);
         const bool ok = entry[u"ok"_s].boolean();
+        const bool isEndedByUser = result == review::RunResult::Declined || result == review::RunResult::Stopped;
         table.rows.append({{dateText(entry[u"run"_s].text()), joined(entry[u"requested"_s]), entry[u"dry_run"_s].boolean()
             ? StateWords::tr("dry run") : StateWords::tr("real"),
-                            ok ? StateWords::tr("ok") : StateWords::tr("failed"), withoutRunErrorPrefix(entry[u"error"_s].text())},
-                           ok ? look::Role::Ok : look::Role::Error, ok ? u"ok"_s : u"error"_s, {}, [at](const meta::MetaState &now) {
+                            review::HistoryText::result(result),
+                            isEndedByUser ? QString() : withoutRunErrorPrefix(entry[u"error"_s].text())},
+                           ok ? look::Role::Ok : isEndedByUser ? look::Role::Muted : look::Role::Error,
+                           ok ? u"ok"_s : isEndedByUser ? u"stop"_s : u"error"_s, {}, [at](const meta::MetaState &now) {
                                const yaml::Record::List &all = runList(now).list();
                                return at < all.size() ? section(StateWords::tr("As recorded"), recordText(all[at])) : QString();
                            }});
@@ -318,9 +303,11 @@ StateTable verifications(const meta::MetaState &state)
 
 } // namespace
 
-QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree, const review::PendingChanges &pending)
+QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree, const review::PendingChanges &pending,
+                              const QList<lifecycle::Root> &roots)
 {
-    return {storages(state, tree), instances(state, tree), pendingTable(pending), pins(state),
+    const auto next = tree ? std::optional(NextStepText(*tree, state, pending, roots)) : std::nullopt;
+    return {storages(state, tree, next), instances(state, tree, next), pendingTable(pending), pins(state),
         builds(state), locations(state), runs(state),
             verifications(state)};
 }

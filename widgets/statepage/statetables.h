@@ -33,8 +33,8 @@ struct StateTable {
     QList<StateRow> rows;
 };
 
-/// The records as tables. `tree` may be null; `declared` are the launch parameters as the configuration has them now.
+/// The records as tables. `tree` may be null.
 QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree,
-                              const review::PendingChanges &pending);
+                              const review::PendingChanges &pending, const QList<lifecycle::Root> &roots = {});
 
 } // namespace csis::shell

@@ -129,7 +129,7 @@ void StateView::setState(const meta::MetaState &state)
 
 void StateView::setVerdict(const rules::VerdictPtr &verdict)
 {
-    fill({verdict, &verdict->meta}, verdict->loaded.configuration, stateTables(verdict->meta, verdict->loaded.configuration.get(), verdict->pending));
+    fill({verdict, &verdict->meta}, verdict->loaded.configuration, stateTables(verdict->meta, verdict->loaded.configuration.get(), verdict->pending, verdict->emission.roots));
 }
 
 void StateView::fill(std::shared_ptr<const meta::MetaState> state, const config::ConfigurationPtr &tree, const QList<StateTable> &tables)
