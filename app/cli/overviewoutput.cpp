@@ -8,6 +8,8 @@
 #include "core/overview/overviewtext.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/process/hints.h"
+#include "workers/team/githistory.h"
+#include "workers/tools/providers.h"
 
 using namespace Qt::StringLiterals;
 
@@ -28,7 +30,33 @@ overview::Summary summaryOf(const runs::DeployedProject &project, const operatio
     }
     for (const events::PendingItem &item : status.changes.items)
         facts.pending.append(review::Pending{item});
+    if (facts.configuration && overview::isSwitchingFromPython(facts)) {
+        facts.isCommitted = !runs::committedConfiguration(project.tree()).isEmpty();
+        facts.errors =
+            int(std::ranges::count(runs::validateTree(project.tree(), true, tools::toolEnvironment()).found,
+                                   Severity::Error, &Diagnostic::severity));
+    }
     return overview::summarize(facts);
+}
+
+QStringList switchLines(const QList<overview::SwitchStep> &steps)
+{
+    const qsizetype next = overview::nextStep(steps);
+    if (next == steps.size())
+        return {};
+    QString text = steps[next].text;
+    if (!steps[next].command.isEmpty())
+        text += u' ' + tr("Run `%1`.").arg(process::hints().command(steps[next].command));
+    return {QString(), tr("Switch from the Python program, step %1 of %2:").arg(next + 1).arg(steps.size()),
+            u"  "_s + text};
+}
+
+QJsonArray switchJson(const QList<overview::SwitchStep> &steps)
+{
+    QJsonArray json;
+    for (const overview::SwitchStep &step : steps)
+        json.append(QJsonObject{{u"id"_s, step.id}, {u"text"_s, step.text}, {u"done"_s, step.isDone}});
+    return json;
 }
 
 QJsonArray attentionJson(const QList<overview::Attention> &entries)

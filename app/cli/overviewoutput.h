@@ -11,6 +11,10 @@ namespace csis::cli {
 overview::Summary summaryOf(const runs::DeployedProject &project, const operations::DeploymentStatus &status,
                             const overview::UsageReport &usage = {});
 
+/// The next step of a switch from the Python program, under a heading. Empty if there is none.
+QStringList switchLines(const QList<overview::SwitchStep> &steps);
+QJsonArray switchJson(const QList<overview::SwitchStep> &steps);
+
 QJsonArray attentionJson(const QList<overview::Attention> &entries);
 /// Under a heading, each with the edit that resolves it. Empty without entries.
 QStringList attentionLines(const QString &heading, const QList<overview::Attention> &entries);

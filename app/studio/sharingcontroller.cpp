@@ -100,6 +100,7 @@ void SharingController::refresh(bool fetches)
                 status.problem = m_fetchProblem;
             m_window->statusLine()->setSharing(status);
             m_workspace->live()->setCommitsBehind(status.behind);
+            m_workspace->live()->setCommitted(status.isRepository && status.uncommitted.isEmpty());
         });
 }
 

@@ -29,6 +29,7 @@ void Facts::setProject(const rules::Verdict &verdict)
     configuration = verdict.loaded.configuration;
     meta = verdict.meta;
     pending = verdict.pending.items;
+    errors = verdict.count(Severity::Error);
 }
 
 const config::Configuration &Facts::project() const

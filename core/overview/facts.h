@@ -39,6 +39,8 @@ struct Facts
     bool isSandbox = false;
     QDateTime now = {};
     QStringList dismissed = {}; ///< see Attention::key()
+    int errors = 0;             ///< of the validation
+    bool isCommitted = false;   ///< git has the project as it is
 
     void setProject(const rules::Verdict &verdict);
     /// The configuration without decrypted values, or an empty one.

@@ -79,6 +79,7 @@ Summary summarize(Facts facts)
     summary.totals = totalsOf(summary.rows);
     summary.attention = findAttention(summary.facts, summary.rows) + findSavings(summary.facts, summary.rows);
     std::ranges::stable_sort(summary.attention, {}, &Attention::level);
+    summary.switchSteps = switchSteps(summary.facts);
     return summary;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/overview/attention.h"
+#include "core/overview/pythonswitch.h"
 
 namespace csis::overview {
 
@@ -25,6 +26,7 @@ struct Summary
     QList<DeployedRow> rows = {};
     Totals totals = {};
     QList<Attention> attention = {}; ///< the most serious first
+    QList<SwitchStep> switchSteps = {};
 
     const DeployedRow *row(const model::ItemRef &item) const;
     /// The most serious entry about an item, or null.

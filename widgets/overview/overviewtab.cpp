@@ -7,6 +7,7 @@
 #include "widgets/look/emptystate.h"
 #include "widgets/overview/attentionview.h"
 #include "widgets/overview/resourcedetails.h"
+#include "widgets/overview/switchchecklist.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -35,6 +36,7 @@ OverviewTab::OverviewTab(Workspace *workspace, StatusSchedule *schedule, const A
     rows->addWidget(m_list, 1);
     rows->addWidget(new ResourceDetails(workspace, m_list));
     column->addLayout(makeHeader());
+    column->addWidget(new SwitchChecklist(workspace));
     column->addWidget(new AttentionView(workspace, attention));
     column->addLayout(m_body, 1);
     m_body->addWidget(m_empty);

@@ -92,6 +92,12 @@ void LiveStatus::setCommitsBehind(int count)
         Q_EMIT changed();
 }
 
+void LiveStatus::setCommitted(bool isCommitted)
+{
+    if (std::exchange(m_facts.isCommitted, isCommitted) != isCommitted)
+        Q_EMIT changed();
+}
+
 void LiveStatus::setDismissed(const QStringList &keys)
 {
     m_facts.dismissed = keys;
@@ -107,7 +113,8 @@ void LiveStatus::setSummary(overview::SummaryPtr summary)
 void LiveStatus::clear()
 {
     m_facts = {.commitsBehind = m_facts.commitsBehind,
-               .dismissed = m_facts.dismissed}; // they are the same for both targets
+               .dismissed = m_facts.dismissed,
+               .isCommitted = m_facts.isCommitted}; // they are the same for both targets
     m_isCurrent = false;
     m_answers.clear();
     m_activities.clear();

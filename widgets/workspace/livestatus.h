@@ -45,6 +45,7 @@ public:
     void setUsage(const overview::UsageReport &usage);
     void setDrift(const std::optional<overview::DriftCheck> &drift);
     void setCommitsBehind(int count);
+    void setCommitted(bool isCommitted);
     void setDismissed(const QStringList &keys);
     void clear();
     /// False once AWS may have changed. The status is then still shown, but rules out no command, because it

@@ -117,14 +117,15 @@ QStringList elsewhereLines(const QStringList &changes)
 // The other entries repeat a line of the status.
 QStringList overviewLines(const overview::Summary &summary)
 {
-    static const QStringList printed{u"apply.failed"_s,  u"apply.unfinished"_s, u"disk.full"_s,
-                                     u"backup.missed"_s, u"user.keyless"_s,     u"saving.snapshots"_s,
-                                     u"updates.off"_s,   u"memory.exhausted"_s};
+    static const QStringList printed{u"apply.failed"_s,   u"apply.unfinished"_s, u"disk.full"_s,
+                                     u"backup.missed"_s,  u"user.keyless"_s,     u"saving.snapshots"_s,
+                                     u"updates.off"_s,    u"memory.exhausted"_s, u"apply.stopped"_s,
+                                     u"apply.ephemeral"_s};
     QList<overview::Attention> entries = summary.attention;
     entries.removeIf([](const overview::Attention &one) { return !printed.contains(one.id); });
     return (summary.rows.isEmpty() ? QStringList()
                                    : QStringList{QString(), overview::OverviewText::totals(summary)}) +
-           attentionLines(tr("Needs attention:"), entries);
+           attentionLines(tr("Needs attention:"), entries) + switchLines(summary.switchSteps);
 }
 
 QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, bool isWholeProject)
@@ -152,6 +153,8 @@ QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, boo
     if (isWholeProject) {
         json.insert("totals"_L1, summary.totals.toJson());
         json.insert("attention"_L1, attentionJson(summary.attention));
+        if (!summary.switchSteps.isEmpty())
+            json.insert("python_switch"_L1, switchJson(summary.switchSteps));
     }
     return json;
 }
