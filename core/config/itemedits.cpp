@@ -69,8 +69,12 @@ QStringList filesFor(const Loaded &loaded, const QStringList &files, const QStri
         if (document && document->field(kind) && !isInOverlayFolder(file))
             found.append(file);
     }
-    std::ranges::stable_sort(found, std::ranges::greater(),
-                             [&](const QString &file) { return loaded.documents.value(file).root.find(kind).size(); });
+    // The first builder of its kind joins the other builders, not the settings.
+    std::ranges::stable_sort(found, std::ranges::greater(), [&](const QString &file) {
+        const yaml::Node root = loaded.documents.value(file).root;
+        const auto hasList = [&](const QString &key) { return root.entry(key) != nullptr; };
+        return std::pair(root.find(kind).size(), kind == "executables"_L1 ? 0 : std::ranges::count_if(model::builderClassKeys(), hasList));
+    });
     return found;
 }
 

@@ -40,6 +40,17 @@ QString typedValue(const schema::Field *field, const QString &value)
 
 } // namespace
 
+QList<const schema::Field *> fieldsAlong(const schema::Kind &kind, const QStringList &keys)
+{
+    QList<const schema::Field *> fields;
+    const schema::Kind *holder = &kind;
+    for (const QString &key : keys) {
+        fields.append(holder ? holder->field(key) : nullptr);
+        holder = fields.last() && fields.last()->object ? fields.last()->object() : nullptr;
+    }
+    return fields;
+}
+
 Result<QList<FileEdit>> renameKeepingResource(const Loaded &loaded, const QMap<QString, QByteArray> &files,
                                               const model::ItemRef &item, const QString &name)
 {
@@ -138,10 +149,11 @@ void addItem(ProjectEdit &edit, const NewItem &item)
         edit.fail(failure(u"edit.required"_s, Say::tr("%1 is required").arg(label)));
     };
     QStringList lines;
+    QStringList written; // the paths of the mappings and lists that have begun
     for (const auto &[path, value] : item.values) {
-        const QString key = path.section(u'.', -1);
-        const schema::Field *holder = kind->field(path.section(u'.', 0, -2));
-        const schema::Field *field = (holder && holder->object ? holder->object() : kind)->field(key);
+        const QStringList keys = path.split(u'.');
+        const QList<const schema::Field *> fields = fieldsAlong(*kind, keys);
+        const schema::Field *field = fields.last();
         if (path == "name"_L1)
             requireFreeName(edit, item.kind, value);
         if (value.trimmed().isEmpty()) {
@@ -150,13 +162,17 @@ void addItem(ProjectEdit &edit, const NewItem &item)
             continue;
         }
         QString indent;
-        if (holder) {
-            const bool isFirst = !lines.contains(holder->name + u':');
-            if (isFirst)
-                lines.append(holder->name + u':');
-            indent = !holder->isList() ? u"  "_s : isFirst ? u"  - "_s : u"    "_s;
+        for (qsizetype depth = 0; depth + 1 < keys.size(); ++depth) {
+            const QString holder = keys.first(depth + 1).join(u'.');
+            const bool isFirst = !written.contains(holder);
+            if (isFirst) {
+                written.append(holder);
+                lines.append(indent + keys[depth] + u':');
+            }
+            indent.fill(u' ');
+            indent += !fields[depth] || !fields[depth]->isList() ? u"  "_s : isFirst ? u"  - "_s : u"    "_s;
         }
-        lines.append(indent + key + u": "_s + typedValue(field, value));
+        lines.append(indent + keys.last() + u": "_s + typedValue(field, value));
     }
     for (const schema::Field &field : kind->fields) {
         if (field.object && field.required && !lines.contains(field.name + u':'))

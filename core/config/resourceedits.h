@@ -22,6 +22,9 @@ Result<QList<FileEdit>> duplicateItem(ProjectEdit edit, const model::ItemRef &it
 /// Moves an entry to the same list in another file.
 Result<QList<FileEdit>> moveItem(ProjectEdit edit, const model::ItemRef &item, const QString &file);
 
+/// The field of each key on a path into an entry; null where it has none.
+QList<const schema::Field *> fieldsAlong(const schema::Kind &kind, const QStringList &keys);
+
 /// What a form has collected for a new item.
 struct NewItem
 {

@@ -253,9 +253,10 @@ private Q_SLOTS:
             {u"email"_s, u"new@example.org"_s}, {u"bucket_name"_s, u"a-new-bucket"_s}, {u"region"_s, u"us-west-2"_s},
             {u"default_machine_type"_s, u"t3.medium"_s}, {u"address"_s, u"https://state.example.org/tree"_s}, {u"bucket"_s, u"a-state-bucket"_s},
             {u"family_version"_s, u"13"_s}};
-        Studio studio;
+        Studio studio(u"complete"_s);
         QVERIFY(studio.open());
-        QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
+        const rules::VerdictPtr before = studio.session().verdict();
+        QCOMPARE(before->count(Severity::Error), 0);
         Q_EMIT studio.window().editPage()->outline()->addAsked(kind);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY2(sheet, qPrintable(studio.window().workspace()->messages()->text()));
@@ -291,7 +292,61 @@ private Q_SLOTS:
         apply(sheet);
         QVERIFY(studio.settle());
         QVERIFY2(studio.session().verdict()->count(Severity::Error) == 0, qPrintable(studio.window().editPage()->problems()->asText()));
-        QVERIFY(studio.session().verdict()->loaded.configuration->item({kind, name}));
+        const model::Item *added = studio.session().verdict()->loaded.configuration->item({kind, name});
+        QVERIFY(added);
+        // The template has no `other_builders`, so the first one joins the most builders.
+        QVERIFY2(before->loaded.documents.value(added->file).root.entry(kind == "other_builders"_L1 ? u"os_builders"_s : kind), qPrintable(added->file));
+        QVERIFY(!studio.window().editPage()->problems()->asText().contains("runtime.networking"_L1));
+    }
+
+    void aNewRegionIsSetUpWithTheDialogs()
+    {
+        Studio studio(u"complete"_s);
+        QVERIFY(studio.open());
+        const auto add = [&](const QString &kind, const QList<std::pair<QString, QString>> &values) {
+            Q_EMIT studio.window().editPage()->outline()->addAsked(kind);
+            shell::EditSheet *sheet = sheetOf(studio);
+            QVERIFY(sheet);
+            for (const auto &[path, value] : values) {
+                QWidget *input = inputOf(sheet, path);
+                QVERIFY2(input, qPrintable(path));
+                if (auto *box = qobject_cast<QComboBox *>(input))
+                    box->setCurrentIndex(box->findData(value));
+                else
+                    retype(qobject_cast<QLineEdit *>(input), value);
+                QTRY_VERIFY(sheet->isSettled());
+            }
+            test::keepPictures(sheet, u"sheet-region-"_s + kind);
+            apply(sheet);
+            QVERIFY(studio.settle());
+            QVERIFY2(studio.session().verdict()->count(Severity::Error) == 0, qPrintable(studio.window().editPage()->problems()->asText()));
+        };
+        const QString name = u"name"_s;
+        const std::pair inIreland{u"runtime"_s, u"ireland"_s};
+        add(u"runtime_builders"_s, {{name, u"ireland"_s}, {u"region"_s, u"eu-west-1"_s}, {u"default_machine_type"_s, u"m6i.large"_s},
+                                    {u"networking.network"_s, u"vpc-0123456789abcdef0"_s}, {u"networking.subnets.subnet_id"_s, u"subnet-0123456789abcdef0"_s}});
+        add(u"storage_builders"_s, {{name, u"disks-ireland"_s}, {u"type"_s, u"tf-aws-ebs"_s}, inIreland});
+        add(u"instance_builders"_s, {{name, u"machines-ireland"_s}, inIreland});
+        add(u"image_builders"_s, {{name, u"bake-ireland"_s}, inIreland});
+        add(u"images"_s, {{name, u"irish"_s}, {u"source_image"_s, u"debian-13"_s}, {u"group"_s, u"research"_s}, {u"runtimes.image_builder"_s, u"bake-ireland"_s}});
+        add(u"instances"_s, {{name, u"dublin"_s}, {u"type"_s, u"machines-ireland"_s}});
+        add(u"storages"_s, {{name, u"dublin-data"_s}, {u"type"_s, u"disks-ireland"_s}, {u"+instances"_s, u"dublin"_s}});
+        QVERIFY(!QTest::currentTestFailed());
+
+        const rules::VerdictPtr verdict = studio.session().verdict();
+        QCOMPARE(verdict->loaded.configuration->instance(u"dublin"_s)->image, u"irish"_s);
+        const auto generated = [&](const QString &builder) {
+            QByteArray text;
+            for (const lifecycle::EmittedFile &file : verdict->emission.files)
+                text += file.path.contains(u'/' + builder + u'/') ? file.bytes.simplified() : QByteArray();
+            return text;
+        };
+        for (const QString &builder : {u"disks-ireland"_s, u"machines-ireland"_s}) {
+            for (const char *line : {"region = \"eu-west-1\"", "profile = \"complete\"", ">= 5.0", "< 7.0", "complete-example-state"})
+                QVERIFY2(generated(builder).contains(line), qPrintable(builder + u": "_s + QString::fromUtf8(line)));
+        }
+        for (const char *value : {"m6i.large", "subnet-0123456789abcdef0", "CompleteSession"})
+            QVERIFY2(generated(u"machines-ireland"_s).contains(value), value);
     }
 };
 

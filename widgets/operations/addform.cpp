@@ -4,19 +4,21 @@
 
 #include "core/aws/imagearchitecture.h"
 #include "core/aws/instanceviews.h"
+#include "core/aws/place.h"
 #include "core/aws/stockimage.h"
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
 #include "core/config/impliedentries.h"
 #include "core/config/projectedit.h"
-#include "core/config/runtimes.h"
 #include "core/cost/instancetypes.h"
+#include "core/lifecycle/bakeplan.h"
 #include "core/model/distributions.h"
 #include "core/model/instancekeys.h"
 #include "core/model/registry.h"
 #include "core/operations/useraddition.h"
 #include "core/rules/trialedit.h"
 #include "widgets/effect/itemprice.h"
+#include "widgets/operations/builderrows.h"
 #include "widgets/operations/guided.h"
 #include "widgets/operations/itemedits.h"
 
@@ -219,10 +221,18 @@ QList<FormField> AddForm::storageRows() const
     return rows;
 }
 
+const model::AwsRuntime *AddForm::instanceRuntime() const
+{
+    const model::Builder *builder =
+        m_project.builder(config::BuilderClass::Instance, m_values.value(u"type"_s));
+    if (!builder)
+        builder = m_project.defaultBuilder(config::BuilderClass::Instance);
+    return builder ? aws::runtimeOf(m_project, *builder) : nullptr;
+}
+
 QString AddForm::fittingImage() const
 {
-    const QList<const model::AwsRuntime *> runtimes = config::awsRuntimes(m_project);
-    const QString runtime = runtimes.isEmpty() ? QString() : runtimes.first()->name;
+    const QString runtime = instanceRuntime() ? instanceRuntime()->name : QString();
     const cost::InstanceType *type = cost::instanceType(m_values.value(u"machine_type"_s));
     const auto misfit = [&](const model::Image &image) {
         const std::optional<aws::StockImage> stock = aws::stockImageOf(m_project, image, runtime);
@@ -234,7 +244,8 @@ QString AddForm::fittingImage() const
             m_project.isSingleFile
                 ? image.name.endsWith(config::armImageSuffix) || config::OwnImage::isNamed(image.name)
                 : type && !architecture.isEmpty() && architecture != type->architecture;
-        return std::tuple(isOtherArchitecture, hasDriver != (type && type->gpus > 0), image.group.isEmpty());
+        return std::tuple(!lifecycle::bakedRuntimes(m_project, image).contains(runtime), isOtherArchitecture,
+                          hasDriver != (type && type->gpus > 0), image.group.isEmpty());
     };
     const auto best = std::ranges::min_element(m_project.images, {}, misfit);
     return best == m_project.images.end() ? QString() : best->name;
@@ -243,8 +254,7 @@ QString AddForm::fittingImage() const
 QList<FormField> AddForm::instanceRows() const
 {
     FormField type = row(u"machine_type"_s);
-    if (const auto *runtime =
-            dynamic_cast<const model::AwsRuntime *>(m_project.defaultBuilder(config::BuilderClass::Runtime)))
+    if (const model::AwsRuntime *runtime = instanceRuntime())
         type.fallback = runtime->defaultMachineType;
     FormField image = row(u"image"_s);
     image.fallback = fittingImage();
@@ -278,13 +288,28 @@ QList<FormField> AddForm::requiredRows() const
         one.field.choices = types;
         one.value = type;
     }
+    completeBuilderRows(rows, m_project, *kind, m_values);
     // A list of builders needs one that `default` can mean.
     if (model::builderClassKeys().contains(m_kind) && !m_project.defaultBuilder(m_kind))
         rows.append({u"is_default"_s, *kind->field(u"is_default"), u"true"_s});
     return rows;
 }
 
+bool AddForm::shapesRows(const QString &path)
+{
+    return path == "type"_L1 || path == "machine_type"_L1 || path == "region"_L1 ||
+           path == "session_mechanism"_L1 || path == "networking.network"_L1 ||
+           path == "networking.subnets.subnet_id"_L1;
+}
+
 QList<FormField> AddForm::rows() const
+{
+    QList<FormField> asked = allRows();
+    asked.removeIf([](const FormField &row) { return !row.isAsked; });
+    return asked;
+}
+
+QList<FormField> AddForm::allRows() const
 {
     const schema::Kind *kind = model::listKind(m_kind, model::builderTypes(m_kind).value(0));
     if (!kind)
@@ -321,7 +346,7 @@ Result<QList<FileEdit>> AddForm::edits(const QString &file) const
     config::NewItem item{
         m_kind, file, model::builderClassKeys().contains(m_kind) ? m_values.value(u"type"_s) : QString(), {}};
     QString group;
-    for (const FormField &one : rows()) {
+    for (const FormField &one : allRows()) {
         QString value = valueOf(one);
         if (one.path == "groups"_L1) { // an instance can mount only what its group may use
             for (const QString &name : instances)

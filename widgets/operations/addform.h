@@ -24,6 +24,7 @@ struct FormField
     QString value = {};                              ///< proposed
     QString fallback = {};                           ///< what an empty row means
     QList<std::pair<QString, QString>> options = {}; ///< values and their texts, if only these may be chosen
+    bool isAsked = true;                             ///< otherwise `fallback` is written without a row
 };
 
 /// Decides what is asked when an item is added, and makes all the edits that it takes to put it to use.
@@ -44,8 +45,9 @@ public:
     /// Whether the edits give keys to a user who exists.
     bool givesKeys() const;
 
-    /// The rows can depend on the values of `type` and `machine_type`.
+    /// The rows can depend on the values for which shapesRows() is true.
     QList<FormField> rows() const;
+    static bool shapesRows(const QString &path);
     Result<QList<FileEdit>> edits(const QString &file) const;
     /// What the user should know before adding it.
     QStringList notes() const;
@@ -59,6 +61,8 @@ public:
 
 private:
     FormField row(const QString &key, const QString &value = {}) const;
+    QList<FormField> allRows() const;
+    const model::AwsRuntime *instanceRuntime() const;
     QList<FormField> userRows() const;
     QList<FormField> storageRows() const;
     QList<FormField> instanceRows() const;

@@ -275,7 +275,7 @@ void EditSheet::setFields(const QList<FormField> &fields, const Names &names, co
         }
         auto *input = new SheetInput(field, known, chooseKey, this);
         input->setValue(value(field.path).isEmpty() ? field.value : value(field.path));
-        const QString label = field.path.contains(u'.') ? QString(field.path).replace(u'.', u" · "_s) : field.field.label();
+        const QString label = field.path.contains(u'.') && field.field.form.label.isEmpty() ? QString(field.path).replace(u'.', u" · "_s) : field.field.label();
         Row &row = rows.emplaceBack(makeRow(field.field.required ? tr("%1 (required)").arg(label) : label, input,
                                             u"%1: %2"_s.arg(field.field.name, field.field.doc)));
         row.path = field.path;

@@ -354,7 +354,7 @@ void ItemOperations::startAdd(const QString &kind)
     };
     showFields();
     connect(sheet, &EditSheet::fieldChanged, sheet, [showFields](const QString &path) {
-        if (path == "type"_L1 || path == "machine_type"_L1)
+        if (AddForm::shapesRows(path))
             showFields();
     });
     if (kind == "users"_L1)
