@@ -136,7 +136,7 @@ private Q_SLOTS:
     void theWizardHasEveryTemplate_data()
     {
         QTest::addColumn<QString>("example");
-        for (const QString &name : {u"lab"_s, u"quickstart"_s, u"complete"_s})
+        for (const QString &name : {u"lab"_s, u"standard-aws"_s, u"complete"_s})
             QTest::newRow(qPrintable(name)) << name;
     }
 
@@ -167,7 +167,8 @@ private Q_SLOTS:
         for (int row = 0; row < templates->count() && templates->currentData().toString() != example; ++row)
             QTest::keyClick(templates, Qt::Key_Down);
         QCOMPARE(templates->currentData().toString(), example);
-        QCOMPARE(visibleText(*wizard).contains("copied as it is"_L1), example != "lab"_L1);
+        QCOMPARE(visibleText(*wizard).contains("copied as it is"_L1), example == "complete"_L1);
+        QCOMPARE(visibleText(*wizard).contains("an example account"_L1), example != "lab"_L1);
         keepPictures(wizard, u"wizard-"_s + example);
         click(*wizard, u"Create project"_s);
         QTRY_COMPARE_WITH_TIMEOUT(studio.window().workspace()->root(), folder.filePath(u"new"_s), 20'000);

@@ -9,7 +9,6 @@
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QRegularExpression>
-#include <QStandardItemModel>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -18,7 +17,8 @@ namespace csis::shell {
 
 namespace {
 
-bool templateNeedsAccount(const QString &name)
+// Without a profile it keeps its example account, which the sandbox accepts.
+bool templateHasExampleAccount(const QString &name)
 {
     return name.startsWith("standard-"_L1);
 }
@@ -75,13 +75,12 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     m_template->addItem(tr("A GPU instance with a home of 200 GB"), u"gpu"_s);
     m_template->addItem(tr("JupyterLab for several people"), u"jupyter"_s);
     m_template->addItem(tr("A lab in Europe, with working hours and a cost center"), u"europe"_s);
-    m_template->addItem(tr("For a team: several files, with state in S3"), u"standard-aws"_s);
-    m_template->addItem(tr("For a team with several groups of users"), u"standard-aws-posix"_s);
-    m_template->addItem(tr("To read: a small project in several files"), u"quickstart"_s);
-    m_template->addItem(tr("To read: every feature, in several files"), u"complete"_s);
+    m_template->addItem(tr("Separate files: for a team, with state in S3"), u"standard-aws"_s);
+    m_template->addItem(tr("Separate files: for several groups of users"), u"standard-aws-posix"_s);
+    m_template->addItem(tr("Separate files: a small example"), u"quickstart"_s);
+    m_template->addItem(tr("Separate files: every feature, in two regions"), u"complete"_s);
     m_template->setMaxVisibleItems(m_template->count());
     project->addRow(tr("Temp&late"), m_template);
-    m_asItIs->setText(tr("This template is copied as it is, with an example account and example users."));
     m_asItIs->setWordWrap(true);
     project->addRow(QString(), m_asItIs);
     project->addRow(tr("&User"), m_user);
@@ -210,17 +209,10 @@ QString ProjectWizard::directory() const
 void ProjectWizard::advance()
 {
     setBusy(true);
-    for (int row = 0; row < m_template->count(); ++row)
-        qobject_cast<QStandardItemModel *>(m_template->model())
-            ->item(row)
-            ->setEnabled(m_withAccount->isChecked() ||
-                         !templateNeedsAccount(m_template->itemData(row).toString()));
     const QString chosen = m_template->currentData().toString();
     if (m_steps->currentIndex() == 0 && m_withoutAccount->isChecked()) {
         m_account = {};
         m_account.region = m_region->text().trimmed();
-        if (templateNeedsAccount(chosen))
-            m_template->setCurrentIndex(0);
         m_found->setText(tr("You can add an account later, under Project > Account and region."));
         m_steps->setCurrentIndex(1);
         setBusy(false);
@@ -238,7 +230,7 @@ void ProjectWizard::advance()
     }
     if (!m_account.profile.isEmpty())
         arguments << u"--profile"_s << m_account.profile;
-    if (!m_account.region.isEmpty())
+    if (!m_account.region.isEmpty() && (!m_account.profile.isEmpty() || !templateHasExampleAccount(chosen)))
         arguments << u"--region"_s << m_account.region;
     if (!m_account.isDefaultVpc)
         arguments << u"--vpc"_s << m_account.subnets.value(0).vpc;
@@ -267,8 +259,13 @@ void ProjectWizard::updateButtons()
     const bool hasAccount = m_withAccount->isChecked();
     m_profile->setEnabled(hasAccount);
     m_vpc->setEnabled(hasAccount);
-    const bool isFilledIn = !templateIsCopiedAsItIs(m_template->currentData().toString());
-    m_asItIs->setVisible(!isFilledIn);
+    const QString chosen = m_template->currentData().toString();
+    const bool isFilledIn = !templateIsCopiedAsItIs(chosen);
+    m_asItIs->setText(
+        isFilledIn ? tr("This template has an example account and region. Replace them in cfg/ before you "
+                        "apply to AWS.")
+                   : tr("This template is copied as it is, with an example account and example users."));
+    m_asItIs->setVisible(!isFilledIn || (!hasAccount && templateHasExampleAccount(chosen)));
     m_user->setEnabled(isFilledIn);
     m_key->setEnabled(isFilledIn);
     m_region->setPlaceholderText(hasAccount ? tr("the profile's region") : tr("the template's region"));
