@@ -6,6 +6,7 @@
 #include "app/cli/streams.h"
 #include "core/base/plainmessage.h"
 #include "core/base/printable.h"
+#include "core/base/problemfolding.h"
 #include "core/secrets/publicsafe.h"
 #include "workers/files/diskfiles.h"
 #include "workers/runs/events.h"
@@ -49,6 +50,17 @@ void printProblem(const Diagnostic &problem, const QString &project)
     // A released message names no command.
     complain(u"    [%1]"_s.arg(problem.id) +
              (problem.isReleased ? printable(offering({{}, problem.advice.remedies})) : QString()));
+}
+
+void printProblems(const QList<Diagnostic> &problems, const QString &project, bool mayFold)
+{
+    const QList<Diagnostic> lines =
+        mayFold && Streams::current().isTerminal ? ProblemFolding::lines(problems) : problems;
+    for (const Diagnostic &one : lines)
+        printProblem(one, project);
+    if (lines.size() < problems.size())
+        complain(QCoreApplication::translate("csis::cli", "Use --verbose to list all %1 problems.")
+                     .arg(problems.size()));
 }
 
 } // namespace csis::cli

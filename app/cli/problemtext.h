@@ -12,5 +12,7 @@ QString problemText(const Diagnostic &problem, const QString &project);
 /// Prints that on a terminal. A pipe gets the one line that scripts know, and below it the rule ID with any
 /// plainer sentence.
 void printProblem(const Diagnostic &problem, const QString &project);
+/// If `mayFold`, a terminal gets the errors first, and one line for the many warnings of a rule.
+void printProblems(const QList<Diagnostic> &problems, const QString &project, bool mayFold);
 
 } // namespace csis::cli

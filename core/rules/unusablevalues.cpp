@@ -220,12 +220,14 @@ void checkUnusableValues(const Subject &subject, Findings &findings)
         if (!home || !project.builderAs<model::S3Builder>(config::BuilderClass::Storage, home->type))
             continue;
         if (project.isSingleFile)
-            findings.add(home->ref(), u"type"_s,
-                         ValueChecker::tr("A bucket cannot hold the home directories of '%1'. Use `ebs` or `efs`.")
-                             .arg(instance.name));
+            findings.add(
+                home->ref(), u"type"_s,
+                ValueChecker::tr("A bucket cannot hold the home directories of '%1'. Use `ebs` or `efs`.")
+                    .arg(instance.name));
         else
-            findings.add(instance.ref(), u"home"_s,
-                         ValueChecker::tr("A bucket cannot hold home directories. Name an EBS or EFS storage."));
+            findings.add(
+                instance.ref(), u"home"_s,
+                ValueChecker::tr("A bucket cannot hold home directories. Name an EBS or EFS storage."));
     }
 }
 

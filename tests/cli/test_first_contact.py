@@ -4,6 +4,7 @@
 
 import json
 import re
+import shutil
 import unittest
 
 import jsonschema
@@ -51,6 +52,25 @@ class Init(Newcomer):
     def test_input_that_ends_at_once_gets_the_defaults(self):
         on_terminal(self, "init", "lab", answers=["\x04"])
         self.assertTrue((self.home / "lab/csis.yaml").exists())
+
+    def test_warnings_of_one_rule_take_one_line_on_a_terminal(self):
+        self.start("quickstart")
+        users = "".join(f"  - {{name: u{n}, uid: {7000 + n}, first_name: U, last_name: V}}\n" for n in range(5))
+        (self.project / "groups/more.yaml").write_text("users:\n" + users)
+        (self.project / "storages/more.yaml").write_text("storages: [{name: late, type: nowhere}]\n")
+        screen = on_terminal(self, "validate", code=1)
+        self.assertEqual(screen.count("has no SSH key"), 1, screen)
+        self.assertLess(screen.index("nowhere"), screen.index("5 of this kind"))
+        self.assertEqual(on_terminal(self, "validate", "--verbose", code=1).count("has no SSH key"), 5)
+        self.assertEqual(self.cli("validate", code=1).stderr.count("[user.no-key]"), 5)
+        self.assertEqual(sum(one["id"] == "user.no-key" for one in self.problems()), 5)
+
+    def test_deleted_modules_are_an_error_until_they_are_copied_again(self):
+        self.start("quickstart")
+        shutil.rmtree(self.project / "tfmodules")
+        self.assertEqual([(one["id"], one["severity"]) for one in self.problems()], [("modules.missing", "error")])
+        self.cli("upgrade-modules", "--write")
+        self.assertEqual(self.problems(), [])
 
     def test_a_script_on_a_terminal_is_not_asked(self):
         self.assertNotIn("]: ", on_terminal(self, "init", "lab", in_script=True))

@@ -63,7 +63,7 @@ class Usage(unittest.TestCase):
             "dispose image ami-1 --runtime aws": "--runtime",
             "generate --state-query": "--state-query",
             "rules --undeclare instance:web": "--undeclare",
-            "validate --verbose": "--verbose",
+            "rules --verbose": "--verbose",
         }.items():
             with self.subTest(line):
                 self.assertRegex(messages(line), rf"\Awarning: `.*` ignores .*{option}.*\n{ACCEPTED}\Z")

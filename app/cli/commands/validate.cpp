@@ -44,7 +44,7 @@ public:
     CommandInfo info() const override
     {
         return {"validate", "Check the configuration and report all problems", CommandGroup::Main, DryRun::readOnly(),
-                {Globals::Project | Globals::Json}, "validate --account"};
+                {Globals::Project | Globals::Json | Globals::Verbose}, "validate --account"};
     }
 
     void declare(OptionSet &options) override
@@ -135,8 +135,7 @@ public:
         if (!tree)
             complain(u"Error reading config file : "_s + tree.error().message);
         else
-            for (const Diagnostic &one : std::as_const(found))
-                printProblem(one, treeRoot(global));
+            printProblems(found, treeRoot(global), !global.verbose);
         if (!validated.silenced.isEmpty())
             complain(u"%1 silenced"_s.arg(validated.silenced.size()));
         const int ends = code();
