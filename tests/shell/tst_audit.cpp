@@ -136,6 +136,26 @@ private Q_SLOTS:
         QCOMPARE(table->topLevelItemCount(), 0);
     }
 
+    void oneApprovalCoversAnEphemeralInstance()
+    {
+        using Status = runreview::Review::Status;
+        m_project->edit("\ninstances:\n",
+                        "\ninstances:\n  - {name: probe, image: workbench, ephemeral: true}\n",
+                        u"instances/instances.yaml"_s);
+        open();
+        window().workspace()->action(u"run.apply"_s)->trigger();
+        awaitReview(*m_studio, Status::AwaitingApproval);
+        CSIS_SHOWS(window(), u"Launch, verify, remove"_s);
+        keepPictures(&window(), u"ephemeral"_s);
+        click(*window().findChild<run::ApprovalBar *>(), u"Apply"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!window().runsPage()->current()->state().isActive(), 60'000);
+        awaitReview(*m_studio, Status::Applied);
+        QVERIFY(!visibleText(window()).contains("destroys data"_L1));
+        QTRY_VERIFY(
+            window().runsPage()->view()->history()->list()->topLevelItem(0)->text(0).endsWith("applied"_L1));
+        keepPictures(&window(), u"ephemeral-done"_s);
+    }
+
     void theMetaStateSaysWhatAnApplyWouldDo()
     {
         m_project->edit("apply_instances: true", "explicit_removal: true", u"cfg/_config.yml"_s);
