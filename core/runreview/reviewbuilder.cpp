@@ -11,6 +11,7 @@
 #include "core/rules/rules.h"
 #include "core/runreview/changerows.h"
 #include "core/runreview/failurecause.h"
+#include "core/runreview/warningnotes.h"
 
 #include <QRegularExpression>
 
@@ -102,10 +103,7 @@ void ReviewBuilder::take(const Diagnostic &diagnostic)
         m_validationErrors.append(diagnostic);
     else if (diagnostic.severity == Severity::Warning && m_started.kind == events::RunKind::Project &&
              !rules::isPendingChange(diagnostic)) // the rows have those
-        take(events::makeNote(
-            events::Notice::Validation, diagnostic.message,
-            {.arguments = {{u"rule"_s, diagnostic.id}},
-             .advice = {diagnostic.advice.sentenceOr(diagnostic.message), diagnostic.advice.remedies}}));
+        m_validationWarnings.append(diagnostic);
 }
 
 void ReviewBuilder::take(const events::TargetChecked &target)
@@ -544,7 +542,7 @@ Review ReviewBuilder::build() const
                   .accounts = m_accounts,
                   .blocks = m_blocks,
                   .notes = rootNotes(),
-                  .notices = m_notices,
+                  .notices = notesWithWarnings(m_validationWarnings, m_notices),
                   .remaining = m_remaining,
 
                   // An unattended apply can revoke access even though it is blocked.

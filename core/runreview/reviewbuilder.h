@@ -86,6 +86,7 @@ private:
     };
     std::optional<Activity> m_activity;
     QList<Diagnostic> m_validationErrors;
+    QList<Diagnostic> m_validationWarnings;
     QList<events::Note> m_notices;
     bool m_hasApproval = false;
     bool m_isSingleFile = false;

@@ -249,6 +249,21 @@ private Q_SLOTS:
         QVERIFY(!outside(project, plan).all().contains("months old"_L1));
     }
 
+    void aReviewHasTheWarningsOfItsChanges()
+    {
+        const SimulatedProject project(smallProject().replace("{name: owner, public_keys: []}",
+                                                              "{name: ann}, {name: bea}, {name: cyd}"));
+        const QString first = project.apply().review.warnings().join(u'\n');
+        VERIFY_HAS(first, "3 of this kind");
+        QCOMPARE(first.count("no SSH key"_L1), 1);
+
+        project.edit("{name: cyd}", "{name: cyd}, {name: dov}");
+        const QStringList second = project.plan().review.warnings();
+        QCOMPARE(second.filter(u"no SSH key"_s).size(), 1);
+        VERIFY_HAS(second.filter(u"no SSH key"_s).first(), "dov");
+        VERIFY_HAS(second.join(u'\n'), "does not change: 3.");
+    }
+
     void noticesOfAFirstApply()
     {
         const SimulatedProject project(smallProject() + "config: {monthly_budget: 1, colour: red}\n");

@@ -3,12 +3,14 @@
 #include "workers/pipeline/projectrun.h"
 
 #include "core/base/names.h"
+#include "core/base/problemfolding.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/operations/drifttext.h"
+#include "core/rules/reviewwarnings.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/atomic.h"
 #include "workers/instances/images.h"
@@ -276,10 +278,13 @@ void ProjectRun::queryState()
 StageResult ProjectRun::validate()
 {
     const live::AccountLook account = lookForLaunchSources(m_run);
-    const QList<Diagnostic> found = validateTree(m_run.tree, m_request.isDryRun(), tools::toolEnvironment(),
-                                                 m_request.migrateState, &account)
-                                        .found;
-    for (const Diagnostic &one : found) {
+    QList<Diagnostic> found = validateTree(m_run.tree, m_request.isDryRun(), tools::toolEnvironment(),
+                                           m_request.migrateState, &account)
+                                  .found;
+    if (!hasErrors(found))
+        rules::markUnrelatedWarnings(found, *m_run.tree.configuration, m_run.tree.meta);
+    QList<Diagnostic> announced;
+    for (const Diagnostic &one : std::as_const(found)) {
         const Diagnostic diagnostic = m_run.locatedOnDisk(one);
         m_run.events.send(diagnostic);
         if (diagnostic.severity == Severity::Error) {
@@ -287,10 +292,12 @@ StageResult ProjectRun::validate()
             m_run.console.detail(u"validation: "_s + formatDiagnostic(forConsole(diagnostic)));
         } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1 ||
                    diagnostic.id == "config.not-generated"_L1 || diagnostic.id == "builder.unknown-type"_L1) {
-            m_run.note(Notice::Validation, diagnostic.message,
-                       {.arguments = {{u"rule"_s, diagnostic.id}}, .advice = diagnostic.advice});
+            announced.append(diagnostic);
         }
     }
+    for (const Diagnostic &one : wantsPlainMessages() ? ProblemFolding::lines(announced) : announced)
+        m_run.note(Notice::Validation, one.message,
+                   {.arguments = {{u"rule"_s, one.id}}, .advice = one.advice});
     const qsizetype errors = m_run.summary.validationErrors.size();
     return errors == 0 ? StageResult::Done : m_run.fail(tr("Validation failed with %1 error(s)").arg(errors));
 }
