@@ -30,6 +30,7 @@ public:
         row(u"credentials.profile_name"_s).value = usual.credentials.profileName;
         addNetworkRows();
         row(u"state_configuration"_s).value = usual.stateConfiguration;
+        row(u"state_configuration"_s).field.form.label = tr("State backend");
         row(u"session_mechanism"_s).value = usual.sessionMechanism;
         if (const QString mechanism = m_values.value(u"session_mechanism"_s, usual.sessionMechanism);
             !mechanism.isEmpty()) {
