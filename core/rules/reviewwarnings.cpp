@@ -14,7 +14,8 @@ namespace {
 
 constexpr auto unrelatedArgument = "unrelated"_L1;
 
-// A new resource is made from its builder, its runtime and its chain of images.
+// A new resource is made from its builder and its runtime; an instance also from its images, storages and
+// users.
 void addSourcesOfNew(QSet<const model::Item *> &items, const config::Configuration &project,
                      const model::ItemRef &item)
 {
@@ -30,6 +31,11 @@ void addSourcesOfNew(QSet<const model::Item *> &items, const config::Configurati
             items << image << project.builder(Os, image->sourceImage) << project.group(image->group);
         for (const model::StorageMapping &mount : instance->storages)
             items << project.storage(mount.storage);
+        const model::Image *own = project.image(instance->image);
+        if (const model::Group *group = own ? project.group(own->group) : nullptr) {
+            for (const QString &user : instance->users.value_or(group->members) + group->admins)
+                items << project.user(user);
+        }
     }
     if (builder)
         items << builder << project.builder(Runtime, builder->runtime);
@@ -45,6 +51,10 @@ QSet<const model::Item *> touchedItems(const config::Configuration &project, con
             change.kind == "accounts"_L1 ? model::ItemRef{u"runtime_builders"_s, change.name} : change.ref());
         for (const SettingChange &setting : change.settings)
             items << project.itemAt(setting.location.file, setting.location.range.begin.line);
+        for (const AccessChange &access : change.access)
+            items << project.user(access.user);
+        for (const QString &storage : change.attached)
+            items << project.storage(storage);
         if (change.action == Create || change.action == Replace)
             addSourcesOfNew(items, project, change.ref());
     }

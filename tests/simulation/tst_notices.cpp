@@ -251,13 +251,13 @@ private Q_SLOTS:
 
     void aReviewHasTheWarningsOfItsChanges()
     {
-        const SimulatedProject project(smallProject().replace("{name: owner, public_keys: []}",
-                                                              "{name: ann}, {name: bea}, {name: cyd}"));
+        const SimulatedProject project(labProject().replace(
+            "\nstorages:\n", "\n  - {name: ann}\n  - {name: bea}\n  - {name: cyd}\nstorages:\n"));
         const QString first = project.apply().review.warnings().join(u'\n');
         VERIFY_HAS(first, "3 of this kind");
         QCOMPARE(first.count("no SSH key"_L1), 1);
 
-        project.edit("{name: cyd}", "{name: cyd}, {name: dov}");
+        project.edit("{name: cyd}", "{name: cyd}\n  - {name: dov}");
         const QStringList second = project.plan().review.warnings();
         QCOMPARE(second.filter(u"no SSH key"_s).size(), 1);
         VERIFY_HAS(second.filter(u"no SSH key"_s).first(), "dov");
@@ -368,6 +368,15 @@ private Q_SLOTS:
         const runreview::Review review = applyInStudio(project, u"storage"_s);
         expect(review, InstanceUnread, "The accounts of instance 'web' were not checked");
         expect(review, SettingsUnknown, "web");
+    }
+
+    void noticeOfARootThatIsHeldBack()
+    {
+        const SimulatedProject project;
+        copyQuickstart(project);
+        project.edit("apply_storage: true", "apply_storage: false", u"cfg/_config.yml"_s);
+        expect(applyInStudio(project), HeldBack, "The root module disks is not applied");
+        VERIFY_HAS(applyInPipe(project).err, "add --apply-runtime aws-ohio");
     }
 
     void noticeOfAFailedChangeOfType()
