@@ -19,6 +19,7 @@
 #include "widgets/run/runfollower.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/stateserver/stateserverpanel.h"
+#include "workers/desk/folderfiles.h"
 #include "workers/desk/survey.h"
 #include "workers/live/examples.h"
 #include "workers/live/windowstate.h"
@@ -34,6 +35,17 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::studio {
+namespace {
+
+// Only an apply to the cloud writes these files. The Python program writes only the second.
+run::Target firstTarget(const QString &project)
+{
+    const auto exists = [&](QLatin1StringView file) { return QFileInfo::exists(project + u"/meta-state/"_s + file); };
+    return std::ranges::any_of(std::array{meta::file::applied, meta::file::instanceState}, exists)
+               ? run::Target::Cloud : run::Target::Sandbox;
+}
+
+} // namespace
 
 Controller::Controller(const QString &tree, const QStringList &overlays, const QString &settings, QObject *parent)
     : QObject(parent), m_overlays(overlays), m_store(settings.isEmpty() ? QString() : settings + "/settings.ini"_L1),
@@ -43,6 +55,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
                         [this](const QString &file) { return m_session.diskBytes(file); });
     m_window.editPage()->secrets()->setSecrets([this](const QString &marker) { return m_session.openSecret(marker); },
                         [this](const QString &plain) { return m_session.sealSecret(plain); });
+    m_window.workspace()->setTarget(firstTarget(tree));
     m_runs.setMergeCheck([this] { return m_sharing.isMerging(); });
     connectSession();
     connectWindow();
@@ -86,7 +99,7 @@ void Controller::usePrices(const cost::PriceBook &prices)
 bool Controller::openEarly(const QString &tree)
 {
     usePrices({});
-    m_session.setSources(true, m_overlays);
+    m_session.setSources(firstTarget(tree) == run::Target::Sandbox, m_overlays);
     if (tree.isEmpty())
         return false;
     m_session.open(QDir(tree).absolutePath(), m_overlays);
@@ -113,7 +126,7 @@ void Controller::open(const QString &path)
 {
     if (m_session.isOpen())
         keepLayout();
-    m_window.runsPage()->setTarget(run::Target::Sandbox);
+    m_window.workspace()->setRunConfiguration({.target = firstTarget(path)});
     m_session.open(QDir(path).absolutePath(), m_overlays);
 }
 
@@ -126,7 +139,9 @@ void Controller::connectSession()
         if (m_window.preferencesUi()->preferences().rememberTrees)
             state.addRecentTree(root);
         state.setOpenTree(m_window.preferencesUi()->preferences().rememberTrees ? root : QString());
-        m_window.workspace()->project()->isDeployedInCloud = QFileInfo::exists(root + u"/meta-state/"_s + meta::file::applied);
+        m_window.workspace()->project()->isDeployedInCloud = firstTarget(root) == run::Target::Cloud;
+        for (const auto &[name, stored] : state.runConfigurations(root).asKeyValueRange())
+            m_window.workspace()->project()->namedRuns.insert(name, run::RunConfiguration::fromStored(stored.toMap()));
         m_window.workspace()->live()->setDismissed(state.dismissedAdvice(root));
         m_window.setRecent(state.recentTrees());
         m_window.restoreLayout(state.layout(root));
@@ -239,15 +254,6 @@ void Controller::connectWindow()
     connect(m_window.workspace(), &shell::Workspace::diskAccepted, &m_session, &live::Session::acceptDisk);
     connect(m_window.actions()->action(u"tools.validate"_s), &QAction::triggered, &m_session, &live::Session::judge);
     connect(m_window.workspace(), &shell::Workspace::rescanAsked, &m_session, &live::Session::rescan);
-    connect(m_window.runsPage()->view(), &run::RunView::choiceChanged, this, [this](const run::RunChoice &choice) {
-        QList<lifecycle::Lifecycle> lifecycles;
-        for (const QString &name : choice.lifecycles) {
-            if (const auto one = lifecycle::lifecycleByName(name))
-                lifecycles.append(*one);
-        }
-        if (!lifecycles.isEmpty())
-            m_session.setLifecycles(lifecycles);
-    });
     connect(m_window.workspace(), &shell::Workspace::saveBytesAsked, this, &Controller::saveBytes);
     connect(m_window.editPage()->preview(), &preview::PreviewView::moduleAsked, &m_session, &live::Session::readModule);
     connect(&m_session, &live::Session::moduleRead, m_window.editPage()->preview(), &preview::PreviewView::setModule);
@@ -277,16 +283,18 @@ void Controller::connectWizard(shell::ProjectWizard *wizard)
 
 void Controller::connectRunsPage()
 {
-    using shell::RunOptionsButton;
-    RunOptionsButton *options = m_window.runsPage()->options();
-    const auto selectSources = [this] { m_session.setSources(isSandbox(), overlays()); };
-    connect(m_window.workspace(), &shell::Workspace::overlaysChanged, this, selectSources);
-    connect(m_window.workspace(), &shell::Workspace::targetChanged, this, selectSources);
-    connect(options, &RunOptionsButton::overlayFileAsked, this, [this] {
-        const QString path = QFileDialog::getOpenFileName(&m_window, tr("Add overlay"), m_session.root(), tr("YAML files (*.yaml *.yml)"));
-        if (!path.isEmpty())
-            m_window.workspace()->setOverlays(overlays() + QStringList{QDir(m_session.root()).relativeFilePath(path)});
+    shell::Workspace *workspace = m_window.workspace();
+    connect(workspace, &shell::Workspace::runConfigurationChanged, this, [this, workspace] {
+        m_session.setSources(isSandbox(), overlays());
+        m_session.setScope(workspace->runConfiguration().options());
     });
+    connect(workspace, &shell::Workspace::namedRunsChanged, this, [this, workspace] {
+        QVariantMap stored;
+        for (const auto &[name, named] : workspace->project()->namedRuns.asKeyValueRange())
+            stored.insert(name, named.stored());
+        windowState().setRunConfigurations(workspace->root(), stored);
+    });
+    workspace->readFolder = desk::folderFiles;
 }
 
 void Controller::addStateServerTab()
@@ -355,7 +363,7 @@ void Controller::showTerraformFolder()
 
 QStringList Controller::overlays() const
 {
-    return m_overlays + m_window.workspace()->project()->overlays;
+    return m_overlays + m_window.workspace()->runConfiguration().overlays;
 }
 
 bool Controller::isSandbox() const

@@ -131,10 +131,13 @@ void Controller::connectDesk()
         if (root == m_session.root())
             m_window.editPage()->preview()->setCommitted(nullptr, message);
     });
-    connect(m_window.runsPage()->view()->history(), &run::HistoryView::folderAsked, this, [this](const QString &folder) {
+    connect(m_window.runsPage()->view()->history(), &run::HistoryView::folderAsked, m_window.workspace(), &shell::Workspace::folderAsked);
+    connect(m_window.workspace(), &shell::Workspace::folderAsked, this, [this](const QString &folder) {
+        if (!QFileInfo(folder).isDir())
+            return m_window.workspace()->showMessage(look::MessageBar::Kind::Info, tr("%1 does not exist yet. The next run writes it.").arg(folder));
         // In the private Debian 13, a launcher can start and still find no file manager.
         if (!QDesktopServices::openUrl(QUrl::fromLocalFile(folder)) || qEnvironmentVariableIsSet("CSIS_STUDIO_INSIDE"))
-            m_window.workspace()->showMessage(look::MessageBar::Kind::Info, tr("The run's files are in %1").arg(folder));
+            m_window.workspace()->showMessage(look::MessageBar::Kind::Info, tr("The files are in %1").arg(folder));
     });
 }
 

@@ -43,9 +43,8 @@ void SandboxPreview::compare()
     if (!verdict || !verdict->emitted || !m_window->editPage()->showsAllFiles() ||
         std::exchange(m_comparing, true))
         return;
-    const auto work = [verdict, overlays = m_window->workspace()->project()->overlays,
-                       shown = m_window->editPage()->preview()->model()->shown()] {
-        return preview::comparison(desk::compareSandboxFiles(*verdict, overlays), shown);
+    const auto work = [verdict, shown = m_window->editPage()->preview()->model()->shown()] {
+        return preview::comparison(desk::compareSandboxFiles(*verdict), shown);
     };
     QtConcurrent::run(work).then(
         this, [this, verdict, project = sandboxProject()](const preview::ComparisonPtr &files) {

@@ -40,7 +40,7 @@ private Q_SLOTS:
             turnFor(1000);
         };
         studio.controller().open(project.request.root);
-        window.runsPage()->setTarget(run::Target::Cloud);
+        window.workspace()->setTarget(run::Target::Cloud);
         awaitRefresh(QDateTime::currentDateTimeUtc());
 
         QList<double> instances;

@@ -28,7 +28,7 @@ private Q_SLOTS:
         openActive(studio);
         studio.controller().open(project.request.root);
         shell::RunsPage *page = studio.window().runsPage();
-        page->setTarget(run::Target::Cloud);
+        studio.window().workspace()->setTarget(run::Target::Cloud);
         QVERIFY(studio.settle());
 
         const double clicked = monotonicMilliseconds();

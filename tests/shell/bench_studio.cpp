@@ -12,6 +12,7 @@
 #include "tests/tools/synthetic.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/yamleditor.h"
+#include "widgets/editpage/rootpanel.h"
 #include "widgets/look/look.h"
 #include "widgets/operations/editsheet.h"
 #include "widgets/outline/outlineview.h"
@@ -53,6 +54,7 @@ public:
         rusage usage{};
         getrusage(RUSAGE_SELF, &usage);
         print("memory", double(usage.ru_maxrss) / 1024);
+        switchRoots();
         rename();
         breakEveryInstance();
     }
@@ -120,6 +122,35 @@ private:
         });
         print("keystroke, median", test::percentile(times, 0.5));
         print("keystroke, p95", test::percentile(times, 0.95));
+    }
+
+    void switchRoots()
+    {
+        shell::Workspace *workspace = m_window.workspace();
+        const QList<shell::RootModule> roots = workspace->views()->roots.list;
+        if (workspace->configuration()->isSingleFile || roots.size() < 10)
+            return;
+        m_window.actions()->action(u"view.preview"_s)->trigger();
+        const auto timeEach = [&](const char *name, const auto &change) {
+            QList<double> times;
+            for (const shell::RootModule &one : roots.first(10)) {
+                const double began = test::monotonicMilliseconds();
+                change(one);
+                settle();
+                while (!m_window.editPage()->hcl()->rootPanel()->isSettled())
+                    QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+                m_window.repaint();
+                times.append(test::monotonicMilliseconds() - began);
+            }
+            print(name, test::percentile(times, 0.5));
+        };
+        timeEach("another root module",
+                 [&](const auto &one) { workspace->selection()->select(one.builder); });
+        timeEach("another run configuration", [&](const auto &one) {
+            workspace->setRunConfiguration({.scope = {.builders = {one.root.name}}});
+        });
+        workspace->setRunConfiguration({});
+        settle();
     }
 
     void rename()
@@ -225,6 +256,7 @@ private Q_SLOTS:
         QTest::newRow("one file") << TreeShape::OneFile;
         QTest::newRow("two files") << TreeShape::TwoFiles;
         QTest::newRow("a file for each item") << TreeShape::ManyFiles;
+        QTest::newRow("ten root modules") << TreeShape::ManyRoots;
     }
     void sessions()
     {
@@ -242,6 +274,8 @@ private Q_SLOTS:
         test::reportGoal("a keystroke with 200 items, p95", usual["keystroke, p95"], 16);
         test::reportGoal("the start with 200 items", usual["start"], 700);
         for (const auto &[name, figure] : large.asKeyValueRange()) {
+            if (name.startsWith("another"))
+                test::reportGoal((name + ", 200 items").constData(), usual[name], 100);
             if (name.startsWith("stall"))
                 test::reportGoal((name + ", 2,000 items").constData(), figure, 16);
             test::checkRatio((name + ", 2,000 items to 200").constData(), figure, usual[name], 12);

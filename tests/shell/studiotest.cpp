@@ -34,7 +34,7 @@ bool Studio::open(run::Target target)
 {
     m_controller->show();
     m_controller->open(m_tree);
-    window().runsPage()->setTarget(target);
+    window().workspace()->setTarget(target);
     if (!QTest::qWaitFor([this] { return session().isOpen(); }, 20'000))
         return false;
     if (!choosesFirstPage)

@@ -69,7 +69,7 @@ class TestDeadEnds : public QObject
         m_studio->controller().open(m_project->request.root);
         QTRY_VERIFY(window().overview()->isVisible());
         activate(window());
-        window().runsPage()->setTarget(run::Target::Cloud);
+        window().workspace()->setTarget(run::Target::Cloud);
         QVERIFY(m_studio->settle());
     }
 

@@ -208,7 +208,7 @@ private Q_SLOTS:
             qputenv(name, studio.path(u"absent"_s).toUtf8());
         studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
         openActive(studio);
-        studio.window().runsPage()->setTarget(run::Target::Cloud);
+        studio.window().workspace()->setTarget(run::Target::Cloud);
         QVERIFY(studio.settle());
         press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
         click(*studio.window().runsPage(), u"Sign in to AWS"_s);

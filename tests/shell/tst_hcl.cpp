@@ -338,7 +338,7 @@ private Q_SLOTS:
         studio.playScript({});
         openActive(studio);
         studio.controller().open(project.request.root);
-        studio.window().runsPage()->setTarget(run::Target::Cloud);
+        studio.window().workspace()->setTarget(run::Target::Cloud);
         QVERIFY(studio.settle());
         press(studio.window(), Qt::Key_1, Qt::ControlModifier);
         // This window has never seen the applied text.

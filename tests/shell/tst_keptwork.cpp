@@ -107,7 +107,7 @@ private Q_SLOTS:
     {
         const QString moved = m_studio->tree() + u"-moved"_s;
         QVERIFY(QDir().rename(m_studio->tree(), moved));
-        window().runsPage()->setTarget(run::Target::Cloud);
+        window().workspace()->setTarget(run::Target::Cloud);
         QTRY_VERIFY(window().workspace()->validated());
         typeLine(u"# kept"_s);
         press(window(), Qt::Key_S, Qt::ControlModifier);

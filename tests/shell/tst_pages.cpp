@@ -197,17 +197,14 @@ private Q_SLOTS:
         shell::MainWindow &window = *controller.window();
         QTRY_VERIFY(window.workspace()->configuration());
         QCOMPARE(window.workspace()->configuration()->instance(u"analysis"_s)->machineType, u"t3.nano"_s);
-        window.runsPage()->setTarget(run::Target::Cloud);
-        QMenu *menu = window.runsPage()->options()->menu();
-        Q_EMIT menu->aboutToShow();
-        for (QAction *action : menu->actions()) {
-            if (action->text().startsWith("Commit"_L1) || action->text().startsWith("Only"_L1))
-                action->trigger();
-        }
+        window.workspace()->setRunConfiguration({.target = run::Target::Cloud,
+                                                 .overlays = window.workspace()->runConfiguration().overlays,
+                                                 .scope = {.runtime = u"aws-ohio"_s},
+                                                 .commits = true});
         activate(window);
         press(window, Qt::Key_F5);
         QTRY_VERIFY(studio.read(u"arguments"_s).contains("--overlay o.yaml run"));
-        QVERIFY(studio.read(u"arguments"_s).contains("--commit --only-runtime aws-ohio"));
+        QVERIFY(studio.read(u"arguments"_s).contains("--only-runtime aws-ohio --commit"));
     }
 
     void previewFollowsTheThemeAfterAnError()

@@ -70,7 +70,7 @@ private Q_SLOTS:
         m_studio.emplace().controller().setCommandLine(qEnvironmentVariable("CSIS_PROGRAM"));
         openActive(*m_studio);
         m_studio->controller().open(m_project->request.root);
-        window().runsPage()->setTarget(run::Target::Cloud);
+        window().workspace()->setTarget(run::Target::Cloud);
         QTRY_VERIFY(window().workspace()->configuration() && users().size() == 31 && m_studio->settle());
         window().workspace()->action(u"view.edit"_s)->trigger();
         QVERIFY(m_studio->settle());

@@ -210,7 +210,7 @@ class ScreensTest : public QObject
         openActive(*m_studio);
         window().resize(1280, 800);
         m_studio->controller().open(m_project->request.root);
-        window().runsPage()->setTarget(run::Target::Cloud);
+        window().workspace()->setTarget(run::Target::Cloud);
         reread();
     }
 
@@ -792,6 +792,7 @@ private Q_SLOTS:
         }
         trigger("run.set-up");
         SCREEN_HAS("Identity provider");
+        QApplication::activeModalWidget()->close();
     }
 
     void eachRefusedEditHasItsSentence()

@@ -227,6 +227,9 @@ private Q_SLOTS:
         walkPicture(*merge, u"merge"_s + suffix);
         merge->close();
         window.actions()->action(u"run.set-up"_s)->trigger();
+        walkPicture(*QApplication::activeModalWidget(), u"run-configuration"_s + suffix);
+        QApplication::activeModalWidget()->close();
+        window.actions()->action(u"view.runs"_s)->trigger();
         QTest::mouseClick(window.runsPage()->view()->sequenceButton(), Qt::LeftButton);
         walkPicture(window, u"sequence"_s + suffix);
         window.actions()->action(u"tools.settings"_s)->trigger();

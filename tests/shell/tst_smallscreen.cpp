@@ -36,7 +36,7 @@ private Q_SLOTS:
         openActive(studio);
         studio.controller().open(project.request.root);
         shell::MainWindow &window = studio.window();
-        window.runsPage()->setTarget(run::Target::Cloud);
+        window.workspace()->setTarget(run::Target::Cloud);
         window.resize(1024, 700);
         QVERIFY(studio.settle());
 
@@ -102,7 +102,7 @@ private Q_SLOTS:
         openActive(studio);
         studio.controller().open(project.request.root);
         shell::MainWindow &window = studio.window();
-        window.runsPage()->setTarget(run::Target::Cloud);
+        window.workspace()->setTarget(run::Target::Cloud);
         window.resize(1024, 700);
         QTRY_VERIFY_WITH_TIMEOUT(window.workspace()->live()->summary()->facts.usage.read.isValid() &&
                                      window.workspace()->live()->summary()->rows.first().loggedIn,

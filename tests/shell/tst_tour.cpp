@@ -445,7 +445,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
         QTRY_VERIFY(
             window().editPage()->effect()->sentences().value(0).startsWith("Instance web: Replace"_L1));
-        window().runsPage()->view()->setChoice({{u"instance-image"_s}});
+        window().workspace()->setRunConfiguration({.lifecycles = {u"instance-image"_s}});
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         awaitStatus(Status::AwaitingApproval);
         QCOMPARE(review().namesToConfirm(), QStringList{u"web"_s});

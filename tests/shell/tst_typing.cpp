@@ -90,7 +90,7 @@ class TestTyping : public QObject
             m_studio->playScript({});
             openActive(*m_studio);
             m_studio->controller().open(m_deployed->request.root);
-            m_studio->window().runsPage()->setTarget(run::Target::Cloud);
+            m_studio->window().workspace()->setTarget(run::Target::Cloud);
             QVERIFY(m_studio->settle());
         }
         workspace()->jump({u"csis.yaml"_s, {}});

@@ -81,7 +81,7 @@ class TestMonth : public QObject
         m_studio->controller().setCommandLine(environment("CSIS_PROGRAM"));
         openActive(*m_studio);
         m_studio->controller().open(root());
-        m_studio->window().runsPage()->setTarget(run::Target::Cloud);
+        m_studio->window().workspace()->setTarget(run::Target::Cloud);
     }
 
     void awaitText(const QString &text)

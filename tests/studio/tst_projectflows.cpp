@@ -163,7 +163,7 @@ private Q_SLOTS:
         QTRY_COMPARE(differing().size(), 2); // one file for each volume
         QVERIFY(differing().contains(view->currentPath()));
         keepPictures(&window(), u"preview-sandbox"_s);
-        window().runsPage()->setTarget(run::Target::Cloud);
+        window().workspace()->setTarget(run::Target::Cloud);
         QTRY_COMPARE(differing(), forTheCloud);
         QVERIFY(view->currentPath().startsWith("generated/"_L1));
     }

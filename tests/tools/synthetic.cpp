@@ -119,7 +119,7 @@ QMap<QString, QByteArray> syntheticTree(int instances, int storages, TreeShape s
                                     {u"groups/people.yaml"_s, people()},
                                     {u"images/images.yaml"_s, images()}};
     const auto add = [&](const QString &kind, int i, const QByteArray &item) {
-        const int file = shape == TreeShape::FiveAFile ? i / 5 : i;
+        const int file = shape == TreeShape::FiveAFile ? i / 5 : shape == TreeShape::ManyRoots ? i * 8 / 100 : i;
         const QString path = shape == TreeShape::TwoFiles ? u"%1/all.yaml"_s.arg(kind) : u"%1/%2.yaml"_s.arg(kind).arg(file, 6, 10, QChar(u'0'));
         QByteArray &bytes = files[path];
         if (bytes.isEmpty())
@@ -128,8 +128,13 @@ QMap<QString, QByteArray> syntheticTree(int instances, int storages, TreeShape s
     };
     for (int i = 0; i < storages; ++i)
         add(u"storages"_s, i, storage(i));
-    for (int i = 0; i < instances; ++i)
-        add(u"instances"_s, i, instance(i, storages));
+    const int extraRoots = shape == TreeShape::ManyRoots ? instances / 10 - 4 : 0;
+    for (int i = 1; i <= extraRoots; ++i)
+        files[u"cfg/builders.yml"_s].replace("storage_builders:", "  - {name: machines-" + QByteArray::number(i) + ", type: tofu, executable: tofu}\nstorage_builders:");
+    for (int i = 0; i < instances; ++i) {
+        const int root = i * (extraRoots + 1) / instances;
+        add(u"instances"_s, i, instance(i, storages) + (root > 0 ? "    type: machines-" + QByteArray::number(root) + '\n' : QByteArray()));
+    }
     return files;
 }
 

@@ -9,7 +9,8 @@
 namespace csis::test {
 
 /// How the items of a synthetic tree lie in files: one file an item, one file a kind, five items a file, or all in csis.yaml.
-enum class TreeShape { ManyFiles, TwoFiles, FiveAFile, OneFile };
+/// ManyRoots has 20 files and 10 root modules for each 100 instances.
+enum class TreeShape { ManyFiles, TwoFiles, FiveAFile, OneFile, ManyRoots };
 
 /// A valid tree of that many instances and storages, as paths relative to its root and bytes. Each instance mounts the
 /// disk of its own number; every tenth storage is a file system, every tenth a bucket.

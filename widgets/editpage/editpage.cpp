@@ -13,6 +13,7 @@
 #include "widgets/editpage/formbinding.h"
 #include "widgets/editpage/linehints.h"
 #include "widgets/editpage/quickfixes.h"
+#include "widgets/editpage/rootpanel.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/operations/userremovalsheet.h"
@@ -33,6 +34,7 @@
 #include <algorithm>
 #include <functional>
 #include <QToolButton>
+#include <ranges>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -60,6 +62,22 @@ QWidget *closableTitleBar(QDockWidget *dock)
     row->addWidget(title, 1);
     row->addWidget(close);
     return bar;
+}
+
+QHash<QString, bool> lastGateResults(const Workspace &workspace)
+{
+    QHash<QString, bool> hasPassed;
+    for (const desk::PastRun &run : workspace.project()->runs | std::views::reverse) {
+        if (run.target != run::targetName(workspace.target()))
+            continue;
+        for (const auto &[root, result] : run.gates.asKeyValueRange()) {
+            if (result == gate::outcomeName(gate::Outcome::NotEvaluated))
+                hasPassed.remove(root);
+            else
+                hasPassed.insert(root, result == gate::outcomeName(gate::Outcome::Passed));
+        }
+    }
+    return hasPassed;
 }
 
 } // namespace
@@ -334,7 +352,9 @@ void EditPage::connectOutline()
     connect(m_outline, &OutlineView::menuOpening, this,
             [this, removalOfSeveral](QMenu *menu, const Target &target) {
                 const QList<PaletteEntry> several = removalOfSeveral(target);
-                addToMenu(menu, several.isEmpty() ? m_workspace->itemActions(target.item) : several);
+                addToMenu(menu, several.isEmpty() ? RootPanel::actionsFor(m_workspace, target.item) +
+                                                        m_workspace->itemActions(target.item)
+                                                  : several);
             });
 }
 
@@ -383,6 +403,8 @@ void EditPage::connectRefresh()
     addCalm(u"outline"_s, u"outline"_s, [this] {
         if (m_workspace->views())
             m_outline->model()->setRows({m_workspace->views(), m_workspace->views()->outline.get()});
+        if (m_workspace->latest())
+            m_outline->model()->setOverlayProblems(m_workspace->latest()->overlayProblems);
         if (const auto project = m_workspace->configuration())
             m_outline->setSingleFile(project->isSingleFile);
     });
@@ -390,6 +412,8 @@ void EditPage::connectRefresh()
         m_outline->model()->setUnsaved(
             QSet<QString>(m_workspace->unsaved().cbegin(), m_workspace->unsaved().cend()));
     });
+    add(u"gates"_s, u"outline"_s,
+        [this] { m_outline->model()->setGateResults(lastGateResults(*m_workspace)); });
     add(u"outline-follow"_s, u"outline"_s, [this] { m_outline->follow(m_workspace->selection()->item()); });
     addCalm(u"effect"_s, u"effect"_s, [this] {
         if (m_workspace->views())

@@ -6,6 +6,7 @@
 #include "core/review/rowtext.h"
 #include "widgets/editpage/appliedcode.h"
 #include "widgets/editpage/changemarks.h"
+#include "widgets/editpage/rootpanel.h"
 #include "widgets/effect/itemprice.h"
 #include "widgets/look/icons.h"
 #include "widgets/preview/previewmodel.h"
@@ -19,7 +20,7 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 
 HclPanel::HclPanel(Workspace *workspace, QWidget *allFiles)
-    : m_workspace(workspace), m_applied(new AppliedCode(workspace, this))
+    : m_workspace(workspace), m_applied(new AppliedCode(workspace, this)), m_root(new RootPanel(workspace))
 {
     for (QLabel *label : {m_title, m_note, m_reason})
         label->setTextFormat(Qt::PlainText);
@@ -35,6 +36,7 @@ HclPanel::HclPanel(Workspace *workspace, QWidget *allFiles)
     m_code->viewport()->installEventFilter(this);
     m_stack->addWidget(m_reason);
     m_stack->addWidget(m_code);
+    m_stack->addWidget(m_root);
     m_price->setMinimumWidth(60); // a long price must not take room from the YAML
     m_allFiles->setText(tr("All files"));
     m_allFiles->setToolTip(tr("Show every generated file"));
@@ -69,7 +71,7 @@ void HclPanel::layOut(QWidget *allFiles)
         return row;
     };
     QWidget *titleRow = rowOf(m_title, m_price);
-    QWidget *noteRow = rowOf(m_note, revert);
+    m_noteRow = rowOf(m_note, revert);
     auto *header = new QHBoxLayout;
     header->setContentsMargins(0, 0, look::spaceSmall, 0);
     header->addWidget(titleRow, 1);
@@ -78,16 +80,23 @@ void HclPanel::layOut(QWidget *allFiles)
     layout->setContentsMargins(0, look::spaceSmall, 0, 0);
     layout->setSpacing(0);
     layout->addLayout(header);
-    layout->addWidget(noteRow);
+    layout->addWidget(m_noteRow);
     layout->addWidget(m_stack, 1);
     layout->addWidget(allFiles, 1);
     allFiles->hide();
     setFocusProxy(m_code);
+    connect(m_stack, &QStackedWidget::currentChanged, this, [this] {
+        const bool showsRoot = m_stack->currentWidget() == m_root;
+        m_noteRow->setVisible(!showsRoot && !m_allFiles->isChecked());
+        if (!m_allFiles->isChecked())
+            setFocusProxy(showsRoot ? m_root->code() : m_code);
+    });
     connect(m_allFiles, &QToolButton::toggled, this, [=, this](bool showsAll) {
-        for (QWidget *part : {titleRow, noteRow, static_cast<QWidget *>(m_stack)})
+        for (QWidget *part : {titleRow, static_cast<QWidget *>(m_stack)})
             part->setVisible(!showsAll);
+        m_noteRow->setVisible(!showsAll && m_stack->currentWidget() != m_root);
         allFiles->setVisible(showsAll);
-        setFocusProxy(showsAll ? allFiles : m_code);
+        setFocusProxy(showsAll ? allFiles : m_stack->currentWidget() == m_root ? m_root->code() : m_code);
         if (showsAll)
             Q_EMIT allFilesOpened();
     });
@@ -108,6 +117,10 @@ void HclPanel::refresh()
     const preview::ComparisonPtr files =
         project && m_applied->views() ? m_applied->views()->preview : nullptr;
     const bool isStale = files && !m_workspace->verdict()->emitted;
+    if (const RootModule *root = project ? m_workspace->views()->roots.find(m_item) : nullptr) {
+        showRoot(*root);
+        return;
+    }
     if (!m_setting.key.isEmpty()) {
         showSetting(files);
     } else if (item || !isStale) { // a half-typed line can hide its item for a moment
@@ -122,9 +135,25 @@ void HclPanel::refresh()
         m_code->setListing(listing, file ? linesOf(*item, m_key) : preview::LineRange());
     }
     const bool isDimmed = isStale && !m_workspace->holdsErrors();
-    m_code->setStale(isDimmed);
+    const bool isOutside =
+        item && std::ranges::any_of(m_workspace->views()->roots.list, [this](const RootModule &one) {
+            return !one.isInRun && path().startsWith(one.root.folder + u'/');
+        });
+    m_code->setStale(isDimmed || isOutside);
     if (isDimmed)
         m_note->setText(tr("The YAML has errors. This is the last valid HCL."));
+    else if (isOutside)
+        m_note->setText(tr("The run configuration leaves this root module out."));
+}
+
+void HclPanel::showRoot(const RootModule &root)
+{
+    m_file = {};
+    showHeader(nullptr);
+    m_title->setText(u"%1 / %2"_s.arg(root.root.lifecycle, root.root.name));
+    m_title->setToolTip({});
+    m_stack->setCurrentWidget(m_root);
+    m_root->showRoot(root.builder);
 }
 
 void HclPanel::showSetting(const preview::ComparisonPtr &files)
@@ -179,9 +208,21 @@ void HclPanel::showHeader(const model::Item *item)
         m_note->setText(m_note->fontMetrics().elidedText(headline(*pending), Qt::ElideRight, room));
         m_note->setToolTip(
             Qt::convertFromPlainText(review::RowText::describe(*pending), Qt::WhiteSpaceNormal));
+    } else if (const QStringList roots = sharedBy(*item); !roots.isEmpty()) {
+        m_note->setText(
+            tr("It affects %n root module(s): %1", nullptr, int(roots.size())).arg(roots.join(u", "_s)));
     } else if (!path().isEmpty() && preview::moduleCallIn(m_file, item->ref()).isEmpty()) {
         m_note->setText(tr("Its part of %1").arg(preview::shortFileName(path())));
     }
+}
+
+// An instance or a storage is in one root module, and a single file has no names for them.
+QStringList HclPanel::sharedBy(const model::Item &item) const
+{
+    const bool isShared = item.kind != "instances"_L1 && item.kind != "storages"_L1;
+    return isShared && !m_workspace->configuration()->isSingleFile
+               ? m_workspace->views()->roots.affectedBy(item.ref())
+               : QStringList();
 }
 
 // The most serious consequence comes first, because the end may not fit.

@@ -13,6 +13,7 @@
 namespace csis::shell {
 
 class AppliedCode;
+class RootPanel;
 
 /// The HCL of the selected item or project key, with its cost and with what differs from the last apply. A
 /// switch shows all generated files instead.
@@ -25,6 +26,7 @@ public:
     void refresh();
     void showAllFiles(bool shows) { m_allFiles->setChecked(shows); }
     preview::ListingView *code() const { return m_code; }
+    RootPanel *rootPanel() const { return m_root; }
     /// Empty if no file is shown.
     const QString &path() const { return m_file.path; }
 
@@ -37,7 +39,9 @@ protected:
 private:
     void layOut(QWidget *allFiles);
     void showSetting(const preview::ComparisonPtr &files);
+    void showRoot(const RootModule &root);
     void showHeader(const model::Item *item);
+    QStringList sharedBy(const model::Item &item) const;
     QString headline(const review::Pending &pending) const;
     QString reasonForNoCode(const model::Item *item) const;
     QString reasonForNoCode(const preview::SettingCode &code) const;
@@ -47,6 +51,8 @@ private:
 
     Workspace *m_workspace;
     AppliedCode *m_applied;
+    RootPanel *m_root;
+    QWidget *m_noteRow = nullptr;
     QLabel *m_title = new look::ElidedLabel(Qt::ElideRight);
     look::PriceButton *m_price = new look::PriceButton;
     QToolButton *m_allFiles = new QToolButton;

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
+#include "core/lifecycle/runscope.h"
 #include "core/review/changetext.h"
 #include "core/review/rowtext.h"
 #include "core/runreview/changerows.h"
@@ -73,7 +74,16 @@ Effects effectsOf(const rules::Verdict &verdict, int most, const Effects &before
             {look::Role::Error, u"error"_s,
              EffectView::tr("Fix %n error(s) before you run.", nullptr, errors),
              std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity)->where});
-    const QList<Pending> &pending = verdict.pending.items;
+    QList<Pending> pending = verdict.pending.items;
+    const auto isOutside = [&](const Pending &item) {
+        return !lifecycle::isInRun(*verdict.loaded.configuration, verdict.run, item.ref(), item.root);
+    };
+    if (const qsizetype outside = pending.removeIf(isOutside); outside > 0 && hasRoom())
+        effects.lines.append(
+            {look::Role::Muted,
+             u"skipped"_s,
+             EffectView::tr("The run configuration leaves out %n change(s).", nullptr, int(outside)),
+             {}});
     const qsizetype shown = std::min<qsizetype>(pending.size(), most - effects.count);
     const QList<events::PendingItem> items(pending.begin(), pending.begin() + shown);
     effects.rows = before.rows && before.rows->items == items
@@ -91,7 +101,7 @@ Effects effectsOf(const rules::Verdict &verdict, int most, const Effects &before
             effects.lines.append({look::Role::Change, u"chip-change"_s, withoutCodeMarks(change.text),
                                   cause ? cause->location : first.location});
     }
-    for (const Pending &item : pending) {
+    for (const Pending &item : verdict.pending.items) {
         const bool isAllNew = item.kind == aws::storagesKind ? verdict.meta.storageState.isEmpty()
                                                              : verdict.meta.launchParams.isEmpty();
         if (!isAllNew && !item.location.file.isEmpty())

@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 namespace csis::outline {
 namespace {
 
-constexpr std::array<const char *, outlineGroupCount> groupKinds{"instances", "storages", "users", "images", "groups",
-                                                                 "builders", "config", "files",  "records"};
+constexpr std::array<const char *, outlineGroupCount> groupKinds{"roots", "instances", "storages", "users", "images", "groups",
+                                                                 "builders", "config", "overlays", "files",  "records"};
 
 const QString itemFormat = u"application/x-csis-item"_s;
 
@@ -75,7 +75,7 @@ void OutlineModel::setUnsaved(const QSet<QString> &files)
     if (files == m_unsaved)
         return;
     const QSet<QString> before = std::exchange(m_unsaved, files);
-    for (int group = int(OutlineGroup::Files); group < outlineGroupCount; ++group) {
+    for (int group = int(OutlineGroup::Overlays); group < outlineGroupCount; ++group) {
         const QList<OutlineRowPtr> &rows = shown(group);
         for (int row = 0; row < rows.size(); ++row) {
             const QString &file = rows.at(row)->target.file;
@@ -85,6 +85,28 @@ void OutlineModel::setUnsaved(const QSet<QString> &files)
             Q_EMIT dataChanged(changed, changed, {BadgesRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
         }
     }
+}
+
+void OutlineModel::setOverlayProblems(const QList<Diagnostic> &problems)
+{
+    QHash<QString, Badges> badges;
+    for (const Diagnostic &problem : problems) {
+        const Badges badge = problem.severity == Severity::Error ? Error : problem.severity == Severity::Warning ? Warning : Badges();
+        badges[problem.where.file] |= badge;
+        badges[QString()] |= badge;
+    }
+    const QModelIndex overlays = index(int(OutlineGroup::Overlays), 0);
+    if (std::exchange(m_overlayBadges, badges) == badges || rowCount(overlays) == 0)
+        return;
+    Q_EMIT dataChanged(overlays, overlays);
+    Q_EMIT dataChanged(index(0, 0, overlays), index(rowCount(overlays) - 1, 0, overlays));
+}
+
+void OutlineModel::setGateResults(const QHash<QString, bool> &hasPassed)
+{
+    const QModelIndex roots = index(int(OutlineGroup::Roots), 0);
+    if (std::exchange(m_hasPassed, hasPassed) != hasPassed && rowCount(roots) > 0)
+        Q_EMIT dataChanged(index(0, 0, roots), index(rowCount(roots) - 1, 0, roots));
 }
 
 QModelIndex OutlineModel::index(int row, int column, const QModelIndex &parent) const
@@ -172,9 +194,9 @@ QVariant OutlineModel::data(const QModelIndex &index, int role) const
     if (index.internalId() == 0) {
         const auto count = [&] { return int(std::ranges::count_if(shown(index.row()), [](const OutlineRowPtr &row) { return !row->badges.testFlag(Home); })); };
         static const std::array<const char *, outlineGroupCount> titles{
-            QT_TR_NOOP("Instances"), QT_TR_NOOP("Storages"), QT_TR_NOOP("Users"),
+            QT_TR_NOOP("Root modules"), QT_TR_NOOP("Instances"), QT_TR_NOOP("Storages"), QT_TR_NOOP("Users"),
             QT_TR_NOOP("Images"), QT_TR_NOOP("Groups"), QT_TR_NOOP("Builders"),
-            QT_TR_NOOP("Settings"), QT_TR_NOOP("Files"), QT_TR_NOOP("Meta-state")};
+            QT_TR_NOOP("Settings"), QT_TR_NOOP("Overlays"), QT_TR_NOOP("Files"), QT_TR_NOOP("Meta-state")};
         switch (role) {
         case Qt::DisplayRole: return tr(titles[size_t(index.row())]);
         case Qt::AccessibleTextRole:
@@ -182,29 +204,40 @@ QVariant OutlineModel::data(const QModelIndex &index, int role) const
         case KindRole: return QString::fromLatin1(groupKinds[size_t(index.row())]);
         case CountRole: return count();
         // A closed group still tells the worst that is in it.
-        case BadgesRole: return m_rows->worst[size_t(index.row())].toInt();
+        case BadgesRole: return (m_rows->worst[size_t(index.row())] | (index.row() == int(OutlineGroup::Overlays) ? m_overlayBadges.value({}) : Badges())).toInt();
         default: return {};
         }
     }
     const OutlineRow &row = *shown(int(index.internalId()) - 1).at(index.row());
     const bool unsaved = row.target.item.name.isEmpty() && m_unsaved.contains(row.target.file);
+    const bool isRoot = index.parent().row() == int(OutlineGroup::Roots);
+    const Badges late = row.kind == "overlays"_L1 ? m_overlayBadges.value(row.target.file) : Badges();
+    Badges badges = (row.badges | late).setFlag(Unsaved, unsaved);
+    if (isRoot && m_hasPassed.contains(row.text))
+        badges |= m_hasPassed[row.text] ? GatePassed : GateBlocked;
     switch (role) {
     case Qt::DisplayRole: return row.text;
-    case Qt::DecorationRole: return look::icon(look::kindIcon(row.kind), look::Role::Muted);
+    // A root module has the icon of what it holds.
+    case Qt::DecorationRole: return look::icon(look::kindIcon(isRoot ? QString(row.kind).replace("_builder"_L1, QString()) : row.kind), look::Role::Muted);
     case TargetRole: return QVariant::fromValue(row.target);
-    case BadgesRole: return Badges(row.badges).setFlag(Unsaved, unsaved).toInt();
+    case BadgesRole: return badges.toInt();
     case DetailRole: return row.detail;
     case KindRole: return row.kind;
+    case CountRole: return row.changes;
     case FilterRole: return row.text + u' ' + row.target.item.name + u' ' + row.detail;
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole: {
         QStringList parts{row.text};
         if (!row.detail.isEmpty())
             parts.append(row.detail);
+        if (row.changes > 0)
+            parts.append(tr("%n change(s)", nullptr, row.changes));
         if (row.errors > 0)
             parts.append(tr("%n error(s)", nullptr, row.errors));
         if (row.warnings > 0)
             parts.append(tr("%n warning(s)", nullptr, row.warnings));
+        if (late)
+            parts.append(late.testFlag(Error) ? tr("has errors") : tr("has warnings"));
         if (unsaved)
             parts.append(tr("not saved"));
         if (row.badges.testFlag(Transient))
@@ -213,6 +246,12 @@ QVariant OutlineModel::data(const QModelIndex &index, int role) const
             parts.append(tr("has pending changes"));
         if (row.badges.testFlag(Elsewhere))
             parts.append(tr("externally managed"));
+        if (badges.testFlag(Outside))
+            parts.append(tr("not in this run"));
+        if (badges.testFlag(Edited))
+            parts.append(tr("affected by your edits"));
+        if (badges.testAnyFlags(GatePassed | GateBlocked))
+            parts.append(badges.testFlag(GatePassed) ? tr("its last plan passed the gate") : tr("the gate blocked its last plan"));
         if (role == Qt::AccessibleTextRole)
             return parts.join(u", "_s);
         if (!row.target.item.name.isEmpty())

@@ -25,6 +25,10 @@ public:
     const OutlineRowsPtr &rows() const { return m_rows; }
     /// Files with unsaved text.
     void setUnsaved(const QSet<QString> &files);
+    /// They arrive later than the rows.
+    void setOverlayProblems(const QList<Diagnostic> &problems);
+    /// By root module, whether its last plan passed the gate.
+    void setGateResults(const QHash<QString, bool> &hasPassed);
     Target target(const QModelIndex &index) const;
     /// The row of an item; invalid when there is none.
     QModelIndex find(const model::ItemRef &item) const;
@@ -52,6 +56,8 @@ private:
     OutlineRowsPtr m_rows;
     std::array<QList<OutlineRowPtr>, outlineGroupCount> m_shown;
     QSet<QString> m_unsaved;
+    QHash<QString, bool> m_hasPassed;
+    QHash<QString, Badges> m_overlayBadges; ///< by file; all together under the empty name
 };
 
 } // namespace csis::outline

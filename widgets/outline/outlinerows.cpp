@@ -56,6 +56,10 @@ public:
     {
         if (before)
             m_rows.reserve(before->size() + 1);
+        for (const RootEntry &root : content.roots) {
+            if (!root.isInRun)
+                m_outside.append(root.builder.name);
+        }
     }
 
     void item(const model::Item &item, const QString &detail, Badges badges = {})
@@ -76,10 +80,30 @@ public:
              .detail = detail, .note = note, .place = range.begin, .lastLine = std::max(range.begin.line, range.end.line),
              .badges = badges});
     }
-    void file(const QString &path, const QString &kind)
+    Badges scopeOf(const QString &builder) const { return m_outside.contains(builder) ? Outside : Badges(); }
+    // A root module has the problems of its builder and of its entries.
+    void root(const RootEntry &entry, const model::Item &builder)
+    {
+        const SourceRange &range = builder.node.range();
+        Look row{.kind = builder.kind, .name = builder.name, .file = builder.file, .text = builder.name, .detail = entry.region, .note = builder.description,
+                 .place = range.begin, .lastLine = range.end.line, .badges = Badges().setFlag(Outside, !entry.isInRun).setFlag(Edited, entry.isEdited),
+                 .changes = entry.changes};
+        const auto count = [&](const auto &items) {
+            for (const auto &item : items) {
+                if (item.type != builder.name)
+                    continue;
+                const auto [errors, warnings] = m_findings.count(item.file, item.node.range().begin.line, item.node.range().end.line);
+                row.errors += errors;
+                row.warnings += warnings;
+            }
+        };
+        builder.kind == "storage_builders"_L1 ? count(m_content.configuration->storages) : count(m_content.configuration->instances);
+        add(row);
+    }
+    void file(const QString &path, const QString &kind, const QString &text = {}, const QString &detail = {})
     {
         const QString none;
-        add({.kind = kind, .name = none, .file = path, .text = path, .detail = none, .note = none, .lastLine = std::numeric_limits<int>::max()});
+        add({.kind = kind, .name = none, .file = path, .text = text.isEmpty() ? path : text, .detail = detail, .note = none, .lastLine = std::numeric_limits<int>::max()});
     }
     void settings(const model::GlobalSettings &settings)
     {
@@ -112,6 +136,7 @@ private:
         Badges badges{};
         int errors = 0;
         int warnings = 0;
+        int changes = 0;
 
         bool isThing(const OutlineRow &row) const
         {
@@ -121,19 +146,21 @@ private:
         bool isRow(const OutlineRow &row) const
         {
             const Position &at = row.target.place;
-            return row.badges == badges && row.errors == errors && row.warnings == warnings && at.line == place.line && at.column == place.column
+            return row.badges == badges && row.changes == changes && row.errors == errors && row.warnings == warnings && at.line == place.line && at.column == place.column
                 && row.lastLine == lastLine && row.target.file == file && row.text == text && row.detail == detail && row.note == note;
         }
         OutlineRowPtr make() const
         {
             const model::ItemRef item = name.isEmpty() ? model::ItemRef() : model::ItemRef{kind, name};
-            return std::make_shared<const OutlineRow>(OutlineRow{{item, file, place}, text, kind, detail, note, badges, errors, warnings, lastLine});
+            return std::make_shared<const OutlineRow>(OutlineRow{{item, file, place}, text, kind, detail, note, badges, errors, warnings, lastLine, changes});
         }
     };
 
     void add(Look row)
     {
-        std::tie(row.errors, row.warnings) = m_findings.count(row.file, row.place.line, row.lastLine);
+        const auto [errors, warnings] = m_findings.count(row.file, row.place.line, row.lastLine);
+        row.errors += errors;
+        row.warnings += warnings;
         row.badges.setFlag(Error, row.errors > 0);
         row.badges.setFlag(Warning, row.warnings > 0);
         m_worst |= row.badges & (Badges(Error) | Warning);
@@ -153,6 +180,7 @@ private:
     const OutlineContent &m_content;
     const Findings &m_findings;
     const QList<OutlineRowPtr> *m_before;
+    QStringList m_outside; ///< root modules that the run leaves out
     qsizetype m_next = 0;
     QList<OutlineRowPtr> m_rows;
     Badges m_worst;
@@ -181,10 +209,20 @@ QString storageDetail(const config::Configuration &tree, const model::Storage &s
 
 void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
 {
+    const auto isOverlay = [&](const QString &path) { return path.startsWith("overlays/"_L1) || content.activeOverlays.contains(path); };
+    if (group == OutlineGroup::Overlays) {
+        for (const QString &path : content.files) {
+            if (isOverlay(path))
+                rows.file(path, u"overlays"_s, path.section(u'/', -1), content.activeOverlays.contains(path) ? OutlineModel::tr("active") : QString());
+        }
+        return;
+    }
     if (group == OutlineGroup::Files || group == OutlineGroup::Records) {
         const bool files = group == OutlineGroup::Files;
-        for (const QString &path : files ? content.files : content.metaFiles)
-            rows.file(path, files ? u"files"_s : u"records"_s);
+        for (const QString &path : files ? content.files : content.metaFiles) {
+            if (!isOverlay(path))
+                rows.file(path, files ? u"files"_s : u"records"_s);
+        }
         if (files && content.configuration && content.configuration->isSingleFile)
             rows.file(model::impliedFile, u"files"_s);
         return;
@@ -193,17 +231,23 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
     if (!tree)
         return;
     switch (group) {
+    case OutlineGroup::Roots:
+        for (const RootEntry &entry : tree->isSingleFile ? QList<RootEntry>() : content.roots) {
+            if (const model::Item *builder = tree->item(entry.builder))
+                rows.root(entry, *builder);
+        }
+        break;
     case OutlineGroup::Storages:
         for (const auto owners = homeOwners(*tree); const model::Storage &storage : tree->storages) {
             if (!owners.contains(storage.name))
-                rows.item(storage, storageDetail(*tree, storage));
+                rows.item(storage, storageDetail(*tree, storage), rows.scopeOf(storage.type));
         }
         break;
     case OutlineGroup::Instances:
         for (const auto owners = homeOwners(*tree); const model::Instance &instance : tree->instances) {
-            rows.item(instance, instance.machineType.isEmpty() ? instance.image : instance.machineType);
+            rows.item(instance, instance.machineType.isEmpty() ? instance.image : instance.machineType, rows.scopeOf(instance.type));
             if (const model::Storage *home = tree->storage(instance.home); home && owners.value(home->name) == instance.name)
-                rows.item(*home, storageDetail(*tree, *home), Home);
+                rows.item(*home, storageDetail(*tree, *home), rows.scopeOf(home->type) | Home);
         }
         break;
     case OutlineGroup::Images:
@@ -232,6 +276,7 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
         for (const model::Executable &executable : tree->executables)
             rows.item(executable, executable.version);
         break;
+    case OutlineGroup::Overlays:
     case OutlineGroup::Files:
     case OutlineGroup::Records:
         break;
@@ -269,7 +314,7 @@ bool OutlineRow::sameThing(const OutlineRow &other) const
 
 bool OutlineRow::looksLike(const OutlineRow &other) const
 {
-    return badges == other.badges && errors == other.errors && warnings == other.warnings && text == other.text
+    return badges == other.badges && changes == other.changes && errors == other.errors && warnings == other.warnings && text == other.text
         && detail == other.detail && note == other.note;
 }
 

@@ -12,6 +12,14 @@
 
 namespace csis::outline {
 
+struct RootEntry {
+    model::ItemRef builder;
+    QString region;
+    int changes = 0;
+    bool isInRun = true;
+    bool isEdited = false;
+};
+
 /// What the outline shows.
 struct OutlineContent {
     config::ConfigurationPtr configuration; ///< null: files only
@@ -21,6 +29,8 @@ struct OutlineContent {
     QSet<QString> unsaved; ///< files with unsaved text
     QHash<QString, QString> pending; ///< how an item differs from its record, by "kind:name"
     QSet<QString> elsewhere; ///< "kind:name" of items that are declared here and realised elsewhere
+    QList<RootEntry> roots = {}; ///< in the order of a run
+    QStringList activeOverlays = {};
 };
 
 /// Where a row leads.
@@ -31,11 +41,11 @@ struct Target {
     bool isValid() const { return !file.isEmpty(); }
 };
 
-enum Badge { Error = 1, Warning = 2, Unsaved = 4, Transient = 8, Pending = 16, Elsewhere = 32, Home = 64 };
+enum Badge { Error = 1, Warning = 2, Unsaved = 4, Transient = 8, Pending = 16, Elsewhere = 32, Home = 64, Outside = 128, Edited = 256, GatePassed = 512, GateBlocked = 1024 };
 Q_DECLARE_FLAGS(Badges, Badge)
 
 /// The groups in the order shown; Builders, Files and Records gather what is no item of its own.
-enum class OutlineGroup { Instances, Storages, Users, Images, Groups, Builders, Settings, Files, Records };
+enum class OutlineGroup { Roots, Instances, Storages, Users, Images, Groups, Builders, Settings, Overlays, Files, Records };
 inline constexpr int outlineGroupCount = int(OutlineGroup::Records) + 1;
 
 struct OutlineRow {
@@ -48,6 +58,7 @@ struct OutlineRow {
     int errors = 0;
     int warnings = 0;
     int lastLine = -1;
+    int changes = 0; ///< of a root module
 
     /// The same item or file, however it looks.
     bool sameThing(const OutlineRow &other) const;

@@ -39,6 +39,8 @@ constexpr std::array badgeLooks{
     BadgeLook{Error, "error", Role::Error},         BadgeLook{Warning, "warning", Role::Warning},
     BadgeLook{Elsewhere, "elsewhere", Role::Muted},
     BadgeLook{Transient, "transient", Role::Muted}, BadgeLook{Unsaved, "unsaved", Role::Accent},
+    BadgeLook{GateBlocked, "gate", Role::Error},    BadgeLook{GatePassed, "check", Role::Ok},
+    BadgeLook{Edited, "unsaved", Role::Accent},
 };
 
 // Name, greyed detail, and badges at the right edge.
@@ -70,15 +72,22 @@ public:
                 .paint(painter, right, own.rect.center().y() - badgeSide / 2 + 1, badgeSide, badgeSide);
             right -= look::spaceTiny;
         }
+        painter->save();
+        if (const int changes = group ? 0 : index.data(OutlineModel::CountRole).toInt(); changes > 0) {
+            const QString count = u"~%1"_s.arg(changes);
+            right -= own.fontMetrics.horizontalAdvance(count);
+            painter->setPen(selected || badges.testFlag(Outside) ? muted : Look::instance().colour(Role::Change));
+            painter->drawText(QRect(QPoint(right, own.rect.top()), own.rect.bottomRight()), Qt::AlignVCenter, count);
+            right -= look::spaceTiny;
+        }
         int left = own.rect.left() + look::spaceTiny + (badges.testFlag(Home) ? look::space : 0);
         if (!kindIcon.isNull()) {
             kindIcon.paint(painter, left, own.rect.top(), own.decorationSize.width(), own.rect.height());
             left += own.decorationSize.width() + look::spaceTiny;
         }
-        painter->save();
         const QFont font = group ? Look::heading(own.font) : own.font;
         painter->setFont(font);
-        painter->setPen(own.palette.color(selected ? QPalette::HighlightedText : QPalette::Text));
+        painter->setPen(selected || badges.testFlag(Outside) ? muted : own.palette.color(QPalette::Text));
         const QFontMetrics metrics(font);
         const QString shown = metrics.elidedText(text, Qt::ElideRight, right - left);
         painter->drawText(QRect(left, own.rect.top(), right - left, own.rect.height()), Qt::AlignVCenter, shown);
@@ -116,7 +125,8 @@ void addEntry(QMenu *menu, const QString &kind, OutlineView *view)
 // Files and records are made by other means; of builders one says which class.
 bool mayAdd(const QString &kind)
 {
-    return !kind.isEmpty() && kind != "files"_L1 && kind != "records"_L1 && kind != "config"_L1 && kind != "builders"_L1;
+    return !kind.isEmpty() && kind != "files"_L1 && kind != "records"_L1 && kind != "config"_L1 && kind != "builders"_L1
+        && kind != "roots"_L1 && kind != "overlays"_L1;
 }
 
 } // namespace
@@ -217,7 +227,8 @@ void OutlineView::hideEmptyGroups()
 {
     for (int row = 0; row < m_proxy->rowCount(); ++row) {
         const QModelIndex group = m_proxy->mapToSource(m_proxy->index(row, 0));
-        m_tree->setRowHidden(row, {}, group.row() > int(OutlineGroup::Users) && m_model->rowCount(group) == 0);
+        const bool isBasic = int(OutlineGroup::Instances) <= group.row() && group.row() <= int(OutlineGroup::Users);
+        m_tree->setRowHidden(row, {}, !isBasic && m_model->rowCount(group) == 0);
     }
 }
 
@@ -276,7 +287,7 @@ bool OutlineView::eventFilter(QObject *watched, QEvent *event)
             m_tree->setFocus(Qt::OtherFocusReason);
             if (!m_tree->currentIndex().parent().isValid()) {
                 // The first thing found, not the heading above it.
-                const QModelIndex group = m_proxy->index(0, 0);
+                const QModelIndex group = m_proxy->index(m_tree->isRowHidden(0, {}) ? 1 : 0, 0);
                 m_tree->setCurrentIndex(m_proxy->index(0, 0, group));
             }
             return true;

@@ -74,8 +74,6 @@ QString definitionName(const QString &path)
         return u"JSON"_s;
     if (path.endsWith(".yml"_L1) || path.endsWith(".yaml"_L1))
         return u"YAML"_s;
-    if (path.endsWith(".diff"_L1))
-        return u"Diff"_s;
     return {};
 }
 
@@ -296,6 +294,11 @@ void CodeView::paintEvent(QPaintEvent *event)
         paintMarks(event->rect());
     QPlainTextEdit::paintEvent(event);
     paintChips(event->rect());
+    if (m_stale) {
+        QColor veil = palette().color(QPalette::Window);
+        veil.setAlphaF(0.4F);
+        QPainter(viewport()).fillRect(event->rect(), veil);
+    }
 }
 
 // The colours leave room for what is encrypted and hide its letters.

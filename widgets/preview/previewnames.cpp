@@ -115,7 +115,7 @@ void PreviewView::showMeaning()
     const RootReadingPtr &reading = m_assist->reading();
     if (m_shownShape != Shape::Blocks || !reading || reading->path != m_shownPath || reading->bytes != m_shownBytes)
         return;
-    m_code->setCode(m_shownPath + u".diff"_s, reading->changes.isEmpty() ? tr("Only the formatting differs.") : changesText(reading->changes));
+    showDifference(reading->changes.isEmpty() ? tr("Only the formatting differs.") : changesText(reading->changes));
 }
 
 void PreviewView::lineChosen(int line)

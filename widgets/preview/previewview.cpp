@@ -395,18 +395,16 @@ void PreviewView::refreshCode()
         case Shape::Blocks:
             if (!gone && isConfiguration(m_path)) {
                 if (another)
-                    m_code->setCode(m_path + u".diff"_s, QByteArray());
-                m_code->setMarks({});
+                    showDifference({});
                 showMeaning();
                 break;
             }
             [[fallthrough]];
         case Shape::Unified:
-            m_code->setCode(m_path + u".diff"_s, !file->trouble.isEmpty()         ? file->trouble
+            showDifference(!file->trouble.isEmpty()         ? file->trouble
                                                  : file->state != FileState::Same ? unifiedDiff(lines(file->disk), lines(file->bytes))
                                                  : m_base == Base::Commit       ? tr("Same as the last commit.")
                                                                                 : tr("Same as the file on disk."));
-            m_code->setMarks({});
             break;
         case Shape::Sides:
             m_sides->setTexts(m_path, m_base == Base::Commit ? tr("last commit") : tr("on disk"), lines(file->disk), tr("would be written"), lines(file->bytes));
@@ -417,6 +415,15 @@ void PreviewView::refreshCode()
             break;
         }
     }
+}
+
+void PreviewView::showDifference(const QString &text)
+{
+    QList<LineMark> marks;
+    for (const QStringView line : text.tokenize(u'\n'))
+        marks.append(line.startsWith(u'-') ? LineMark::Removed : line.startsWith(u'+') ? LineMark::Added : LineMark::None);
+    m_code->setCode(m_path + u".diff"_s, text);
+    m_code->setMarks(marks, true);
 }
 
 void PreviewView::setEnvironment(const config::EnvironmentUses &uses)

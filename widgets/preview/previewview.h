@@ -94,6 +94,7 @@ private:
     void readNames(const PreviewFile &file);
     void listBlocks();
     void showMeaning();
+    void showDifference(const QString &text);
     void compareAgain();
     /// What the model is to show: against the disk, or the last commit.
     ComparisonPtr effective() const;

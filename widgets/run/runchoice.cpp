@@ -19,9 +19,19 @@ QString targetWord(Target target)
                                      : QCoreApplication::translate("csis::run", "Cloud");
 }
 
+QStringList RunScope::arguments() const
+{
+    QStringList flags;
+    if (!runtime.isEmpty())
+        flags << (appliesRuntime ? u"--apply-runtime"_s : u"--only-runtime"_s) << runtime;
+    for (const QString &builder : builders)
+        flags << u"--only-builder"_s << builder;
+    return flags;
+}
+
 QStringList runArguments(const RunChoice &choice)
 {
-    const QStringList common = choice.arguments + QStringList{u"--target"_s, targetName(choice.target), u"--events"_s, u"-"_s};
+    const QStringList common = choice.scope.value_or(RunScope()).arguments() + choice.arguments + QStringList{u"--target"_s, targetName(choice.target), u"--events"_s, u"-"_s};
     if (choice.isShutdown)
         return QStringList{u"destroy"_s} + common;
     if (choice.kind == events::RunKind::Bootstrap || choice.kind == events::RunKind::Bake) {

@@ -16,6 +16,16 @@ enum class Mode {
     Apply, ///< plan, gate, ask, apply
 };
 
+/// The root modules that a run is limited to.
+struct RunScope {
+    QString runtime;             ///< empty for all
+    bool appliesRuntime = false; ///< even where the project's settings do not allow it
+    QStringList builders;        ///< empty for all
+
+    QStringList arguments() const;
+    friend bool operator==(const RunScope &, const RunScope &) = default;
+};
+
 /// What a run is to do.
 struct RunChoice {
     QStringList lifecycles = {QStringLiteral("storage"), QStringLiteral("instance-image")};
@@ -24,6 +34,7 @@ struct RunChoice {
     QStringList arguments = {}; ///< further flags of the command
     events::RunKind kind = events::RunKind::Project;
     bool isShutdown = false; ///< `destroy`
+    std::optional<RunScope> scope = {}; ///< if it is not that of the run configuration
 
     friend bool operator==(const RunChoice &, const RunChoice &) = default;
 };

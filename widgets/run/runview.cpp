@@ -4,7 +4,6 @@
 
 #include "widgets/log/logpanel.h"
 #include "widgets/log/logview.h"
-#include "widgets/look/elidedlabel.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
@@ -37,7 +36,7 @@ QString countsText(const events::Counts &counts)
 }
 
 RunView::RunView(RunFollower *follower, QWidget *parent)
-    : QWidget(parent), m_now(follower), m_follower(follower), m_history(new HistoryView), m_tabs(new QTabWidget), m_status(new look::ElidedLabel(Qt::ElideRight)),
+    : QWidget(parent), m_now(follower), m_follower(follower), m_history(new HistoryView), m_tabs(new QTabWidget),
       m_sequence(new QToolButton), m_planned(new RunModel(this)), m_why(new QLabel), m_command(new QLabel),
       m_side(new QStackedWidget),
       m_tree(new QTreeView), m_log(new log::LogPanel)
@@ -47,8 +46,17 @@ RunView::RunView(RunFollower *follower, QWidget *parent)
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->header()->setStretchLastSection(false);
     m_tree->setMinimumWidth(240);
-    m_status->setTextFormat(Qt::PlainText);
-    m_status->setAccessibleName(tr("Run status"));
+    m_sequence->setCheckable(true);
+    m_sequence->setAutoRaise(true);
+    m_sequence->setIcon(look::icon(u"follow"_s));
+    m_sequence->setText(tr("What will run"));
+    m_sequence->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_sequence->setToolTip(tr("Show the steps and commands of the next run"));
+    connect(m_sequence, &QToolButton::clicked, this, [this] {
+        showModel();
+        if (isSequenceShown())
+            m_tree->setFocus();
+    });
 
     auto *split = new QSplitter(Qt::Vertical);
     split->addWidget(m_tree);
@@ -101,7 +109,6 @@ RunView::RunView(RunFollower *follower, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(makeSetup());
     layout->addWidget(page, 1);
 
     connect(m_tree, &QTreeView::pressed, this, [this] { m_chosen = true; });
@@ -189,7 +196,7 @@ void RunView::setRoots(const QList<lifecycle::Root> &roots)
 void RunView::refreshSequence()
 {
     const QString chosen = isSequenceShown() ? m_tree->currentIndex().data(RunModel::StepIdRole).toString() : QString();
-    m_planned->setState(plannedRun(m_roots, choice()));
+    m_planned->setState(plannedRun(m_roots, m_choice));
     if (!isSequenceShown())
         return;
     m_tree->expandAll();
@@ -223,53 +230,6 @@ void RunView::showLog(const QString &step)
     m_chosen = true;
 }
 
-QWidget *RunView::makeSetup()
-{
-    auto *bar = new QWidget;
-    auto *row = new QHBoxLayout(bar);
-    m_setup = row;
-    row->setContentsMargins(look::spaceSmall, look::spaceSmall, look::spaceSmall, look::spaceSmall);
-    row->setSpacing(look::spaceSmall);
-
-    row->addWidget(new QLabel(tr("Include:")));
-    const QHash<QString, QString> labels{{u"identity"_s, tr("Identity provider")}, {u"storage"_s, tr("Storages")},
-                                         {u"base-image"_s, tr("Base images")}, {u"instance-image"_s, tr("Instances")}};
-    for (const QString &name : lifecycleNames()) {
-        auto *box = new QCheckBox(labels.value(name, name));
-        box->setObjectName(name);
-        box->setChecked(RunChoice().lifecycles.contains(name));
-        m_lifecycles.append(box);
-        row->addWidget(box);
-        connect(box, &QCheckBox::toggled, this, &RunView::showChoice);
-    }
-    m_sequence->setCheckable(true);
-    m_sequence->setAutoRaise(true);
-    m_sequence->setIcon(look::icon(u"follow"_s));
-    m_sequence->setText(tr("What will run"));
-    m_sequence->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_sequence->setToolTip(tr("Show the steps and commands of the next run"));
-    connect(m_sequence, &QToolButton::clicked, this, [this] {
-        showModel();
-        if (isSequenceShown())
-            m_tree->setFocus();
-    });
-    row->addWidget(m_status, 1);
-    bar->hide();
-
-    return bar;
-}
-
-void RunView::addOption(QWidget *control)
-{
-    m_setup->insertWidget(m_setup->indexOf(m_status), control);
-    setTabOrder(m_lifecycles.last(), control);
-}
-
-void RunView::setSetupShown(bool shown)
-{
-    m_setup->parentWidget()->setVisible(shown);
-}
-
 void RunView::hideRoutineSteps()
 {
     for (const StepRow &step : isSequenceShown() ? QList<StepRow>() : m_follower->state().steps) {
@@ -280,39 +240,10 @@ void RunView::hideRoutineSteps()
     }
 }
 
-void RunView::showChoice()
-{
-    if (choice().lifecycles != RunChoice().lifecycles)
-        setSetupShown(true);
-    Q_EMIT choiceChanged(choice());
-    refreshSequence();
-    refresh();
-}
-
-RunChoice RunView::choice() const
-{
-    RunChoice choice;
-    choice.lifecycles.clear();
-    for (const QCheckBox *box : m_lifecycles) {
-        if (box->isChecked())
-            choice.lifecycles.append(box->objectName());
-    }
-    choice.mode = m_mode;
-    choice.target = m_target;
-    return choice;
-}
-
 void RunView::setChoice(const RunChoice &choice)
 {
-    if (choice.kind != events::RunKind::Project || choice.isShutdown || choice.lifecycles.contains(u"release"_s))
-        return;
-    for (QCheckBox *box : std::as_const(m_lifecycles))
-        box->setChecked(choice.lifecycles.contains(box->objectName()));
-    if (m_mode == choice.mode && m_target == choice.target)
-        return;
-    m_mode = choice.mode;
-    m_target = choice.target;
-    showChoice();
+    if (std::exchange(m_choice, choice) != choice)
+        refreshSequence();
 }
 
 void RunView::setMayStart(bool may)
@@ -321,34 +252,20 @@ void RunView::setMayStart(bool may)
     refresh();
 }
 
-void RunView::focusChoice()
-{
-    setSetupShown(true);
-    m_lifecycles.first()->setFocus();
-}
-
-QString RunView::statusText() const
-{
-    return m_status->text();
-}
-
 void RunView::refresh()
 {
     // What may be started is a matter of the run of now, whichever is shown.
     const bool active = m_now->state().isActive();
     const bool shownActive = m_follower->state().isActive();
-    for (QCheckBox *box : std::as_const(m_lifecycles))
-        box->setEnabled(!active);
     m_history->setMayStart(m_mayStart && !active);
     if (shownActive)
         m_sequence->setChecked(false);
     m_sequence->setVisible(!shownActive && m_follower->state().phase != RunState::Phase::Idle);
     showModel();
     hideRoutineSteps();
-    refreshStatus();
 }
 
-void RunView::refreshStatus()
+QString RunView::statusText() const
 {
     const RunState &state = m_follower->state();
     QString text;
@@ -396,7 +313,7 @@ void RunView::refreshStatus()
     // A run of the past is not to be taken for the one of now.
     if (m_follower != m_now && state.started)
         text = tr("%1: %2").arg(whenText(state.startedAt, QDateTime::currentDateTime()), text);
-    m_status->setText(text);
+    return text;
 }
 
 void RunView::showStep(const QModelIndex &index)

@@ -9,7 +9,6 @@
 #include <QWidget>
 
 class QCheckBox;
-class QHBoxLayout;
 class QLabel;
 class QStackedWidget;
 class QTabWidget;
@@ -28,7 +27,7 @@ class RunFollower;
 /// "create 2, replace 1, destroy 0": always the three that matter, changes in place when there are any.
 QString countsText(const events::Counts &counts);
 
-/// The Runs view: what to run and where, the steps of the run as they go, the log of the chosen one.
+/// The Runs view: the steps of the run as they go, the log of the chosen one.
 class RunView : public QWidget
 {
     Q_OBJECT
@@ -40,7 +39,7 @@ public:
     RunFollower *follower() const { return m_follower; }
     HistoryView *history() const { return m_history; }
 
-    RunChoice choice() const;
+    /// The run whose steps are listed before one has started.
     void setChoice(const RunChoice &choice);
     /// The roots of the newest emission: what a run would go through.
     void setRoots(const QList<lifecycle::Root> &roots);
@@ -53,44 +52,30 @@ public:
     QTreeView *tree() const { return m_tree; }
     /// The tabs beside the history. The first one holds the steps and logs.
     QTabWidget *tabs() const { return m_tabs; }
-    /// Adds a control to the row that sets up a run.
-    void addOption(QWidget *control);
     /// Opens the log of a step.
     void showLog(const QString &step);
     QString statusText() const;
-    /// Puts the focus where a run is set up.
-    void focusChoice();
-    /// The lifecycles and options are hidden until they are asked for or differ from the usual ones.
-    void setSetupShown(bool shown);
     /// False when no run may start now (errors in the tree, nothing open).
     void setMayStart(bool may);
 
 Q_SIGNALS:
-    void choiceChanged(const csis::run::RunChoice &choice);
     void saveLogAsked(const QString &name, const QByteArray &bytes);
 
 private:
     void link();
     void hideRoutineSteps();
-    void showChoice();
     void showModel();
     void refreshSequence();
     void stepBegan(const QString &step);
     void refresh();
-    void refreshStatus();
     void showStep(const QModelIndex &index);
-    QWidget *makeSetup();
 
     RunFollower *m_now; ///< the run of this window
     RunFollower *m_follower;
     QObject *m_link = nullptr; ///< holds the connections to the shown run
     HistoryView *m_history;
     QTabWidget *m_tabs;
-    QHBoxLayout *m_setup = nullptr;
-    QLabel *m_status;
-    QList<QCheckBox *> m_lifecycles;
-    Mode m_mode = Mode::Dry;
-    Target m_target = Target::Sandbox;
+    RunChoice m_choice{.mode = Mode::Apply};
     QCheckBox *m_allSteps = nullptr;
     QToolButton *m_sequence;
     RunModel *m_planned; ///< of a run that was not started

@@ -5,6 +5,7 @@
 #include "core/aws/accountsettings.h"
 #include "core/base/remedies.h"
 #include "core/config/projectedit.h"
+#include "core/lifecycle/runscope.h"
 #include "core/runreview/remedylocation.h"
 #include "core/runreview/reviewtext.h"
 #include "widgets/log/logpanel.h"
@@ -14,6 +15,7 @@
 #include "widgets/run/historyview.h"
 #include "widgets/run/reviewcards.h"
 #include "widgets/run/summarycard.h"
+#include "widgets/runspage/runconfigurationdialog.h"
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/revertsetting.h"
 #include "widgets/workspace/scopequestion.h"
@@ -93,16 +95,12 @@ QString endpointsNote(const cost::Estimate &estimate)
 
 RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     : m_workspace(workspace), m_resources(resources), m_follower(new run::RunFollower(this)),
-      m_past(new run::RunFollower(this)), m_runView(new run::RunView(m_follower)),
-      m_options(new RunOptionsButton(workspace))
+      m_past(new run::RunFollower(this)), m_runView(new run::RunView(m_follower))
 {
     makeActions();
     m_review = new run::ReviewPanel(workspace->action(u"run.apply"_s));
     m_runView->tabs()->insertTab(0, m_review, tr("Review"));
     m_runView->tabs()->setCurrentWidget(m_review);
-    m_runView->addOption(m_options);
-    connect(m_options, &RunOptionsButton::optionChosen, this, [this] { m_runView->setSetupShown(true); });
-    m_runView->setChoice({.mode = run::Mode::Apply}); // list every step until a run is chosen
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_runView);
@@ -122,13 +120,15 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
                 m_refreshSoon.start();
         });
     connect(&look::Look::instance(), &look::Look::changed, this, &RunsPage::refreshReview);
-    connect(workspace, &Workspace::targetChanged, this, &RunsPage::refreshReview);
+    connect(workspace, &Workspace::runConfigurationChanged, this, [this] {
+        m_runView->setChoice(m_workspace->runConfiguration().choice(run::Mode::Apply));
+        refreshActions();
+        refreshReview();
+    });
     connect(workspace, &Workspace::runAsked, this, &RunsPage::start);
     connect(workspace, &Workspace::migrationAsked, this, &RunsPage::confirmMigration);
     connect(workspace, &Workspace::projectChanged, this, [this] {
         m_runView->setRoots({});
-        m_runView->setChoice({.mode = run::Mode::Apply, .target = m_workspace->target()});
-        m_runView->setSetupShown(!m_workspace->project()->overlays.isEmpty());
         setHistory({});
         refreshActions();
     });
@@ -140,8 +140,14 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
             refreshReview();
     });
     workspace->refresher()->add(u"sequence"_s, this, [this] {
-        if (const auto &verdict = m_workspace->verdict(); verdict && verdict->emitted)
-            m_runView->setRoots(verdict->emission.roots);
+        const rules::VerdictPtr &verdict = m_workspace->verdict();
+        if (!verdict || !verdict->emitted)
+            return;
+        QList<lifecycle::Root> roots = verdict->emission.roots;
+        roots.removeIf([&](const lifecycle::Root &root) {
+            return !lifecycle::isInRun(*verdict->loaded.configuration, verdict->run, root.name);
+        });
+        m_runView->setRoots(roots);
     });
     connect(m_review, &run::ReviewPanel::saveAsked, workspace, &Workspace::saveBytesAsked);
     connect(m_review->cards(), &run::ReviewCards::remedyChosen, this, &RunsPage::applyRemedy);
@@ -182,10 +188,8 @@ void RunsPage::makeActions()
     actions->action(u"run.apply"_s)->setData(u" apply"_s); // the palette finds it by the command's name
     actions->action(u"run.apply"_s)
         ->setToolTip(tr("Saves, plans and opens the review. Nothing changes until you apply."));
-    actions->add(u"run.set-up"_s, {}, tr("Set &up a run"), {}, [this] {
-        Q_EMIT pageNeeded();
-        m_runView->focusChoice();
-    });
+    actions->add(u"run.set-up"_s, {}, tr("Run confi&guration…"), {},
+                 [this] { (new RunConfigurationDialog(m_workspace))->open(); });
     actions
         ->add(u"run.stop"_s, u"stop"_s, tr("&Stop the run"), {QKeySequence(Qt::SHIFT | Qt::Key_F5)},
               [this] { stop(); })
@@ -209,10 +213,11 @@ void RunsPage::makeActions()
     actions->add(u"run.review"_s, {}, tr("Show the run"), {}, [this] { showCurrentRun(); });
     actions
         ->add(u"run.sandbox"_s, u"sandbox"_s, tr("Target: &sandbox"), {},
-              [this] { setTarget(run::Target::Sandbox); })
+              [this] { m_workspace->setTarget(run::Target::Sandbox); })
         ->setCheckable(true);
     actions
-        ->add(u"run.cloud"_s, u"cloud"_s, tr("Target: &cloud"), {}, [this] { setTarget(run::Target::Cloud); })
+        ->add(u"run.cloud"_s, u"cloud"_s, tr("Target: &cloud"), {},
+              [this] { m_workspace->setTarget(run::Target::Cloud); })
         ->setCheckable(true);
     auto *targets = new QActionGroup(this);
     targets->addAction(m_workspace->action(u"run.sandbox"_s));
@@ -225,10 +230,6 @@ void RunsPage::makeActions()
 
 void RunsPage::connectCurrentRun()
 {
-    connect(m_runView, &run::RunView::choiceChanged, this, [this](const run::RunChoice &choice) {
-        m_workspace->setTarget(choice.target);
-        refreshActions();
-    });
     connect(m_runView, &run::RunView::saveLogAsked, m_workspace, &Workspace::saveBytesAsked);
     connect(m_review->approval(), &run::ApprovalBar::approved, this, [this](const runreview::Review &shown) {
         m_workspace->message(Topic::Run)->dismiss();
@@ -298,12 +299,15 @@ void RunsPage::setHistory(const QList<desk::PastRun> &runs)
 {
     m_workspace->project()->runs = runs;
     m_workspace->refresher()->mark(u"history"_s);
+    m_workspace->refresher()->mark(u"gates"_s);
     showHistory();
     if (runs.isEmpty())
         m_runView->setFollower(m_follower);
     if (m_workspace->root().isEmpty() && !m_follower->state().isActive())
         m_follower->forget(); // its project was closed
-    const run::RunChoice choice = m_follower->state().isActive() ? m_follower->choice() : m_runView->choice();
+    const run::RunChoice choice = m_follower->state().isActive()
+                                      ? m_follower->choice()
+                                      : m_workspace->runConfiguration().choice(m_requested.mode);
     m_follower->setExpected(
         desk::expectedSteps(runs, choice.mode == run::Mode::Dry, run::targetName(choice.target)));
 }
@@ -365,17 +369,9 @@ void RunsPage::declineAnd(std::function<void()> next)
     answerIfDecided();
 }
 
-void RunsPage::setTarget(run::Target target)
-{
-    run::RunChoice choice = m_runView->choice();
-    choice.target = target;
-    m_runView->setChoice(choice);
-}
-
 void RunsPage::startIfValid(run::Mode mode)
 {
-    run::RunChoice choice = m_runView->choice();
-    choice.mode = mode;
+    const run::RunChoice choice = m_workspace->runConfiguration().choice(mode);
     const rules::VerdictPtr verdict = m_workspace->verdict();
     // The run itself adds what the account lacks.
     const auto error = std::ranges::find_if(verdict->diagnostics, [](const Diagnostic &problem) {
@@ -389,9 +385,9 @@ void RunsPage::startIfValid(run::Mode mode)
                                                                  : first.message,
                                  m_workspace->remedyActions(first.advice.remedies));
     } else if (choice.lifecycles.isEmpty()) {
-        m_workspace->action(u"run.set-up"_s)->trigger();
         m_workspace->showMessage(look::MessageBar::Kind::Warning,
-                                 tr("Include at least one part of the project."));
+                                 tr("Include at least one part of the project."),
+                                 {m_workspace->action(u"run.set-up"_s)});
     } else {
         start(choice);
     }
@@ -403,7 +399,12 @@ void RunsPage::start(run::RunChoice choice)
         return;
     for (const Topic topic : {Topic::Reply, Topic::Run, Topic::Guide, Topic::Prepared})
         m_workspace->message(topic)->dismiss();
-    m_runView->setChoice(choice);
+    const bool isOfProject = choice.kind == events::RunKind::Project && !choice.isShutdown;
+    if (isOfProject)
+        m_workspace->setTarget(choice.target);
+    m_startedWith = m_workspace->runConfiguration();
+    if (isOfProject && !choice.scope)
+        choice.scope = m_startedWith.scope;
     m_requested = choice;
     m_approval.reset();
     m_evaluated.clear();
@@ -413,16 +414,12 @@ void RunsPage::start(run::RunChoice choice)
     m_stopClicks = {};
     m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
     m_pending.clear();
-    if (m_workspace->verdict() && choice.kind == events::RunKind::Project && !choice.isShutdown &&
-        choice.mode != run::Mode::Dry) {
-        for (const events::PendingItem &item : m_workspace->verdict()->pending.items) {
-            if (choice.lifecycles.contains(item.kind == "storages"_L1 ? "storage"_L1 : "instance-image"_L1))
-                m_pending.append(item);
-        }
-    }
+    if (isOfProject && choice.mode != run::Mode::Dry)
+        m_pending = m_workspace->pendingInRun(
+            run::RunConfiguration{.lifecycles = choice.lifecycles, .scope = *choice.scope}.options());
     m_follower->forget();
-    if (choice.kind == events::RunKind::Project && !choice.isShutdown)
-        choice.arguments += m_options->arguments();
+    if (isOfProject && m_startedWith.commits && choice.target == run::Target::Cloud)
+        choice.arguments.append(u"--commit"_s);
     Q_EMIT runAsked(choice);
     showCurrentRun();
 }
@@ -545,7 +542,11 @@ void RunsPage::applyRemedy(const runreview::Remedy &remedy)
         break;
     case EditItem:
         m_workspace->whenValidated([this, remedy] {
-            remedy.reverted ? revertSetting(m_workspace, remedy.item, *remedy.reverted) : editItem(remedy);
+            if (remedy.itemKind == "config"_L1)
+                m_workspace->showSetting(remedy.itemName);
+            else
+                remedy.reverted ? revertSetting(m_workspace, remedy.item, *remedy.reverted)
+                                : editItem(remedy);
         });
         break;
     }
@@ -677,6 +678,7 @@ void RunsPage::showReview(runreview::Review review)
     const bool isCurrent = shown == m_follower;
     const bool isOwn = isCurrent && !shown->isAttached();
     const bool sameTarget = shown->choice().target == m_workspace->target();
+    const bool isSameConfiguration = sameTarget && m_startedWith == m_workspace->runConfiguration();
     // A question that the approval may cover is not put to the user.
     const bool asks = isOwn && shown->state().asked && m_evaluated == shown->state().asked->id;
     if (isOwn && !asks && review.status == runreview::Review::Status::AwaitingApproval)
@@ -687,6 +689,8 @@ void RunsPage::showReview(runreview::Review review)
         notice = tr("This is an earlier run. Plan again to see what would change now.");
     else if (!review.gates.isEmpty() && m_shownOutdated)
         notice = tr("The configuration changed after this plan was made. Plan again to include your edits.");
+    else if (!review.gates.isEmpty() && isOwn && !isSameConfiguration)
+        notice = tr("This run had another run configuration. Plan again to use the present one.");
     if (asks && m_approval)
         review.news = m_approval->news(*shown->state().asked, review);
     m_review->setNotice(notice);
@@ -695,7 +699,7 @@ void RunsPage::showReview(runreview::Review review)
     m_review->setCostNote(m_workspace->views() && review.kind == events::RunKind::Project && !plansAccount
                               ? endpointsNote(m_workspace->views()->cost)
                               : QString());
-    m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());
+    m_review->setReview(review, isOwn && isSameConfiguration && !shown->state().isActive());
     if (asks)
         m_review->approval()->ask(review, m_shownOutdated);
     else if (isOwn && m_requested.mode == run::Mode::Apply && !m_pending.isEmpty() && !m_approval &&
@@ -718,19 +722,18 @@ void RunsPage::refreshActions()
     // The count stays while a half-typed line keeps the project from loading.
     if (const rules::VerdictPtr &verdict = m_workspace->verdict();
         !verdict || verdict->loaded.configuration) {
-        const int count = verdict ? int(verdict->pending.items.size()) : 0;
+        const int count = int(m_workspace->pendingInRun(m_workspace->runConfiguration().options()).size());
         m_workspace->action(u"run.apply"_s)
             ->setText(count > 0 ? tr("&Review %n change(s)", nullptr, count) : tr("&Review"));
     }
     for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s, u"run.set-up"_s, u"run.sandbox"_s,
-                              u"run.cloud"_s, u"run.overlay"_s, u"sandbox.reset"_s, u"tools.bootstrap"_s,
-                              u"run.bake"_s, u"run.release"_s, u"run.upgrade-providers"_s,
-                              u"command.destroy"_s, u"command.bootstrap"_s, u"command.bootstrap-remove"_s})
+                              u"run.cloud"_s, u"sandbox.reset"_s, u"tools.bootstrap"_s, u"run.bake"_s,
+                              u"run.release"_s, u"run.upgrade-providers"_s, u"command.destroy"_s,
+                              u"command.bootstrap"_s, u"command.bootstrap-remove"_s})
         m_workspace->action(id)->setEnabled(idle);
     m_workspace->action(u"run.stop"_s)->setEnabled(state.isActive());
     m_workspace->action(u"run.stop"_s)
         ->setText(state.phase == run::RunState::Phase::Stopping ? tr("Force &stop…") : tr("&Stop the run"));
-    m_options->setEnabled(idle);
     m_review->setProgress(state.isActive() && !state.asked, state.done(), state.total());
 }
 

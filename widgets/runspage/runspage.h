@@ -13,7 +13,6 @@
 #include "widgets/run/runview.h"
 #include "widgets/run/stopclicks.h"
 #include "widgets/runspage/reviewcache.h"
-#include "widgets/runspage/runoptions.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QMap>
@@ -33,8 +32,6 @@ public:
     run::RunFollower *past() const { return m_past; }
     run::RunView *view() const { return m_runView; }
     run::ReviewPanel *review() const { return m_review; }
-    RunOptionsButton *options() const { return m_options; }
-    void setTarget(run::Target target);
     void setHistory(const QList<desk::PastRun> &runs);
 Q_SIGNALS:
     void pageNeeded();
@@ -79,12 +76,12 @@ private:
     run::RunFollower *m_follower;
     run::RunFollower *m_past;
     run::RunView *m_runView;
-    RunOptionsButton *m_options;
     run::ReviewPanel *m_review = nullptr;
     ReviewCache m_currentReview;
     ReviewCache m_pastReview;
     QTimer m_refreshSoon;
-    run::RunChoice m_requested; ///< the current run, with the remedies chosen so far
+    run::RunChoice m_requested;          ///< the current run, with the remedies chosen so far
+    run::RunConfiguration m_startedWith; ///< its remedies hold only for this
     std::optional<runreview::Approval> m_approval;
     QString m_evaluated;                  ///< the ID of the question that `m_approval` has been tried on
     QList<events::PendingItem> m_pending; ///< at the start of the current run

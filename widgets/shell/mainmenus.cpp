@@ -90,8 +90,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
           {"command.access", "command.member-kit", "command.member-kits", "command.member-policy"}});
     menu(MenuText::tr("&Run"), {{"run.apply", "run.plan", "run.dry", "run.stop"},
                                 {"run.review", "run.plan-on-save"},
-                                {"run.sandbox", "run.cloud"},
-                                {"run.set-up", "run.overlay", "run.commit"}});
+                                {"run.sandbox", "run.cloud", "run.set-up"}});
     menu(MenuText::tr("&Tools"),
          {{"tools.validate", "tools.prices", "tools.found"},
           {"state.refresh", "state.drift", "state.import-storage", "state.import", "tools.state-server"},

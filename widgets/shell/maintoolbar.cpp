@@ -27,8 +27,8 @@ MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), 
     m_targetButton->setPopupMode(QToolButton::InstantPopup);
     m_targetButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_targetButton->setMenu(new QMenu(m_targetButton));
-    m_targetButton->menu()->addAction(m_workspace->action(u"run.sandbox"_s));
-    m_targetButton->menu()->addAction(m_workspace->action(u"run.cloud"_s));
+    fillTargetMenu();
+    connect(m_targetButton->menu(), &QMenu::aboutToShow, this, &MainToolBar::fillTargetMenu);
     addWidget(m_targetButton);
     // Without a project, the target could be mistaken for that of the Terraform folder window.
     connect(workspace, &Workspace::projectChanged, this,
@@ -52,13 +52,31 @@ MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), 
     m_counterAction = addWidget(m_counter);
     toggleViewAction()->setVisible(false);
     connect(&look::Look::instance(), &look::Look::changed, this, &MainToolBar::refreshTarget);
-    connect(workspace, &Workspace::targetChanged, this, &MainToolBar::refreshTarget);
+    connect(workspace, &Workspace::runConfigurationChanged, this, &MainToolBar::refreshTarget);
     connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCounter);
     connect(workspace, &Workspace::typingEnded, this, &MainToolBar::refreshCounter);
     connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCounter);
     connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCost);
     connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCost);
     refreshTarget();
+}
+
+void MainToolBar::fillTargetMenu()
+{
+    QMenu *menu = m_targetButton->menu();
+    QAction *edit = m_workspace->action(u"run.set-up"_s);
+    menu->clear();
+    menu->addActions({m_workspace->action(u"run.sandbox"_s), m_workspace->action(u"run.cloud"_s)});
+    menu->addSeparator();
+    for (const auto &[name, named] : m_workspace->project()->namedRuns.asKeyValueRange()) {
+        QAction *choose = menu->addAction(QString(name).replace(u'&', u"&&"_s), this,
+                                          [this, named] { m_workspace->setRunConfiguration(named); });
+        choose->setCheckable(true);
+        choose->setChecked(named == m_workspace->runConfiguration());
+        choose->setEnabled(edit->isEnabled());
+    }
+    menu->addSeparator();
+    menu->addAction(edit);
 }
 
 void MainToolBar::addRunButtons()
@@ -113,8 +131,15 @@ void MainToolBar::refreshTarget()
     const bool sandbox = m_workspace->target() == run::Target::Sandbox;
     const look::Role role = sandbox ? look::Role::Sandbox : look::Role::Cloud;
     m_targetButton->setIcon(look::icon(sandbox ? u"sandbox"_s : u"cloud"_s, role));
-    m_targetButton->setText(sandbox ? tr("Sandbox, no real cloud") : tr("Cloud"));
-    m_targetButton->setAccessibleName(tr("Target: %1").arg(m_targetButton->text()));
+    const run::RunConfiguration &configuration = m_workspace->runConfiguration();
+    const QStringList details = configuration.details();
+    QString text = (QStringList{run::targetWord(configuration.target)} + details).join(u" · "_s);
+    if (sandbox && details.isEmpty())
+        text = tr("Sandbox, no real cloud");
+    const int room = fontMetrics().averageCharWidth() * 56;
+    m_targetButton->setText(fontMetrics().elidedText(text, Qt::ElideMiddle, room).replace(u'&', u"&&"_s));
+    m_targetButton->setAccessibleName(tr("Target: %1").arg(text));
+    m_targetButton->setToolTip(Qt::convertFromPlainText(configuration.command(), Qt::WhiteSpaceNormal));
     // Underline the button in the target's colour.
     const look::Look &theme = look::Look::instance();
     const QString arrow =
@@ -132,9 +157,14 @@ void MainToolBar::refreshCounter()
 {
     if (m_workspace->holdsErrors())
         return;
-    const int errors = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Error) : 0;
-    const int warnings = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Warning) : 0;
-    const int notes = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Info) : 0;
+    const QList<Diagnostic> problems =
+        m_workspace->latest() ? m_workspace->latest()->allProblems() : QList<Diagnostic>();
+    const auto count = [&](Severity severity) {
+        return int(std::ranges::count(problems, severity, &Diagnostic::severity));
+    };
+    const int errors = count(Severity::Error);
+    const int warnings = count(Severity::Warning);
+    const int notes = count(Severity::Info);
     QStringList counts;
     if (errors > 0)
         counts.append(tr("%n error(s)", nullptr, errors));

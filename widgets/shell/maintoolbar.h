@@ -19,6 +19,7 @@ public:
     explicit MainToolBar(Workspace *workspace);
 
 private:
+    void fillTargetMenu();
     void addRunButtons();
     void refreshTarget();
     void refreshCounter();

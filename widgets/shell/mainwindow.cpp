@@ -203,7 +203,7 @@ void MainWindow::connectPages()
     connect(m_welcome, &Welcome::treeChosen, this, &MainWindow::openAsked);
     connect(m_welcome, &Welcome::newAsked, m_workspace->action(u"file.new"_s), &QAction::trigger);
     for (const auto signal :
-         {&Workspace::projectChanged, &Workspace::rootChanged, &Workspace::targetChanged, &Workspace::unsavedChanged})
+         {&Workspace::projectChanged, &Workspace::rootChanged, &Workspace::runConfigurationChanged, &Workspace::unsavedChanged})
         connect(m_workspace, signal, this, &MainWindow::refreshTitle);
     connect(m_workspace, &Workspace::editorNeeded, this, [this] { showPage(m_editPage); });
     connect(m_runsPage, &RunsPage::pageNeeded, this, [this] { showPage(m_runsPage); });
@@ -301,7 +301,7 @@ void MainWindow::refreshTitle()
     setWindowTitle(m_workspace->root().isEmpty() ? u"CSIS Studio"_s
                                                  : tr("%1[*] · %2 · CSIS Studio")
                                                        .arg(m_workspace->root().section(u'/', -1),
-                                                            run::targetWord(m_workspace->target())));
+                                                            (QStringList{run::targetWord(m_workspace->target())} + m_workspace->runConfiguration().details()).join(u" · "_s)));
     setWindowModified(!m_workspace->unsaved().isEmpty());
 }
 
@@ -334,7 +334,8 @@ void MainWindow::restoreLayout(const QByteArray &state)
     if (version > 1) {
         bool cloud = false;
         in >> cloud;
-        m_runsPage->setTarget(cloud ? run::Target::Cloud : run::Target::Sandbox);
+        if (cloud) // a project that is deployed there has opened on the cloud anyway
+            m_workspace->setTarget(run::Target::Cloud);
     }
     // Older layouts end here.
     for (const run::Target target : {run::Target::Sandbox, run::Target::Cloud}) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/desk/pastrun.h"
+#include "widgets/run/runconfiguration.h"
 #include "widgets/workspace/views.h"
 
 #include <QPointer>
@@ -23,7 +24,7 @@ struct OpenProject : QObject
     QString root; ///< empty while no project is open
     QStringList files;
     QStringList unsaved;
-    QStringList overlays;
+    QMap<QString, run::RunConfiguration> namedRuns;
     rules::VerdictPtr verdict;
     rules::VerdictPtr latest;
     int settledErrors = 0; ///< how many there were when the user began to type

@@ -3,6 +3,7 @@
 #include "widgets/effect/pendinglines.h"
 #include "widgets/workspace/views.h"
 
+#include <QDir>
 
 using namespace Qt::StringLiterals;
 
@@ -33,7 +34,12 @@ ViewsPtr viewsOf(const rules::Verdict &latest, const QStringList &files, const V
         made->appliedCost = cost::estimateApplied(*project, verdict.meta, prices, changed);
         made->machineTypes = MachineTypeLists(*project, prices, made->machineTypes);
     }
+    made->roots = rootModulesOf(verdict, before ? before->roots : RootModules());
     outline::OutlineContent content;
+    for (const RootModule &one : std::as_const(made->roots.list))
+        content.roots.append({one.builder, one.region, one.changes, one.isInRun, one.isEdited});
+    for (const QString &overlay : verdict.run.overlays)
+        content.activeOverlays.append(QDir(verdict.tree.root).relativeFilePath(overlay));
     content.configuration = verdict.loaded.configuration;
     content.files = files;
     content.diagnostics = verdict.diagnostics;

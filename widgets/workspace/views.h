@@ -8,6 +8,7 @@
 #include "widgets/preview/comparison.h"
 #include "widgets/effect/effect.h"
 #include "widgets/workspace/machinetypelists.h"
+#include "widgets/workspace/rootmodules.h"
 #include "widgets/workspace/shownproject.h"
 
 namespace csis::shell {
@@ -16,6 +17,7 @@ namespace csis::shell {
 /// that judged, because it costs as much as the tree is large.
 struct Views {
     ShownProject shown; ///< from which the others are made
+    RootModules roots;
     outline::OutlineRowsPtr outline;
     Effects effects;
     cost::PriceBook prices;

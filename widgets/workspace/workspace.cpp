@@ -3,6 +3,7 @@
 #include "widgets/workspace/workspace.h"
 
 #include "core/config/impliedvalues.h"
+#include "core/lifecycle/runscope.h"
 #include "core/model/singlefile.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
@@ -61,7 +62,7 @@ void Workspace::setProject(const QString &root, const QStringList &files, const 
     m_tabs->closeAll();
     m_project->root = root;
     m_project->files = files;
-    m_project->overlays = overlays;
+    m_run = {.target = m_run.target, .overlays = overlays};
     m_refresher->clear();
     m_live->setCommitsBehind(0);
     m_live->clear();
@@ -69,6 +70,7 @@ void Workspace::setProject(const QString &root, const QStringList &files, const 
     for (QAction *one : m_actions->all())
         one->setEnabled(!root.isEmpty() || one->property("always").toBool());
     Q_EMIT projectChanged();
+    Q_EMIT runConfigurationChanged();
 }
 
 overview::Facts Workspace::overviewFacts() const
@@ -81,7 +83,7 @@ overview::Facts Workspace::overviewFacts() const
         facts.status.billed.reset(); // its commands need the project
     if (views())
         facts.prices = views()->prices;
-    facts.isSandbox = m_target == run::Target::Sandbox;
+    facts.isSandbox = target() == run::Target::Sandbox;
     facts.now = QDateTime::currentDateTimeUtc();
     return facts;
 }
@@ -92,32 +94,65 @@ void Workspace::setRoot(const QString &root)
     Q_EMIT rootChanged();
 }
 
-void Workspace::setOverlays(const QStringList &overlays)
-{
-    m_project->overlays = overlays;
-    m_project->overlays.removeDuplicates();
-    Q_EMIT overlaysChanged();
-}
-
 void Workspace::closeWithProject(QWidget *window)
 {
     m_project->windows.removeAll(nullptr);
     m_project->windows.append(window);
 }
 
+void Workspace::setRunConfiguration(const run::RunConfiguration &configuration)
+{
+    const run::RunConfiguration before = std::exchange(m_run, configuration);
+    m_run.overlays.removeDuplicates();
+    if (before == m_run)
+        return;
+    if (before.target != m_run.target) {
+        m_project->isValidated = m_project->isTargetValidated = false;
+        m_live->clear();
+        message(Topic::Reply)->dismiss();
+        Q_EMIT targetChanged();
+    }
+    m_project->isValidated &= before.overlays == m_run.overlays;
+    Q_EMIT runConfigurationChanged();
+}
+
+void Workspace::setOverlays(const QStringList &overlays)
+{
+    run::RunConfiguration changed = m_run;
+    changed.overlays = overlays;
+    setRunConfiguration(changed);
+}
+
 void Workspace::setTarget(run::Target target)
 {
-    if (std::exchange(m_target, target) == target)
-        return;
-    m_project->isValidated = m_project->isTargetValidated = false;
-    m_live->clear();
-    message(Topic::Reply)->dismiss();
-    Q_EMIT targetChanged();
+    run::RunConfiguration changed = m_run;
+    changed.target = target;
+    setRunConfiguration(changed);
+}
+
+void Workspace::nameRun(const QString &name, const std::optional<run::RunConfiguration> &configuration)
+{
+    if (configuration)
+        m_project->namedRuns.insert(name, *configuration);
+    else
+        m_project->namedRuns.remove(name);
+    Q_EMIT namedRunsChanged();
+}
+
+QList<events::PendingItem> Workspace::pendingInRun(const lifecycle::RunOptions &run) const
+{
+    QList<events::PendingItem> items;
+    for (const review::Pending &item :
+         configuration() ? verdict()->pending.items : QList<review::Pending>()) {
+        if (lifecycle::isInRun(*configuration(), run, item.ref(), item.root))
+            items.append(item);
+    }
+    return items;
 }
 
 QString Workspace::targetDirectory() const
 {
-    return m_target == run::Target::Sandbox ? u".csis/sandbox/"_s : QString();
+    return target() == run::Target::Sandbox ? u".csis/sandbox/"_s : QString();
 }
 
 void Workspace::setSources(const FileReader &bytes, const FileReader &disk)
@@ -190,6 +225,15 @@ void Workspace::jump(const Location &where)
 void Workspace::showSource(const Location &where)
 {
     jump(shown().toText.map(where));
+}
+
+void Workspace::showSetting(const QString &key)
+{
+    if (!configuration())
+        return;
+    const model::GlobalSettings &settings = configuration()->settings;
+    const yaml::Entry *entry = settings.configNode.entry(key);
+    showSource({settings.file, entry ? entry->key.range() : settings.configNode.range()});
 }
 
 void Workspace::showItem(const model::ItemRef &item)

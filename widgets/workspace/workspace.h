@@ -57,14 +57,20 @@ public:
     OpenProject *project() const { return m_project.get(); }
     /// The open project has been found in another folder.
     void setRoot(const QString &root);
-    void setOverlays(const QStringList &overlays);
     const QString &root() const { return m_project->root; }
     /// Deletes `window` before the project closes.
     void closeWithProject(QWidget *window);
     void setFiles(const QStringList &files) { m_project->files = files; }
     const QStringList &files() const { return m_project->files; }
+    const run::RunConfiguration &runConfiguration() const { return m_run; }
+    void setRunConfiguration(const run::RunConfiguration &configuration);
+    void setOverlays(const QStringList &overlays);
     void setTarget(run::Target target);
-    run::Target target() const { return m_target; }
+    run::Target target() const { return m_run.target; }
+    /// Saves a run configuration under a name, or forgets that name.
+    void nameRun(const QString &name, const std::optional<run::RunConfiguration> &configuration);
+    /// The pending changes that a run with these options includes.
+    QList<events::PendingItem> pendingInRun(const lifecycle::RunOptions &run) const;
     /// The directory that holds the target's meta-state/ and generated/, relative to the project. Empty or
     /// ends in a slash.
     QString targetDirectory() const;
@@ -122,6 +128,8 @@ public:
     void jump(const csis::Location &where);
     /// The same for a location that comes from verdict() or configuration().
     void showSource(const csis::Location &where);
+    /// Opens a key under `config`, or `config` itself if the key is not written.
+    void showSetting(const QString &key);
     void showItem(const csis::model::ItemRef &item);
 
     /// The controller sets this, because it reads a file.
@@ -132,6 +140,10 @@ public:
     std::function<void(QObject *owner, const QList<rules::KeyAccount> &accounts,
                        const rules::KeysFetched &report)>
         fetchKeys;
+    /// Reads the files below a folder of a project, from its last commit or from disk. It blocks.
+    std::function<Result<QMap<QString, QByteArray>>(const QString &root, const QString &folder,
+                                                    bool isCommitted)>
+        readFolder;
     /// The public keys in the user's ~/.ssh, each as its type and its key.
     QStringList ownKeys;
     /// What can be done with an item. Every page offers these.
@@ -140,7 +152,8 @@ public:
 Q_SIGNALS:
     void projectChanged();
     void rootChanged();
-    void overlaysChanged();
+    void runConfigurationChanged();
+    void namedRunsChanged();
     void targetChanged();
     void verdictChanged();
     void typingEnded();
@@ -169,6 +182,8 @@ Q_SIGNALS:
     void valueAsked(const csis::model::ItemRef &item, const QString &key, const QString &value,
                     const QString &title);
     void runAsked(const csis::run::RunChoice &choice);
+    /// To show a folder of the project in the file manager.
+    void folderAsked(const QString &path);
     void migrationAsked(const QString &rootModule);
 
 private:
@@ -183,7 +198,7 @@ private:
     FileReader m_bytes;
     FileReader m_disk;
     std::unique_ptr<OpenProject> m_project = std::make_unique<OpenProject>();
-    run::Target m_target = run::Target::Sandbox;
+    run::RunConfiguration m_run;
 };
 
 /// False for hidden widgets, and for docks behind another tab, which Qt moves out of the window instead of

@@ -3,6 +3,7 @@
 #include "workers/desk/sandboxfiles.h"
 
 #include "core/lifecycle/moves.h"
+#include "core/lifecycle/runscope.h"
 #include "core/lifecycle/sandboxed.h"
 #include "workers/files/storedfiles.h"
 
@@ -17,12 +18,12 @@ bool hasSandboxFiles(const QString &project)
     return QDir(project).exists(lifecycle::sandboxFolder + u"/generated"_s);
 }
 
-QList<lifecycle::ComparedFile> compareSandboxFiles(const rules::Verdict &verdict, const QStringList &overlays)
+QList<lifecycle::ComparedFile> compareSandboxFiles(const rules::Verdict &verdict)
 {
     constexpr qint64 largestFile = 4 << 20;
     const config::ConfigurationPtr configuration = lifecycle::sandboxed(*verdict.loaded.configuration);
-    lifecycle::RunOptions options;
-    options.overlays = overlays;
+    lifecycle::RunOptions options = verdict.run;
+    options.lifecycles.clear();
     for (const lifecycle::LifecycleEmission &part : verdict.emission.lifecycles)
         options.lifecycles.append(part.lifecycle);
     lifecycle::OnDisk stored =
@@ -31,7 +32,7 @@ QList<lifecycle::ComparedFile> compareSandboxFiles(const rules::Verdict &verdict
         stored.files.insert(*verdict.onDisk);
     stored.unreadable.insert(verdict.unreadable);
     const meta::MetaState meta = lifecycle::withDeclaredMoves(*configuration, verdict.meta);
-    return lifecycle::compare(lifecycle::emitTree(*configuration, meta, options), stored.files,
+    return lifecycle::compare(lifecycle::PreviewEmitter().emit(*configuration, meta, options), stored.files,
                               stored.unreadable);
 }
 

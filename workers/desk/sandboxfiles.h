@@ -10,7 +10,6 @@ namespace csis::desk {
 /// True if a sandbox run has generated files in this project. Blocks.
 bool hasSandboxFiles(const QString &project);
 /// Compares what a sandbox run would generate with the files of the last one. Blocks.
-QList<lifecycle::ComparedFile> compareSandboxFiles(const rules::Verdict &verdict,
-                                                   const QStringList &overlays);
+QList<lifecycle::ComparedFile> compareSandboxFiles(const rules::Verdict &verdict);
 
 } // namespace csis::desk

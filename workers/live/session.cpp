@@ -111,6 +111,7 @@ void Session::open(const QString &root, const QStringList &overlays)
         m_first->overlays = m_overlays;
         m_first->started = m_started;
         m_first->lifecycles = m_lifecycles;
+        m_first->scope = m_scope;
         m_first->preparation = m_preparation;
         m_first->number = ++m_wanted;
         m_first->generation = m_generation;
@@ -345,6 +346,15 @@ void Session::take(const config::SourceTree &tree, const StoredFiles &stored, bo
     }
     if (listed)
         Q_EMIT filesChanged();
+    judge();
+}
+
+void Session::setScope(const lifecycle::RunOptions &scope)
+{
+    const auto parts = [](const lifecycle::RunOptions &one) { return std::tie(one.lifecycles, one.onlyRuntime, one.applyRuntime, one.onlyBuilders); };
+    if (parts(scope) == parts(m_scope))
+        return;
+    m_scope = scope;
     judge();
 }
 

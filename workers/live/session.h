@@ -80,6 +80,8 @@ public:
 
     /// Selects the meta-state (the sandbox's or the real one) and the overlays that validation and the preview use.
     void setSources(bool sandbox, const QStringList &overlays);
+    /// The lifecycles and the scope of the next run. The preview also has what that leaves out.
+    void setScope(const lifecycle::RunOptions &scope);
     /// Lifecycles of the preview.
     void setLifecycles(const QList<lifecycle::Lifecycle> &lifecycles);
     const QList<lifecycle::Lifecycle> &lifecycles() const { return m_lifecycles; }
@@ -168,6 +170,7 @@ private:
     QMap<QString, QByteArray> m_buffers;
     QMap<QString, QString> m_known; ///< digest of the file that a buffer was made from; empty: there was none
     QList<lifecycle::Lifecycle> m_lifecycles;
+    lifecycle::RunOptions m_scope{.lifecycles = {lifecycle::Lifecycle::Storage, lifecycle::Lifecycle::InstanceImage}};
     QList<Recovered> m_recovered;
 
     rules::VerdictPtr m_verdict;

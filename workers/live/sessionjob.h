@@ -46,6 +46,7 @@ struct Session::Job {
     rules::Outside outside;
     Clock::Instant started;
     QList<lifecycle::Lifecycle> lifecycles;
+    lifecycle::RunOptions scope;
     Preparation preparation;
     std::shared_ptr<const void> before;
     quint64 number = 0;

@@ -32,12 +32,14 @@ Session::Outcome Session::Job::judge()
     load.environment = &environment;
     load.started = started;
     load.opener = keys ? &keys->opener : nullptr;
-    lifecycle::RunOptions run;
+    lifecycle::RunOptions run = scope;
     run.lifecycles = lifecycles;
-    run.overlays = overlays;
+    for (const QString &overlay : std::as_const(overlays))
+        run.overlays.append(QDir(tree.root).absoluteFilePath(overlay));
     run.dryRun = true;
     auto verdict = std::make_shared<rules::Verdict>(memory->judge(tree, load, run, outside));
     verdict->number = number;
+    verdict->run.lifecycles = scope.lifecycles;
     if (delivered)
         verdict->overlayProblems = OverlayCheck::carriedOver(*delivered, *verdict);
     config::explainSlips(verdict->diagnostics, tree.files);
@@ -91,7 +93,7 @@ void Session::start()
 {
     m_running = true;
     Q_EMIT busyChanged(true);
-    run({m_judge, m_keys, m_disk, m_buffers, m_stored, m_overlays, m_outside, m_started, m_lifecycles, m_preparation, m_prepared, m_wanted, m_generation, false, m_verdict});
+    run({m_judge, m_keys, m_disk, m_buffers, m_stored, m_overlays, m_outside, m_started, m_lifecycles, m_scope, m_preparation, m_prepared, m_wanted, m_generation, false, m_verdict});
 }
 
 void Session::run(Job job)

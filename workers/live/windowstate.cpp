@@ -111,9 +111,21 @@ void WindowState::setTerraformFolder(const QString &folder, const QVariantMap &s
     m_settings.setValue(u"terraformFolders"_s, folders);
 }
 
+QVariantMap WindowState::runConfigurations(const QString &root) const
+{
+    return m_settings.value(u"runConfigurations"_s).toMap().value(root).toMap();
+}
+
+void WindowState::setRunConfigurations(const QString &root, const QVariantMap &configurations)
+{
+    QVariantMap projects = m_settings.value(u"runConfigurations"_s).toMap();
+    projects.insert(root, configurations);
+    m_settings.setValue(u"runConfigurations"_s, projects);
+}
+
 void WindowState::forget()
 {
-    for (const QString &key : {u"recent"_s, u"layout"_s, u"found"_s, u"palette"_s, u"terraformFolders"_s})
+    for (const QString &key : {u"recent"_s, u"layout"_s, u"found"_s, u"palette"_s, u"terraformFolders"_s, u"runConfigurations"_s})
         m_settings.remove(key);
 }
 

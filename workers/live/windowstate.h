@@ -32,6 +32,9 @@ public:
     /// The settings last used for each Terraform folder, by path.
     QVariantMap terraformFolders() const;
     void setTerraformFolder(const QString &folder, const QVariantMap &settings);
+    /// The named run configurations of a project, by name.
+    QVariantMap runConfigurations(const QString &root) const;
+    void setRunConfigurations(const QString &root, const QVariantMap &configurations);
     /// Everything above, gone.
     void forget();
     int theme() const;

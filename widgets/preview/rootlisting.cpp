@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/preview/rootlisting.h"
+
+#include "core/terraform/gated.h"
+#include "widgets/preview/previewmodel.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::preview {
+namespace {
+
+struct RootListingText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::preview::RootListing)
+};
+
+QString headingOf(const QString &path)
+{
+    return u"# ━━━ "_s + shortFileName(path);
+}
+
+QByteArray withHeading(const QString &heading, const QByteArray &bytes)
+{
+    return heading.toUtf8() + '\n' + bytes + (bytes.isEmpty() || bytes.endsWith('\n') ? "" : "\n");
+}
+
+} // namespace
+
+std::pair<model::ItemRef, QString> RootListing::sourceOf(int line) const
+{
+    std::pair<model::ItemRef, QString> innermost;
+    const auto next = std::ranges::upper_bound(parts, line, {}, &Part::firstLine);
+    if (next == parts.begin())
+        return innermost;
+    const Part &part = *std::prev(next);
+    for (const terraform::PlacedSpan span : part.file.provenance) {
+        if (LineRange{span.first, span.last}.contains(line - part.firstLine))
+            innermost = {span.item, span.key};
+    }
+    return innermost;
+}
+
+RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFile> &files,
+                        const std::optional<QMap<QString, QByteArray>> &earlier)
+{
+    RootListing made{.listing = {.path = folder + u".tf"_s}, .parts = {}};
+    QMap<QString, QByteArray> left = earlier.value_or(QMap<QString, QByteArray>());
+    int line = 0;
+    for (const lifecycle::EmittedFile &file : files) {
+        const QString name = file.path.mid(folder.size() + 1);
+        const QString heading = headingOf(file.path);
+        const QByteArray text = withHeading(heading, file.bytes);
+        const int lines = int(text.count('\n'));
+        const bool existed = left.contains(name);
+        // The gate's file describes one run, so it is no change of the root module.
+        const bool isCompared = earlier && name != terraform::guardsFile();
+        const QByteArray before = left.take(name);
+        if (isCompared && (!existed || before != file.bytes)) {
+            ++made.changedFiles;
+            made.listing.applied += existed ? withHeading(heading, before) : QByteArray();
+            for (Fold fold :
+                 boilerplateIn({.path = file.path, .bytes = file.bytes, .provenance = file.provenance})) {
+                fold.id.prepend(name);
+                fold.lines = {fold.lines.first + line + 1, fold.lines.last + line + 1};
+                made.listing.folds.append(fold);
+            }
+        } else {
+            made.listing.applied += text;
+            made.listing.folds.append({name,
+                                       {line, line + lines - 1},
+                                       heading + u"  "_s,
+                                       RootListingText::tr("… %n line(s)", nullptr, lines - 1)});
+        }
+        made.listing.text += text;
+        made.parts.append({file, line + 1});
+        line += lines;
+    }
+    for (const auto &[name, bytes] : left.asKeyValueRange()) {
+        ++made.changedFiles;
+        made.listing.applied += withHeading(headingOf(folder + u'/' + name), bytes);
+    }
+    if (made.changedFiles == 0)
+        made.listing.applied.clear();
+    return made;
+}
+
+} // namespace csis::preview
