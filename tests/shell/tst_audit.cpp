@@ -108,7 +108,8 @@ private Q_SLOTS:
         QVERIFY(QDir(m_project->path(u".csis/runs"_s)).removeRecursively());
 
         open();
-        runFromPalette(*m_studio, u"History of applies"_s);
+        window().workspace()->action(u"view.runs"_s)->trigger();
+        click(*window().runsPage(), u"History of applies…"_s);
         auto *history = window().findChild<shell::ApplyHistoryWindow *>();
         QVERIFY(history);
         const auto *table = history->findChild<QTreeWidget *>();

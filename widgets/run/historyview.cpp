@@ -197,7 +197,7 @@ void HistoryView::setMayStart(bool may)
 
 void HistoryView::setSharedHistory(QAction *action)
 {
-    if (action)
+    if (action && action != m_shared->defaultAction())
         m_shared->setDefaultAction(action);
     m_shared->setVisible(action != nullptr);
 }

@@ -291,6 +291,11 @@ void RunsPage::connectHistory()
         showRun(id);
     });
     connect(history, &run::HistoryView::againAsked, this, &RunsPage::start);
+    connect(m_workspace, &Workspace::verdictChanged, this, [this] {
+        if (const auto project = m_workspace->configuration())
+            m_runView->history()->setSharedHistory(
+                project->isSingleFile ? nullptr : m_workspace->action(u"state.history"_s));
+    });
 
     connect(m_past, &run::RunFollower::finished, this, &RunsPage::refreshReview);
 }

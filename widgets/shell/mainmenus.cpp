@@ -86,7 +86,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
     project->addAction(workspace->action(u"command.destroy"_s));
     menu(MenuText::tr("Tea&m"),
          {{"team.get", "team.share"},
-          {"team.state", "state.sync"},
+          {"team.state", "state.sync", "state.history"},
           {"command.access", "command.member-kit", "command.member-kits", "command.member-policy"}});
     menu(MenuText::tr("&Run"), {{"run.apply", "run.plan", "run.dry", "run.stop"},
                                 {"run.review", "run.plan-on-save"},
