@@ -490,6 +490,13 @@
     </message>
 </context>
 <context>
+    <name>csis::ProblemFolding</name>
+    <message>
+        <source>%1 of this kind, such as: %2</source>
+        <translation>%1 dieser Art, etwa: %2</translation>
+    </message>
+</context>
+<context>
     <name>csis::Remedies</name>
     <message>
         <source>Start %1</source>
@@ -1835,10 +1842,6 @@
         <translation>Das Gate erlaubt, was geplant ist. Zum Anwenden: %1</translation>
     </message>
     <message>
-        <source>Not applied: %1. Set apply_storage or apply_instances under `config` to allow it.</source>
-        <translation>Nicht angewendet: %1. Setzen Sie apply_storage oder apply_instances unter `config`, um es zu erlauben.</translation>
-    </message>
-    <message>
         <source>The sandbox keeps running. To stop it: %1</source>
         <translation>Die Sandbox läuft weiter. Zum Beenden: %1</translation>
     </message>
@@ -2217,6 +2220,34 @@
     <message>
         <source>any user can read its user data</source>
         <translation>jeder Benutzer kann ihre Benutzerdaten lesen</translation>
+    </message>
+    <message>
+        <source>, by default</source>
+        <translation>, als Voreinstellung</translation>
+    </message>
+    <message>
+        <source>--only-builder: no builder is called &apos;%1&apos;; pass the name of a storage or instance builder</source>
+        <translation>--only-builder: Kein Builder heißt &apos;%1&apos;; geben Sie den Namen eines Speicher- oder Instanz-Builders an</translation>
+    </message>
+    <message>
+        <source>Switch from the Python program, step %1 of %2:</source>
+        <translation>Umstieg vom Python-Programm, Schritt %1 von %2:</translation>
+    </message>
+    <message>
+        <source>Use --verbose to list all %1 problems.</source>
+        <translation>Mit --verbose sehen Sie alle %1 Probleme.</translation>
+    </message>
+    <message>
+        <source>Not applied: %1.</source>
+        <translation>Nicht angewendet: %1.</translation>
+    </message>
+    <message>
+        <source>launched</source>
+        <translation>gestartet</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>entfernt</translation>
     </message>
 </context>
 <context>
@@ -3315,6 +3346,14 @@
     <message>
         <source>This project has `defaults: 1`, which this version no longer runs. Upgrading it keeps its settings and replaces nothing.</source>
         <translation>Dieses Projekt hat `defaults: 1`, was diese Version nicht mehr ausführt. Beim Aktualisieren bleiben die Einstellungen, und nichts wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>The name %1 is taken in %2</source>
+        <translation>Der Name %1 ist in %2 vergeben</translation>
+    </message>
+    <message>
+        <source>%1 names %2, but has a syntax error. Fix that first.</source>
+        <translation>%1 nennt %2, hat aber einen Syntaxfehler. Beheben Sie zuerst diesen.</translation>
     </message>
 </context>
 <context>
@@ -9670,6 +9709,49 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Meta-state</source>
         <translation>Meta-Zustand</translation>
     </message>
+    <message>
+        <source>Root modules</source>
+        <translation>Root-Module</translation>
+    </message>
+    <message>
+        <source>Overlays</source>
+        <translation>Overlays</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n Änderung</numerusform>
+            <numerusform>%n Änderungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>has errors</source>
+        <translation>hat Fehler</translation>
+    </message>
+    <message>
+        <source>has warnings</source>
+        <translation>hat Warnungen</translation>
+    </message>
+    <message>
+        <source>not in this run</source>
+        <translation>nicht in diesem Lauf</translation>
+    </message>
+    <message>
+        <source>affected by your edits</source>
+        <translation>von Ihren Änderungen betroffen</translation>
+    </message>
+    <message>
+        <source>its last plan passed the gate</source>
+        <translation>sein letzter Plan hat das Gate passiert</translation>
+    </message>
+    <message>
+        <source>the gate blocked its last plan</source>
+        <translation>das Gate hat seinen letzten Plan blockiert</translation>
+    </message>
+    <message>
+        <source>active</source>
+        <translation>aktiv</translation>
+    </message>
 </context>
 <context>
     <name>csis::outline::OutlineView</name>
@@ -9911,6 +9993,18 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>There is no new report from %1, so logins, disk space and updates were not checked.</source>
         <translation>Von %1 gibt es keinen neuen Bericht, daher wurden Anmeldungen, Speicherplatz und Updates nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>The ephemeral instance %1 was not removed, and is still billed.</source>
+        <translation>Die kurzlebige Instanz %1 wurde nicht entfernt und wird weiter berechnet.</translation>
+    </message>
+    <message>
+        <source>not removed</source>
+        <translation>nicht entfernt</translation>
+    </message>
+    <message>
+        <source>The last apply was stopped, and some changes are not applied.</source>
+        <translation>Das letzte Anwenden wurde angehalten, und einige Änderungen sind nicht angewendet.</translation>
     </message>
 </context>
 <context>
@@ -10176,6 +10270,80 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Delete…</source>
         <translation>Löschen …</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::SwitchStep</name>
+    <message>
+        <source>Commit the project. Back up its states too, which is not checked.</source>
+        <translation>Committen Sie das Projekt. Sichern Sie auch seine Zustände; das wird nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Commit…</source>
+        <translation>Committen…</translation>
+    </message>
+    <message>
+        <source>Add the keys</source>
+        <translation>Schlüssel hinzufügen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix the %n error(s) in the project.</source>
+        <translation>
+            <numerusform>Beheben Sie %n Fehler im Projekt.</numerusform>
+            <numerusform>Beheben Sie die %n Fehler im Projekt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Fix the errors in the project.</source>
+        <translation>Beheben Sie die Fehler im Projekt.</translation>
+    </message>
+    <message>
+        <source>Show the problems</source>
+        <translation>Die Probleme zeigen</translation>
+    </message>
+    <message>
+        <source>Make a plan, and read the git diff of the generated files.</source>
+        <translation>Erstellen Sie einen Plan und lesen Sie den git-Diff der erzeugten Dateien.</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planen</translation>
+    </message>
+    <message>
+        <source>Apply once, even without changes, to record the resource IDs.</source>
+        <translation>Wenden Sie einmal an, auch ohne Änderungen, um die IDs der Ressourcen aufzuzeichnen.</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Optional: set `config.bake_images: true` to bake, release and delete images.</source>
+        <translation>Optional: Setzen Sie `config.bake_images: true`, um Images zu backen, freizugeben und zu löschen.</translation>
+    </message>
+    <message>
+        <source>Turn on baking</source>
+        <translation>Backen einschalten</translation>
+    </message>
+    <message>
+        <source>Set `config.csis_config_tag: true` to keep the `csis_config` tag.</source>
+        <translation>Setzen Sie `config.csis_config_tag: true`, um das Tag `csis_config` zu behalten.</translation>
+    </message>
+    <message>
+        <source>Add `mount_targets: create` to %1 to keep the mount targets.</source>
+        <translation>Ergänzen Sie `mount_targets: create` bei %1, um die Mount-Ziele zu behalten.</translation>
+    </message>
+    <message>
+        <source>Apply again to take over the accounts on the instances, which must be running.</source>
+        <translation>Wenden Sie erneut an, um die Konten auf den Instanzen zu übernehmen. Diese müssen laufen.</translation>
+    </message>
+    <message>
+        <source>Upgrade the modules, and then apply again to take over the accounts.</source>
+        <translation>Aktualisieren Sie die Module und wenden Sie dann erneut an, um die Konten zu übernehmen.</translation>
+    </message>
+    <message>
+        <source>Upgrade the modules…</source>
+        <translation>Module aktualisieren…</translation>
     </message>
 </context>
 <context>
@@ -11394,6 +11562,109 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::review::HistoryText</name>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>succeeded</source>
+        <translation>erfolgreich</translation>
+    </message>
+    <message>
+        <source>generated</source>
+        <translation>erzeugt</translation>
+    </message>
+    <message>
+        <source>planned</source>
+        <translation>geplant</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>angewendet</translation>
+    </message>
+    <message>
+        <source>declined</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>blockiert</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
+    </message>
+    <message>
+        <source>did not succeed</source>
+        <translation>nicht erfolgreich</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>shared resources</source>
+        <translation>gemeinsame Ressourcen</translation>
+    </message>
+    <message>
+        <source>the account</source>
+        <translation>das Konto</translation>
+    </message>
+    <message>
+        <source>%1, not finished</source>
+        <translation>%1, nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>CI (%1)</source>
+        <translation>CI (%1)</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Wann</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Root module</source>
+        <translation>Root-Modul</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>Committen</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>Allow rules</source>
+        <translation>Erlaubnisregeln</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Lauf</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>none</translation>
+    </message>
+    <message>
+        <source>not committed</source>
+        <translation>nicht committet</translation>
+    </message>
+</context>
+<context>
     <name>csis::review::HomeLocations</name>
     <message>
         <source>Their files are kept.</source>
@@ -11655,6 +11926,22 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>%1, which opens SSH to %2</source>
         <translation>%1; das öffnet SSH für %2</translation>
+    </message>
+    <message>
+        <source>Launch, verify, remove</source>
+        <translation>Starten, prüfen, entfernen</translation>
+    </message>
+    <message>
+        <source>Verify, remove</source>
+        <translation>Prüfen, entfernen</translation>
+    </message>
+    <message>
+        <source>It is ephemeral, so it is billed only for the minutes that it runs.</source>
+        <translation>Sie ist kurzlebig und wird daher nur für die Minuten berechnet, die sie läuft.</translation>
+    </message>
+    <message>
+        <source>It is ephemeral, but an earlier run did not remove it. It is billed until it is removed.</source>
+        <translation>Sie ist kurzlebig, aber ein früherer Lauf hat sie nicht entfernt. Sie wird berechnet, bis sie entfernt ist.</translation>
     </message>
 </context>
 <context>
@@ -13430,6 +13717,113 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Without live updates, the users of %1 can read its `userdata` and act as root on EFS. Turn live updates on, unless you trust each of them with that.</source>
         <translation>Ohne Live-Aktualisierungen können die Benutzer von %1 die `userdata` lesen und auf EFS als root handeln. Schalten Sie Live-Aktualisierungen ein, sofern Sie das nicht jedem von ihnen anvertrauen.</translation>
     </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot mount &apos;%2&apos;, because their runtimes &apos;%3&apos; and &apos;%4&apos; are in different regions.</source>
+        <translation>Instanz &apos;%1&apos; kann &apos;%2&apos; nicht einhängen, weil ihre Runtimes &apos;%3&apos; und &apos;%4&apos; in verschiedenen Regionen liegen.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; can use &apos;%2&apos; only if the bucket&apos;s policy allows it, because their runtimes &apos;%3&apos; and &apos;%4&apos; are in different accounts.</source>
+        <translation>Instanz &apos;%1&apos; kann &apos;%2&apos; nur nutzen, wenn die Richtlinie des Buckets es erlaubt, weil ihre Runtimes &apos;%3&apos; und &apos;%4&apos; in verschiedenen Konten liegen.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; cannot mount &apos;%2&apos;, because their runtimes &apos;%3&apos; and &apos;%4&apos; are in different accounts.</source>
+        <translation>Instanz &apos;%1&apos; kann &apos;%2&apos; nicht einhängen, weil ihre Runtimes &apos;%3&apos; und &apos;%4&apos; in verschiedenen Konten liegen.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; can mount &apos;%2&apos; only through a connection that you set up, because their runtimes &apos;%3&apos; and &apos;%4&apos; are in different VPCs.</source>
+        <translation>Instanz &apos;%1&apos; kann &apos;%2&apos; nur über eine Verbindung einhängen, die Sie einrichten, weil ihre Runtimes &apos;%3&apos; und &apos;%4&apos; in verschiedenen VPCs liegen.</translation>
+    </message>
+    <message>
+        <source>Use builders of the same runtime for both.</source>
+        <translation>Verwenden Sie für beide Builder derselben Runtime.</translation>
+    </message>
+    <message>
+        <source>the storage&apos;s builder</source>
+        <translation>der Builder des Speichers</translation>
+    </message>
+    <message>
+        <source>the storage&apos;s runtime</source>
+        <translation>die Runtime des Speichers</translation>
+    </message>
+    <message>
+        <source>the instance&apos;s runtime</source>
+        <translation>die Runtime der Instanz</translation>
+    </message>
+    <message>
+        <source>`%1` names &apos;%2&apos;, which is neither a builder nor a runtime.</source>
+        <translation>`%1` nennt &apos;%2&apos;, das weder ein Builder noch eine Runtime ist.</translation>
+    </message>
+    <message>
+        <source>`%1` names &apos;%2&apos;, whose root modules this list does not control.</source>
+        <translation>`%1` nennt &apos;%2&apos;, dessen Root-Module diese Liste nicht steuert.</translation>
+    </message>
+    <message>
+        <source>`%1` does not match &apos;%2&apos;, because it compares exact names.</source>
+        <translation>`%1` passt nicht auf &apos;%2&apos;, weil exakte Namen verglichen werden.</translation>
+    </message>
+    <message>
+        <source>Write true, false, or some of: %1.</source>
+        <translation>Schreiben Sie true, false oder einige von: %1.</translation>
+    </message>
+    <message>
+        <source>Write &apos;%1&apos;.</source>
+        <translation>Schreiben Sie &apos;%1&apos;.</translation>
+    </message>
+    <message>
+        <source>Builder &apos;%1&apos; needs %2, but &apos;%3&apos; runs another program. Name the entry of `executables` that runs %2.</source>
+        <translation>Builder &apos;%1&apos; braucht %2, aber &apos;%3&apos; startet ein anderes Programm. Nennen Sie den Eintrag von `executables`, der %2 startet.</translation>
+    </message>
+    <message>
+        <source>its program</source>
+        <translation>sein Programm</translation>
+    </message>
+    <message>
+        <source>Builder &apos;%1&apos; needs %2, and nothing shows that &apos;%3&apos; runs it. Add `version` to have that checked.</source>
+        <translation>Builder &apos;%1&apos; braucht %2, und nichts zeigt, dass &apos;%3&apos; es startet. Ergänzen Sie `version`, damit das geprüft wird.</translation>
+    </message>
+    <message>
+        <source>Builder &apos;%1&apos; needs %2, but &apos;%3&apos; runs another program. Set `binary` to %2&apos;s program.</source>
+        <translation>Builder &apos;%1&apos; braucht %2, aber &apos;%3&apos; startet ein anderes Programm. Setzen Sie `binary` auf das Programm von %2.</translation>
+    </message>
+    <message>
+        <source>No plan can start, because %1 lacks these modules: %2. Restore them from version control, or correct `module_source_base`.</source>
+        <translation>Kein Plan kann beginnen, weil in %1 diese Module fehlen: %2. Stellen Sie sie aus der Versionsverwaltung wieder her oder korrigieren Sie `module_source_base`.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::DecidedValueFinder</name>
+    <message>
+        <source>%1 removes it</source>
+        <translation>%1 entfernt den Eintrag</translation>
+    </message>
+    <message>
+        <source>%1 sets %2</source>
+        <translation>%1 setzt %2</translation>
+    </message>
+    <message>
+        <source>%1 sets %2: %3</source>
+        <translation>%1 setzt %2: %3</translation>
+    </message>
+    <message>
+        <source>default: %1</source>
+        <translation>Voreinstellung: %1</translation>
+    </message>
+    <message>
+        <source>%1 GiB from %2</source>
+        <translation>%1 GiB aus %2</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1 aus %2</translation>
+    </message>
+    <message>
+        <source>has an encrypted value</source>
+        <translation>hat einen verschlüsselten Wert</translation>
+    </message>
+    <message>
+        <source>from your environment: %1</source>
+        <translation>aus Ihrer Umgebung: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::EffectiveValues</name>
@@ -13548,6 +13942,13 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::rules::OverlayValidator</name>
+    <message>
+        <source>The overlay causes the problem here.</source>
+        <translation>Das Overlay verursacht das Problem hier.</translation>
+    </message>
+</context>
+<context>
     <name>csis::rules::ValueChecker</name>
     <message>
         <source>Linux reserves this `uid`. Choose one from 1024 to 60000.</source>
@@ -13624,6 +14025,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The # starts a comment, so the number is not part of the tag. Remove the #.</source>
         <translation>Das # beginnt einen Kommentar, daher gehört die Zahl nicht zum Tag. Entfernen Sie das #.</translation>
+    </message>
+    <message>
+        <source>A bucket cannot hold home directories. Name an EBS or EFS storage.</source>
+        <translation>Ein Bucket kann keine Home-Verzeichnisse aufnehmen. Nennen Sie einen EBS- oder EFS-Speicher.</translation>
     </message>
 </context>
 <context>
@@ -13818,18 +14223,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>gestern %1</translation>
     </message>
     <message>
-        <source>ok</source>
-        <translation>gut</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>gestoppt</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>Open its folder</source>
         <translation>Seinen Ordner öffnen</translation>
     </message>
@@ -13847,14 +14240,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>running</source>
         <translation>läuft</translation>
-    </message>
-    <message>
-        <source>blocked by the gate</source>
-        <translation>vom Gate blockiert</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>abgebrochen</translation>
     </message>
     <message>
         <source>interrupted</source>
@@ -14091,6 +14476,37 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::run::RunConfiguration</name>
+    <message>
+        <source>nothing included</source>
+        <translation>nichts enthalten</translation>
+    </message>
+    <message>
+        <source>may apply %1</source>
+        <translation>darf %1 anwenden</translation>
+    </message>
+    <message>
+        <source>%1 only</source>
+        <translation>nur %1</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>Commit</translation>
+    </message>
+    <message>
+        <source>Identity provider</source>
+        <translation>Identitätsanbieter</translation>
+    </message>
+    <message>
+        <source>Storages</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+</context>
+<context>
     <name>csis::run::RunFollower</name>
     <message>
         <source>cs-image-system uses protocol version %1, but Studio supports version %2. Update Studio.</source>
@@ -14233,10 +14649,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Was laufen wird</translation>
     </message>
     <message>
-        <source>Run status</source>
-        <translation>Status des Laufs</translation>
-    </message>
-    <message>
         <source>Select a step to see its command and purpose. Its log appears here once it runs.</source>
         <translation>Wählen Sie einen Schritt, um Befehl und Zweck zu sehen. Sein Protokoll erscheint hier, sobald er läuft.</translation>
     </message>
@@ -14289,10 +14701,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>unterbrochen</translation>
     </message>
     <message>
-        <source>Include:</source>
-        <translation>Einbeziehen:</translation>
-    </message>
-    <message>
         <source>All steps</source>
         <translation>Alle Schritte</translation>
     </message>
@@ -14303,22 +14711,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>failed</source>
         <translation>fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Identity provider</source>
-        <translation>Identitätsanbieter</translation>
-    </message>
-    <message>
-        <source>Storages</source>
-        <translation>Speicher</translation>
-    </message>
-    <message>
-        <source>Base images</source>
-        <translation>Basis-Images</translation>
-    </message>
-    <message>
-        <source>Instances</source>
-        <translation>Instanzen</translation>
     </message>
 </context>
 <context>
@@ -14365,6 +14757,13 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Runs go to the real cloud.</source>
         <translation>Läufe gehen in die echte Cloud.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runreview</name>
+    <message>
+        <source>Warnings about parts of the project that this run does not change: %1.</source>
+        <translation>Warnungen zu Teilen des Projekts, die dieser Lauf nicht ändert: %1.</translation>
     </message>
 </context>
 <context>
@@ -14833,6 +15232,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>the fixed address</source>
         <translation>die feste Adresse</translation>
+    </message>
+    <message>
+        <source>Allowed, because the instance is ephemeral.</source>
+        <translation>Erlaubt, weil die Instanz kurzlebig ist.</translation>
     </message>
 </context>
 <context>
@@ -18085,6 +18488,30 @@ Nothing is recorded. Migrate again.</source>
         <translation>der alte Zustand unter %1 lässt sich nicht als verschoben markieren: %2
 Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     </message>
+    <message>
+        <source>The history of %1 lacks this apply: %2</source>
+        <translation>Im Verlauf von %1 fehlt dieses Anwenden: %2</translation>
+    </message>
+    <message>
+        <source>The builder %1 has no root module in this run. Check that it has entries, and that the run includes its lifecycle and its runtime.</source>
+        <translation>Der Builder %1 hat in diesem Lauf kein Root-Modul. Prüfen Sie, ob er Einträge hat und ob der Lauf seinen Lebenszyklus und seine Runtime enthält.</translation>
+    </message>
+    <message>
+        <source>The root module %1 is not applied, because `config.%2` does not allow it.</source>
+        <translation>Das Root-Modul %1 wird nicht angewendet, weil `config.%2` es nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>Apply %1 once</source>
+        <translation>%1 einmal anwenden</translation>
+    </message>
+    <message>
+        <source>To allow its runtime for one run, add --apply-runtime %1.</source>
+        <translation>Um seine Runtime für einen Lauf zu erlauben, ergänzen Sie --apply-runtime %1.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::KeySite</name>
@@ -19230,6 +19657,13 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell</name>
+    <message>
+        <source>%1 by default</source>
+        <translation>%1 als Voreinstellung</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::AccountGuide</name>
     <message>
         <source>Account and region…</source>
@@ -19490,6 +19924,68 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::ApplyHistoryWindow</name>
+    <message>
+        <source>&amp;Show the run</source>
+        <translation>&amp;Lauf anzeigen</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>&amp;Exportieren…</translation>
+    </message>
+    <message>
+        <source>Applies, newest first</source>
+        <translation>Anwendungen, neueste zuerst</translation>
+    </message>
+    <message>
+        <source>Details of the selected apply</source>
+        <translation>Details der gewählten Anwendung</translation>
+    </message>
+    <message>
+        <source>&amp;Item</source>
+        <translation>E&amp;intrag</translation>
+    </message>
+    <message>
+        <source>&amp;Root module</source>
+        <translation>&amp;Root-Modul</translation>
+    </message>
+    <message>
+        <source>Only the runs of this folder have their review and their logs.</source>
+        <translation>Nur die Läufe dieses Ordners haben ihre Prüfung und ihre Protokolle.</translation>
+    </message>
+    <message>
+        <source>Saves the rows that are shown as a CSV file.</source>
+        <translation>Speichert die angezeigten Zeilen als CSV-Datei.</translation>
+    </message>
+    <message>
+        <source>History of applies · %1</source>
+        <translation>Verlauf der Anwendungen · %1</translation>
+    </message>
+    <message>
+        <source>All items</source>
+        <translation>Alle Einträge</translation>
+    </message>
+    <message>
+        <source>All root modules</source>
+        <translation>Alle Root-Module</translation>
+    </message>
+    <message numerus="yes">
+        <source>The changes of %n more run(s) are unknown.</source>
+        <translation>
+            <numerusform>Die Änderungen von %n weiteren Lauf sind unbekannt.</numerusform>
+            <numerusform>Die Änderungen von %n weiteren Läufen sind unbekannt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No apply is recorded for this target.</source>
+        <translation>Für dieses Ziel ist keine Anwendung aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>This is what meta-state has, and what the backends had at the last refresh.</source>
+        <translation>Dies steht im Meta-State und stand bei der letzten Aktualisierung in den Backends.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::AttentionSource</name>
     <message>
         <source>Try again</source>
@@ -19604,6 +20100,17 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
             <numerusform>%n AMI löschen</numerusform>
             <numerusform>%n AMIs löschen</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::BuilderRows</name>
+    <message>
+        <source>State backend</source>
+        <translation>Zustands-Backend</translation>
+    </message>
+    <message>
+        <source>AWS provider version</source>
+        <translation>Version des AWS-Providers</translation>
     </message>
 </context>
 <context>
@@ -20645,6 +21152,13 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <source>Estimated from the meta-state. A plan gives the exact changes.</source>
         <translation>Aus dem Meta-Zustand geschätzt. Ein Plan zeigt die genauen Änderungen.</translation>
     </message>
+    <message numerus="yes">
+        <source>The run configuration leaves out %n change(s).</source>
+        <translation>
+            <numerusform>Die Laufkonfiguration lässt %n Änderung aus.</numerusform>
+            <numerusform>Die Laufkonfiguration lässt %n Änderungen aus.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::FilePrompts</name>
@@ -21023,6 +21537,17 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <source>%1 has no HCL of its own.</source>
         <translation>%1 hat kein eigenes HCL.</translation>
     </message>
+    <message>
+        <source>The run configuration leaves this root module out.</source>
+        <translation>Die Laufkonfiguration lässt dieses Root-Modul aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>It affects %n root module(s): %1</source>
+        <translation>
+            <numerusform>Betrifft %n Root-Modul: %1</numerusform>
+            <numerusform>Betrifft %n Root-Module: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::HelpView</name>
@@ -21182,6 +21707,14 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>Meta-state: %1</source>
         <translation>Meta-Zustand: %1</translation>
+    </message>
+    <message>
+        <source>Other applies</source>
+        <translation>Weitere Anwendungen</translation>
+    </message>
+    <message>
+        <source>History of applies…</source>
+        <translation>Verlauf der Anwendungen…</translation>
     </message>
 </context>
 <context>
@@ -21443,6 +21976,13 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <source>Give the keys to %1</source>
         <translation>%1 die Schlüssel geben</translation>
     </message>
+    <message numerus="yes">
+        <source>It is the default in %n place(s), which lose it. First make another entry the default, or name one there.</source>
+        <translation>
+            <numerusform>Der Eintrag ist an %n Stelle die Voreinstellung, die ihn verliert. Machen Sie zuerst einen anderen zur Voreinstellung, oder nennen Sie dort einen.</numerusform>
+            <numerusform>Der Eintrag ist an %n Stellen die Voreinstellung, die ihn verlieren. Machen Sie zuerst einen anderen zur Voreinstellung, oder nennen Sie dort einen.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::KeyLookup</name>
@@ -21496,6 +22036,10 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>updated in place</source>
         <translation>wird direkt geändert</translation>
+    </message>
+    <message>
+        <source>Ctrl+click</source>
+        <translation>Strg+Klick</translation>
     </message>
 </context>
 <context>
@@ -21570,10 +22114,6 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>Sandbox, no real cloud</source>
         <translation>Sandbox, keine echte Cloud</translation>
-    </message>
-    <message>
-        <source>Cloud</source>
-        <translation>Cloud</translation>
     </message>
     <message>
         <source>Target: %1</source>
@@ -22068,6 +22608,69 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::NextStepText</name>
+    <message>
+        <source>Another program manages its builder, %1, so no apply changes it.</source>
+        <translation>Ein anderes Programm verwaltet den Builder %1; kein Anwenden ändert daher den Eintrag.</translation>
+    </message>
+    <message>
+        <source>That waits until config.%1 or the run configuration allows applying %2.</source>
+        <translation>Das wartet, bis config.%1 oder die Laufkonfiguration das Anwenden von %2 erlaubt.</translation>
+    </message>
+    <message>
+        <source>The next apply stops managing it, and it stays in AWS.</source>
+        <translation>Das nächste Anwenden beendet die Verwaltung, und die Ressource bleibt in AWS.</translation>
+    </message>
+    <message>
+        <source>The next apply removes it if the gate allows it.</source>
+        <translation>Das nächste Anwenden entfernt die Ressource, wenn das Gate es erlaubt.</translation>
+    </message>
+    <message>
+        <source>No apply removes it until you confirm its deletion.</source>
+        <translation>Kein Anwenden entfernt die Ressource, bis Sie das Löschen bestätigen.</translation>
+    </message>
+    <message>
+        <source>Declare it again to keep it.</source>
+        <translation>Deklarieren Sie den Eintrag wieder, um ihn zu behalten.</translation>
+    </message>
+    <message>
+        <source>Declare it again to keep it, or choose the overlay that declares it.</source>
+        <translation>Deklarieren Sie den Eintrag wieder, um ihn zu behalten, oder wählen Sie das Overlay, das ihn deklariert.</translation>
+    </message>
+    <message>
+        <source>It is no longer declared.</source>
+        <translation>Der Eintrag ist nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>The next apply changes it from %1 to %2. Set “state: %1” to prevent that.</source>
+        <translation>Das nächste Anwenden ändert ihn von %1 zu %2. Setzen Sie „state: %1“, um das zu verhindern.</translation>
+    </message>
+    <message>
+        <source>It stays in AWS, but this project no longer manages it.</source>
+        <translation>Die Ressource bleibt in AWS, aber dieses Projekt verwaltet sie nicht mehr.</translation>
+    </message>
+    <message>
+        <source>This storage was destroyed. Only its history remains.</source>
+        <translation>Dieser Speicher wurde gelöscht. Nur sein Verlauf bleibt.</translation>
+    </message>
+    <message>
+        <source>It is not launched. These are the parameters that were last generated for it.</source>
+        <translation>Sie ist nicht gestartet. Dies sind die Parameter, die zuletzt für sie erzeugt wurden.</translation>
+    </message>
+    <message>
+        <source>No change is pending for it.</source>
+        <translation>Dafür steht keine Änderung aus.</translation>
+    </message>
+    <message>
+        <source>Its state matches the configuration. To change it, set “state” to %1.</source>
+        <translation>Sein Zustand entspricht der Konfiguration. Um ihn zu ändern, setzen Sie „state“ auf %1.</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <translation> oder </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::OverviewPage</name>
     <message>
         <source>Overview</source>
@@ -22160,6 +22763,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>%1 is not running now.</source>
         <translation>%1 läuft gerade nicht.</translation>
+    </message>
+    <message>
+        <source>History of applies…</source>
+        <translation>Verlauf der Anwendungen…</translation>
     </message>
 </context>
 <context>
@@ -22426,10 +23033,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Zurück</translation>
     </message>
     <message>
-        <source>For a team: several files, with state in S3</source>
-        <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
-    </message>
-    <message>
         <source>Temp&amp;late</source>
         <translation>Vor&amp;lage</translation>
     </message>
@@ -22502,14 +23105,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Ein Labor: zwei Instanzen mit gemeinsamem Speicher</translation>
     </message>
     <message>
-        <source>For a team with several groups of users</source>
-        <translation>Für ein Team mit mehreren Benutzergruppen</translation>
-    </message>
-    <message>
-        <source>To read: every feature, in several files</source>
-        <translation>Zum Nachlesen: alle Funktionen, in mehreren Dateien</translation>
-    </message>
-    <message>
         <source>This template is copied as it is, with an example account and example users.</source>
         <translation>Diese Vorlage wird unverändert kopiert, mit einem Beispielkonto und Beispielbenutzern.</translation>
     </message>
@@ -22518,8 +23113,24 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Eine Datei: eine Instanz und ein Volume</translation>
     </message>
     <message>
-        <source>To read: a small project in several files</source>
-        <translation>Zum Lesen: ein kleines Projekt in mehreren Dateien</translation>
+        <source>Separate files: for a team, with state in S3</source>
+        <translation>Getrennte Dateien: für ein Team, mit Zustand in S3</translation>
+    </message>
+    <message>
+        <source>Separate files: for several groups of users</source>
+        <translation>Getrennte Dateien: für mehrere Benutzergruppen</translation>
+    </message>
+    <message>
+        <source>Separate files: a small example</source>
+        <translation>Getrennte Dateien: ein kleines Beispiel</translation>
+    </message>
+    <message>
+        <source>Separate files: every feature, in two regions</source>
+        <translation>Getrennte Dateien: alle Funktionen, in zwei Regionen</translation>
+    </message>
+    <message>
+        <source>This template has an example account and region. Replace them in cfg/ before you apply to AWS.</source>
+        <translation>Diese Vorlage hat ein Konto und eine Region als Beispiel. Ersetzen Sie beide in cfg/, bevor Sie in AWS anwenden.</translation>
     </message>
 </context>
 <context>
@@ -22956,6 +23567,104 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::RootPanel</name>
+    <message numerus="yes">
+        <source>%n file(s) changed</source>
+        <translation>
+            <numerusform>%n Datei geändert</numerusform>
+            <numerusform>%n Dateien geändert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file has changed.</source>
+        <translation>Keine Datei hat sich geändert.</translation>
+    </message>
+    <message>
+        <source>The last commit does not have these files.</source>
+        <translation>Der letzte Commit enthält diese Dateien nicht.</translation>
+    </message>
+    <message>
+        <source>This program has not applied it yet.</source>
+        <translation>Dieses Programm hat es noch nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>This checkout has no copy of that apply.</source>
+        <translation>Diese Arbeitskopie hat keine Kopie jenes Anwendens.</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>Liest</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>Against the last apply</source>
+        <translation>Gegen das letzte Anwenden</translation>
+    </message>
+    <message>
+        <source>Against the last commit</source>
+        <translation>Gegen den letzten Commit</translation>
+    </message>
+    <message>
+        <source>Comparison base</source>
+        <translation>Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>Commands for this root module</source>
+        <translation>Befehle für dieses Root-Modul</translation>
+    </message>
+    <message>
+        <source>Files of the root module</source>
+        <translation>Dateien des Root-Moduls</translation>
+    </message>
+    <message>
+        <source>The HCL follows once the errors in the YAML are fixed.</source>
+        <translation>Das HCL folgt, sobald die Fehler im YAML behoben sind.</translation>
+    </message>
+    <message>
+        <source>A local file, because it has no backend</source>
+        <translation>Eine lokale Datei, weil es kein Backend hat</translation>
+    </message>
+    <message>
+        <source>No other root module</source>
+        <translation>Kein anderes Root-Modul</translation>
+    </message>
+    <message>
+        <source>Not in this run configuration</source>
+        <translation>Nicht in dieser Laufkonfiguration</translation>
+    </message>
+    <message>
+        <source>Allowed</source>
+        <translation>Erlaubt</translation>
+    </message>
+    <message>
+        <source>Only planned, because config.%1 does not allow it</source>
+        <translation>Nur geplant, weil config.%1 es nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>Copied the commands of %1.</source>
+        <translation>Die Befehle von %1 wurden kopiert.</translation>
+    </message>
+    <message>
+        <source>Plan only this</source>
+        <translation>Nur dieses planen</translation>
+    </message>
+    <message>
+        <source>Open the folder</source>
+        <translation>Ordner öffnen</translation>
+    </message>
+    <message>
+        <source>Copy the commands</source>
+        <translation>Befehle kopieren</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::RowCells</name>
     <message>
         <source>Name</source>
@@ -23333,42 +24042,94 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
-    <name>csis::shell::RunOptionsButton</name>
+    <name>csis::shell::RunConfigurationDialog</name>
+    <message>
+        <source>Run configuration</source>
+        <translation>Laufkonfiguration</translation>
+    </message>
+    <message>
+        <source>&amp;Target:</source>
+        <translation>&amp;Ziel:</translation>
+    </message>
     <message>
         <source>Commit generated files and meta-state after cloud runs</source>
         <translation>Erzeugte Dateien und Meta-Zustand nach Cloud-Läufen committen</translation>
     </message>
     <message>
-        <source>Add overlay…</source>
-        <translation>Overlay hinzufügen …</translation>
+        <source>Overlays</source>
+        <translation>Overlays</translation>
+    </message>
+    <message>
+        <source>Add an &amp;overlay…</source>
+        <translation>&amp;Overlay hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add an overlay</source>
+        <translation>Overlay hinzufügen</translation>
+    </message>
+    <message>
+        <source>YAML files (*.yaml *.yml)</source>
+        <translation>YAML-Dateien (*.yaml *.yml)</translation>
+    </message>
+    <message>
+        <source>Overlays:</source>
+        <translation>Overlays:</translation>
+    </message>
+    <message>
+        <source>Include:</source>
+        <translation>Einbeziehen:</translation>
     </message>
     <message>
         <source>All runtimes</source>
         <translation>Alle Laufzeiten</translation>
     </message>
     <message>
-        <source>Only runtime %1</source>
-        <translation>Nur Laufzeit %1</translation>
+        <source>&amp;Runtime:</source>
+        <translation>&amp;Runtime:</translation>
     </message>
     <message>
-        <source>Overlay %1</source>
-        <translation>Overlay %1</translation>
+        <source>Allow this runtime to be applied, whatever the settings say</source>
+        <translation>Diese Runtime darf angewendet werden, unabhängig von den Einstellungen</translation>
     </message>
     <message>
-        <source>commit</source>
-        <translation>Commit</translation>
+        <source>Without a tick, the run has every root module.</source>
+        <translation>Ohne Häkchen enthält der Lauf jedes Root-Modul.</translation>
     </message>
     <message>
-        <source>overlay</source>
-        <translation>Overlay</translation>
+        <source>Only these &amp;builders:</source>
+        <translation>Nur diese &amp;Builder:</translation>
     </message>
     <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
+        <source>Co&amp;py</source>
+        <translation>&amp;Kopieren</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>Optionen: %1</translation>
+        <source>Copy the command</source>
+        <translation>Befehl kopieren</translation>
+    </message>
+    <message>
+        <source>Command:</source>
+        <translation>Befehl:</translation>
+    </message>
+    <message>
+        <source>Name of the run configuration</source>
+        <translation>Name der Laufkonfiguration</translation>
+    </message>
+    <message>
+        <source>Kept on this computer only</source>
+        <translation>Bleibt auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation>&amp;Vergessen</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>Name:</translation>
     </message>
 </context>
 <context>
@@ -23392,10 +24153,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>&amp;Plan</source>
         <translation>P&amp;lanen</translation>
-    </message>
-    <message>
-        <source>Set &amp;up a run</source>
-        <translation>Lauf &amp;einrichten</translation>
     </message>
     <message>
         <source>Target: &amp;sandbox</source>
@@ -23511,6 +24268,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Nothing was edited: the file has changed or is read-only.</source>
         <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Run confi&amp;guration…</source>
+        <translation>Laufkonfi&amp;guration…</translation>
+    </message>
+    <message>
+        <source>This run had another run configuration. Plan again to use the present one.</source>
+        <translation>Dieser Lauf hatte eine andere Laufkonfiguration. Planen Sie erneut, um die jetzige zu verwenden.</translation>
     </message>
 </context>
 <context>
@@ -23918,10 +24683,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Art</translation>
     </message>
     <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
         <source>dry run</source>
         <translation>Probelauf</translation>
     </message>
@@ -23945,10 +24706,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
     </message>
-    <message>
-        <source> or </source>
-        <translation> oder </translation>
-    </message>
     <message numerus="yes">
         <source> and %n more</source>
         <translation>
@@ -23961,28 +24718,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>außerhalb geändert: %1</translation>
     </message>
     <message>
-        <source>This storage was destroyed. Only its history remains.</source>
-        <translation>Dieser Speicher wurde gelöscht. Nur sein Verlauf bleibt.</translation>
-    </message>
-    <message>
-        <source>It is no longer declared. The next apply removes it if the gate allows it. Declare it again to keep it.</source>
-        <translation>Die Ressource ist nicht mehr deklariert. Das nächste Anwenden entfernt sie, wenn das Gate es erlaubt. Deklarieren Sie sie erneut, um sie zu behalten.</translation>
-    </message>
-    <message>
-        <source>The next apply changes it from %1 to %2. Set `state: %1` to prevent that.</source>
-        <translation>Das nächste Anwenden ändert den Zustand von %1 zu %2. `state: %1` verhindert das.</translation>
-    </message>
-    <message>
-        <source>Its state matches the configuration. To change it, set `state:` to %1.</source>
-        <translation>Der Zustand entspricht der Konfiguration. Zum Ändern setzen Sie `state:` auf %1.</translation>
-    </message>
-    <message>
         <source>%1: %2 → %3, generation %4</source>
         <translation>%1: %2 → %3, Generation %4</translation>
-    </message>
-    <message>
-        <source>The Launch parameters tab lists any differences from the configuration.</source>
-        <translation>Der Reiter „Startparameter“ zeigt Unterschiede zur Konfiguration.</translation>
     </message>
     <message>
         <source>Root module</source>
@@ -24051,6 +24788,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>In effect</source>
         <translation>Wirksam</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
     </message>
 </context>
 <context>
@@ -24129,6 +24870,41 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>News</source>
         <translation>Neuigkeiten</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::SwitchChecklist</name>
+    <message>
+        <source>Switch from the Python program</source>
+        <translation>Umstieg vom Python-Programm</translation>
+    </message>
+    <message>
+        <source>Switch from the Python program: step %1 of %2</source>
+        <translation>Umstieg vom Python-Programm: Schritt %1 von %2</translation>
+    </message>
+    <message>
+        <source>Show the steps</source>
+        <translation>Schritte anzeigen</translation>
+    </message>
+    <message>
+        <source>Hide the steps</source>
+        <translation>Schritte ausblenden</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Not done</source>
+        <translation>Nicht erledigt</translation>
+    </message>
+    <message>
+        <source>Fix the errors in the project first.</source>
+        <translation>Beheben Sie zuerst die Fehler im Projekt.</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
     </message>
 </context>
 <context>
@@ -26031,14 +26807,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>%1 wurde nicht gespeichert: %2</translation>
     </message>
     <message>
-        <source>Add overlay</source>
-        <translation>Overlay hinzufügen</translation>
-    </message>
-    <message>
-        <source>YAML files (*.yaml *.yml)</source>
-        <translation>YAML-Dateien (*.yaml *.yml)</translation>
-    </message>
-    <message>
         <source>State server</source>
         <translation>Zustandsserver</translation>
     </message>
@@ -26053,10 +26821,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>The account check has finished. See Problems for the results.</source>
         <translation>Die Kontoprüfung ist abgeschlossen. Die Ergebnisse stehen unter „Probleme“.</translation>
-    </message>
-    <message>
-        <source>The run&apos;s files are in %1</source>
-        <translation>Die Dateien des Laufs liegen in %1</translation>
     </message>
     <message>
         <source>Stay open</source>
@@ -26081,6 +26845,14 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Studio stays open, because a dialog was open when the run finished.</source>
         <translation>Studio bleibt offen, weil am Ende des Laufs ein Dialog offen war.</translation>
+    </message>
+    <message>
+        <source>%1 does not exist yet. The next run writes it.</source>
+        <translation>%1 gibt es noch nicht. Der nächste Lauf schreibt den Ordner.</translation>
+    </message>
+    <message>
+        <source>The files are in %1</source>
+        <translation>Die Dateien liegen in %1</translation>
     </message>
 </context>
 <context>

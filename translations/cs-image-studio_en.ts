@@ -99,6 +99,23 @@
             <numerusform>%n warnings</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n change</numerusform>
+            <numerusform>%n changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::SwitchStep</name>
+    <message numerus="yes">
+        <source>Fix the %n error(s) in the project.</source>
+        <translation>
+            <numerusform>Fix the %n error in the project.</numerusform>
+            <numerusform>Fix the %n errors in the project.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::preview::PreviewView</name>
@@ -202,6 +219,16 @@
     </message>
 </context>
 <context>
+    <name>csis::shell::ApplyHistoryWindow</name>
+    <message numerus="yes">
+        <source>The changes of %n more run(s) are unknown.</source>
+        <translation>
+            <numerusform>The changes of %n more run are unknown.</numerusform>
+            <numerusform>The changes of %n more runs are unknown.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::AttentionSource</name>
     <message numerus="yes">
         <source>The Overview has %n more problem(s).</source>
@@ -285,6 +312,13 @@
             <numerusform>Fix %n errors before you run.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The run configuration leaves out %n change(s).</source>
+        <translation>
+            <numerusform>The run configuration leaves out %n change.</numerusform>
+            <numerusform>The run configuration leaves out %n changes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::FindView</name>
@@ -321,6 +355,16 @@
     </message>
 </context>
 <context>
+    <name>csis::shell::HclPanel</name>
+    <message numerus="yes">
+        <source>It affects %n root module(s): %1</source>
+        <translation>
+            <numerusform>It affects %n root module: %1</numerusform>
+            <numerusform>It affects %n root modules: %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::ItemOperations</name>
     <message numerus="yes">
         <source> and %n more</source>
@@ -341,6 +385,13 @@
         <translation>
             <numerusform>%n place refers to it: %1.</numerusform>
             <numerusform>%n places refer to it: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It is the default in %n place(s), which lose it. First make another entry the default, or name one there.</source>
+        <translation>
+            <numerusform>It is the default in %n place, which loses it. First make another entry the default, or name one there.</numerusform>
+            <numerusform>It is the default in %n places, which lose it. First make another entry the default, or name one there.</numerusform>
         </translation>
     </message>
 </context>
@@ -432,6 +483,16 @@
         <translation>
             <numerusform>Also billed: %n resource, %1</numerusform>
             <numerusform>Also billed: %n resources, %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::RootPanel</name>
+    <message numerus="yes">
+        <source>%n file(s) changed</source>
+        <translation>
+            <numerusform>%n file changed</numerusform>
+            <numerusform>%n files changed</numerusform>
         </translation>
     </message>
 </context>

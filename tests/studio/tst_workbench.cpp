@@ -207,6 +207,8 @@ private Q_SLOTS:
             QCOMPARE(part.file.bytes, fileBytes(project.path(part.file.path)));
         QTRY_VERIFY(rootRow(studio, u"disks"_s).contains("passed the gate"_L1));
         studio.window().workspace()->messages()->clear(); // the simulated AWS has no buckets
+        QTreeView *tree = studio.window().editPage()->outline()->tree();
+        tree->collapse(tree->model()->index(int(outline::OutlineGroup::Users), 0));
         keepPictures(&studio.window(), u"workbench-root"_s);
         QVERIFY(writeBytes(buildDir() + u"/screenshots/page-roots-light.png"_s,
                            fileBytes(buildDir() + u"/pictures/workbench-root-light.png"_s)));
