@@ -332,7 +332,7 @@ private Q_SLOTS:
         add(u"instances"_s, {{name, u"dublin"_s}, {u"type"_s, u"machines-ireland"_s}});
         add(u"storages"_s, {{name, u"dublin-data"_s}, {u"type"_s, u"disks-ireland"_s}, {u"+instances"_s, u"dublin"_s}});
         QVERIFY(!QTest::currentTestFailed());
-        studio.window().editPage()->problems()->tree()->scrollToBottom();
+        studio.window().editPage()->problems()->filter()->setText(u"image"_s);
         test::keepPictures(studio.window().editPage()->problems(), u"problems-folded"_s);
 
         const rules::VerdictPtr verdict = studio.session().verdict();
