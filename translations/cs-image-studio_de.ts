@@ -10590,6 +10590,13 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>removed</source>
         <translation>entfernt</translation>
     </message>
+    <message numerus="yes">
+        <source>… %n line(s)</source>
+        <translation>
+            <numerusform>… %n Zeile</numerusform>
+            <numerusform>… %n Zeilen</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::preview::PreviewView</name>
@@ -14256,6 +14263,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Compare the two selected runs</source>
         <translation>Die beiden gewählten Läufe vergleichen</translation>
+    </message>
+    <message>
+        <source>History of applies</source>
+        <translation>Verlauf der Anwendungen</translation>
     </message>
 </context>
 <context>

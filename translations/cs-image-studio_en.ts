@@ -118,6 +118,16 @@
     </message>
 </context>
 <context>
+    <name>csis::preview::PreviewModel</name>
+    <message numerus="yes">
+        <source>… %n line(s)</source>
+        <translation>
+            <numerusform>… %n line</numerusform>
+            <numerusform>… %n lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::preview::PreviewView</name>
     <message numerus="yes">
         <source>%n file(s)</source>

@@ -37,12 +37,12 @@ using namespace Qt::StringLiterals;
 namespace csis::studio {
 namespace {
 
-// Only an apply to the cloud writes these files. The Python program writes only the second.
+// The Python program writes no applied.yaml, and a template can have a record of a storage without any run.
 run::Target firstTarget(const QString &project)
 {
-    const auto exists = [&](QLatin1StringView file) { return QFileInfo::exists(project + u"/meta-state/"_s + file); };
-    return std::ranges::any_of(std::array{meta::file::applied, meta::file::instanceState}, exists)
-               ? run::Target::Cloud : run::Target::Sandbox;
+    using namespace meta::file;
+    const auto has = [&](QLatin1StringView file) { return QFileInfo::exists(project + u"/meta-state/"_s + file); };
+    return has(applied) || has(instanceState) || (has(storageState) && has(meta::file::runs)) ? run::Target::Cloud : run::Target::Sandbox;
 }
 
 } // namespace

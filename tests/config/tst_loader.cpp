@@ -194,7 +194,7 @@ private Q_SLOTS:
         QVERIFY2(loaded.loads, test::listed(loaded.diagnostics));
         const config::Configuration &c = *loaded.configuration;
         QCOMPARE(c.instance(u"web"_s)->image, u"webimg"_s);
-        QCOMPARE(c.instance(u"web"_s)->runtime, u"west"_s);
+        QCOMPARE(c.instance(u"web"_s)->runtime, u"aws-main"_s); // its builder decides
         QCOMPARE(c.instance(u"web"_s)->storages.first().storage, u"share"_s);
         QCOMPARE(c.storage(u"sh"_s)->type, u"efs"_s);
         const auto *efs = c.builder(config::BuilderClass::Storage, u"shared_fs"_s);

@@ -182,8 +182,9 @@ private Q_SLOTS:
         OutlineContent shown = content({u"a"_s, u"b"_s, u"c"_s});
         shown.diagnostics = {finding(Severity::Error, 3)};
         const outline::OutlineRowsPtr second = outline::outlineRows(shown, first);
-        QCOMPARE(second->changes[1].looks, QList<int>{1});
-        QCOMPARE(second->groups[1].at(0), first->groups[1].at(0)); // what stayed is shared
+        constexpr auto storages = size_t(outline::OutlineGroup::Storages);
+        QCOMPARE(second->changes[storages].looks, QList<int>{1});
+        QCOMPARE(second->groups[storages].at(0), first->groups[storages].at(0)); // what stayed is shared
         const outline::OutlineRowsPtr third = outline::outlineRows(content({u"a"_s, u"c"_s, u"d"_s}), second);
         QSignalSpy changes(&model, &QAbstractItemModel::dataChanged);
         model.setRows(second);

@@ -315,8 +315,8 @@ private Q_SLOTS:
         QComboBox *templates = wizard->findChildren<QComboBox *>().last();
         QTest::keyClick(templates, Qt::Key_End);
         QTest::keyClick(templates, Qt::Key_Up);
-        QTest::keyClick(templates, Qt::Key_Up); // those for a team need an account
-        QCOMPARE(templates->currentData().toString(), u"europe"_s);
+        QTest::keyClick(templates, Qt::Key_Up);
+        QCOMPARE(templates->currentData().toString(), u"standard-aws-posix"_s);
         QTest::keyClicks(templates, u"Jup"_s);
         keepPictures(wizard, u"wizard-examples"_s);
         click(*wizard, u"Create project"_s);

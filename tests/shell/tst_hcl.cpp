@@ -115,7 +115,7 @@ private Q_SLOTS:
         const shell::HclPanel *panel = studio.window().editPage()->hcl();
         for (const outline::OutlineRowPtr &row : views->outline->groups | std::views::join) {
             const model::ItemRef item = row->target.item;
-            if (item.name.isEmpty() || item.kind == "config"_L1)
+            if (item.name.isEmpty() || item.kind == "config"_L1 || views->roots.find(item))
                 continue;
             choose(studio, item);
             QSignalSpy shown(studio.window().workspace()->refresher(), &shell::Refresher::shown);

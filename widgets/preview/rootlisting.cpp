@@ -5,17 +5,10 @@
 #include "core/terraform/gated.h"
 #include "widgets/preview/previewmodel.h"
 
-#include <QCoreApplication>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::preview {
 namespace {
-
-struct RootListingText
-{
-    Q_DECLARE_TR_FUNCTIONS(csis::preview::RootListing)
-};
 
 QString headingOf(const QString &path)
 {
@@ -53,7 +46,7 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
         const QString name = file.path.mid(folder.size() + 1);
         const QString heading = headingOf(file.path);
         const QByteArray text = withHeading(heading, file.bytes);
-        const int lines = int(text.count('\n'));
+        const int lines = int(text.count('\n')) - 1; // without the heading
         const bool existed = left.contains(name);
         // The gate's file describes one run, so it is no change of the root module.
         const bool isCompared = earlier && name != terraform::guardsFile();
@@ -68,15 +61,13 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
                 made.listing.folds.append(fold);
             }
         } else {
+            const QString summary = PreviewModel::tr("… %n line(s)", nullptr, lines);
             made.listing.applied += text;
-            made.listing.folds.append({name,
-                                       {line, line + lines - 1},
-                                       heading + u"  "_s,
-                                       RootListingText::tr("… %n line(s)", nullptr, lines - 1)});
+            made.listing.folds.append({name, {line, line + lines}, heading + u"  "_s, summary});
         }
         made.listing.text += text;
         made.parts.append({file, line + 1});
-        line += lines;
+        line += lines + 1;
     }
     for (const auto &[name, bytes] : left.asKeyValueRange()) {
         ++made.changedFiles;

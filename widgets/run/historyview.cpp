@@ -131,6 +131,7 @@ HistoryView::HistoryView(QWidget *parent)
         if (item && !m_filling)
             Q_EMIT chosen(item->data(What, Qt::UserRole).toString());
     });
+    m_shared->setAccessibleName(tr("History of applies"));
     connect(m_again, &QToolButton::clicked, this, [this] {
         if (const QList<desk::PastRun> runs = selected(); runs.size() == 1)
             Q_EMIT againAsked(choiceOf(runs.first()));
