@@ -58,7 +58,9 @@ void judgeReport(const Subject &subject, Findings &findings)
                 entry[u"drift"_s].toString(), kind, name, entry[u"detail"_s].toString());
         const model::ItemRef item = itemOf(kind, name);
         if (!subject.configuration.item(item)) {
-            addAtReport(message);
+            const auto isOfItem = [&](const model::RemovalRequest &request) { return request.kind == kind && request.name == name; };
+            if (std::ranges::none_of(subject.configuration.settings.removed, isOfItem)) // else `remove` has answered it since
+                addAtReport(message);
             continue;
         }
         Diagnostic &problem = findings.add(item, u"name"_s, message);

@@ -10,6 +10,8 @@ using namespace Qt::StringLiterals;
 namespace csis::preview {
 namespace {
 
+constexpr int mostOpenLines = 400;
+
 QString headingOf(const QString &path)
 {
     return u"# ━━━ "_s + shortFileName(path);
@@ -41,19 +43,24 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
 {
     RootListing made{.listing = {.path = folder + u".tf"_s}, .parts = {}};
     QMap<QString, QByteArray> left = earlier.value_or(QMap<QString, QByteArray>());
+    const auto nameOf = [&](const lifecycle::EmittedFile &file) { return file.path.mid(folder.size() + 1); };
+    // The gate's file describes one run, so it is no change of the root module.
+    const auto isChanged = [&](const lifecycle::EmittedFile &file) {
+        return earlier && nameOf(file) != terraform::guardsFile() && earlier->value(nameOf(file)) != file.bytes;
+    };
+    made.changedFiles = int(std::ranges::count_if(files, isChanged));
     int line = 0;
     for (const lifecycle::EmittedFile &file : files) {
-        const QString name = file.path.mid(folder.size() + 1);
+        const QString name = nameOf(file);
         const QString heading = headingOf(file.path);
         const QByteArray text = withHeading(heading, file.bytes);
         const int lines = int(text.count('\n')) - 1; // without the heading
-        const bool existed = left.contains(name);
-        // The gate's file describes one run, so it is no change of the root module.
-        const bool isCompared = earlier && name != terraform::guardsFile();
-        const QByteArray before = left.take(name);
-        if (isCompared && (!existed || before != file.bytes)) {
-            ++made.changedFiles;
-            made.listing.applied += existed ? withHeading(heading, before) : QByteArray();
+        if (!isChanged(file))
+            made.listing.applied += text;
+        else if (left.contains(name))
+            made.listing.applied += withHeading(heading, left.value(name));
+        left.remove(name);
+        if (made.changedFiles > 0 ? isChanged(file) : name.endsWith(".tf"_L1) && line < mostOpenLines) {
             for (Fold fold :
                  boilerplateIn({.path = file.path, .bytes = file.bytes, .provenance = file.provenance})) {
                 fold.id.prepend(name);
@@ -62,7 +69,6 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
             }
         } else {
             const QString summary = PreviewModel::tr("… %n line(s)", nullptr, lines);
-            made.listing.applied += text;
             made.listing.folds.append({name, {line, line + lines}, heading + u"  "_s, summary});
         }
         made.listing.text += text;

@@ -26,8 +26,8 @@ struct RootListing
     std::pair<model::ItemRef, QString> sourceOf(int line) const;
 };
 
-/// `earlier` has the files to compare with, by their paths in `folder`. Files without a difference are
-/// folded.
+/// `earlier` has the files to compare with, by their paths in `folder`. If some differ, the others are
+/// folded. Otherwise the first HCL files are open.
 RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFile> &files,
                         const std::optional<QMap<QString, QByteArray>> &earlier);
 

@@ -694,7 +694,7 @@ void RunsPage::showReview(runreview::Review review)
         notice = tr("This is an earlier run. Plan again to see what would change now.");
     else if (!review.gates.isEmpty() && m_shownOutdated)
         notice = tr("The configuration changed after this plan was made. Plan again to include your edits.");
-    else if (!review.gates.isEmpty() && isOwn && !isSameConfiguration)
+    else if (review.status != runreview::Review::Status::None && isOwn && !isSameConfiguration)
         notice = tr("This run had another run configuration. Plan again to use the present one.");
     if (asks && m_approval)
         review.news = m_approval->news(*shown->state().asked, review);
