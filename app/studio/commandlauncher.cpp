@@ -33,9 +33,17 @@ void warnWhileDeclared(shell::Workspace *workspace, const QString &snapshot)
     QObject::connect(workspace, &shell::Workspace::verdictChanged, workspace->project(), update);
 }
 
-QStringList projectOptions(const shell::CommandRequest &request)
+// A command that edits the project refuses an overlay.
+QStringList projectOptions(const shell::CommandRequest &request,
+                           const QList<desk::CommandDeclaration> &declarations)
 {
-    QStringList options{u"--root-dir"_s, u"--overlay"_s};
+    const auto refusesOverlay =
+        [line = QString(request.arguments.join(u' ') + u' ')](const desk::CommandDeclaration &one) {
+            return line.startsWith(one.name + u' ') && !one.globalOptions.contains("--overlay"_L1);
+        };
+    QStringList options{u"--root-dir"_s};
+    if (std::ranges::none_of(declarations, refusesOverlay))
+        options.append(u"--overlay"_s);
     if (!request.isAboutSandbox)
         options.append(u"--target"_s);
     return options;
@@ -63,12 +71,13 @@ CommandLauncher::CommandLauncher(shell::MainWindow *window, SaveGuard *saving,
 
 void CommandLauncher::launch(const shell::CommandRequest &request)
 {
-    if (request.declaration.isEmpty()) {
-        showDialog(request, invocationOf(request, projectOptions(request)));
+    const bool hasOverlays = !m_workspace->runConfiguration().overlays.isEmpty();
+    if (m_declarations.isEmpty() && (hasOverlays || !request.declaration.isEmpty())) {
+        readDeclarations(request);
         return;
     }
-    if (m_declarations.isEmpty()) {
-        readDeclarations(request);
+    if (request.declaration.isEmpty()) {
+        showDialog(request, invocationOf(request, projectOptions(request, m_declarations)));
         return;
     }
     const auto found =
@@ -182,7 +191,7 @@ void CommandLauncher::readChoices(shell::CommandDialog *dialog, const shell::Com
                     dialog->showProblem(result);
             });
     const shell::CommandRequest list{.arguments = field.listedBy + QStringList{u"--json"_s}};
-    command->start(invocationOf(list, projectOptions(list)));
+    command->start(invocationOf(list, projectOptions(list, m_declarations)));
 }
 
 void CommandLauncher::runInDialog(shell::CommandDialog *dialog, const shell::CommandRequest &request,

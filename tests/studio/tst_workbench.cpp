@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Root modules and the run configuration, in a project in separate files. OpenTofu and AWS are simulated.
 #include "app/studio/languages.h"
+#include "core/base/remedies.h"
 #include "tests/shell/sheets.h"
 #include "tests/shell/userinput.h"
 #include "tests/simulation/lab.h"
@@ -313,6 +314,21 @@ private Q_SLOTS:
         awaitReview(studio, Status::Applied);
         QCOMPARE(project.validate().pending.items.size(), 0);
         QCOMPARE(studio.window().workspace()->runConfiguration().scope, run::RunScope());
+    }
+
+    void aRemedyWorksWhileAnOverlayIsActive()
+    {
+        const SimulatedProject project;
+        copyQuickstart(project);
+        QVERIFY(writeBytes(project.path(u"overlays/trial.yaml"_s), "instances: []\n"));
+        Studio studio;
+        open(studio, project);
+        studio.window().workspace()->setOverlays({u"overlays/trial.yaml"_s});
+        settle(studio);
+        Q_EMIT studio.window().workspace()->remedyAsked(Remedies::remove(u"storages"_s, u"scratch"_s));
+        click(studio.window(), u"Edit the project"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!fileBytes(project.path(u"storages/storages.yaml"_s)).contains("scratch"),
+                                 20'000);
     }
 
     void aBuilderScopeAppliesNothingElse()

@@ -30,6 +30,11 @@ ListingView::ListingView()
     gutter()->installEventFilter(this);
     connect(this, &CodeView::lineChosen, this, &ListingView::choose);
     connect(&look::Look::instance(), &look::Look::changed, this, &ListingView::styleSummaries);
+    const auto styleWhenFilled = [this] {
+        if (isFilled() && extraSelections().size() < std::ranges::count(m_rows, true, &CodeRow::isFolded))
+            styleSummaries();
+    };
+    connect(this, &CodeView::blockCountChanged, this, styleWhenFilled, Qt::QueuedConnection);
 }
 
 void ListingView::setListing(const Listing &listing, const LineRange &focus)
@@ -80,7 +85,8 @@ void ListingView::styleSummaries()
     format.setForeground(look::Look::instance().colour(look::Role::Muted));
     format.setBackground(look::Look::instance().softGround(look::Role::Muted));
     QList<QTextEdit::ExtraSelection> summaries;
-    for (int row = 0; row < std::min(int(m_rows.size()), blockCount()); ++row) {
+    const int arrived = isFilled() ? blockCount() : blockCount() - 1; // a long text comes in slices
+    for (int row = 0; row < std::min(int(m_rows.size()), arrived); ++row) {
         if (!m_rows[row].isFolded)
             continue;
         QTextCursor cursor(document()->findBlockByNumber(row));

@@ -46,7 +46,8 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
     const auto nameOf = [&](const lifecycle::EmittedFile &file) { return file.path.mid(folder.size() + 1); };
     // The gate's file describes one run, so it is no change of the root module.
     const auto isChanged = [&](const lifecycle::EmittedFile &file) {
-        return earlier && nameOf(file) != terraform::guardsFile() && earlier->value(nameOf(file)) != file.bytes;
+        return earlier && nameOf(file) != terraform::guardsFile() &&
+               earlier->value(nameOf(file)) != file.bytes;
     };
     made.changedFiles = int(std::ranges::count_if(files, isChanged));
     int line = 0;

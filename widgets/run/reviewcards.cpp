@@ -247,6 +247,10 @@ void ReviewCards::rebuild()
     if ((!runreview::GateText::result(m_review).isEmpty() && !isExplained) ||
         (!m_review.rows.isEmpty() && m_review.status == runreview::Review::Status::Running && !isExplained))
         above->addWidget(gateCard());
+    QList<events::Note> heldBack = m_review.notices;
+    heldBack.removeIf(
+        [](const events::Note &note) { return !events::isOfKind(note, events::Notice::HeldBack); });
+    addNoteCard(above, tr("Not in effect"), look::Role::Warning, heldBack);
     m_log->hide();
     QList<std::pair<QStringList, QList<runreview::Remedy>>>
         shown; // several root modules often have one cause
@@ -339,34 +343,39 @@ QWidget *ReviewCards::buttonsFor(const QList<runreview::Remedy> &remedies)
         });
 }
 
+void ReviewCards::addNoteCard(QLayout *layout, const QString &title, look::Role role,
+                              const QList<events::Note> &notes)
+{
+    QStringList sentences;
+    QList<runreview::Remedy> remedies;
+    for (const events::Note &note : notes) {
+        sentences.append(note.advice.sentenceOr(note.message));
+        for (const Remedy &remedy : note.advice.remedies) {
+            if (!remedies.contains(runreview::Remedy{remedy}))
+                remedies.append({remedy});
+        }
+    }
+    if (sentences.isEmpty())
+        return;
+    sentences.removeDuplicates();
+    auto *card = new look::Card(role == look::Role::Info ? u"info"_s : u"warning"_s, title, role);
+    card->body()->addWidget(new look::TextBlock(sentencesHtml(sentences)));
+    if (!remedies.isEmpty())
+        card->body()->addWidget(buttonsFor(remedies));
+    layout->addWidget(card);
+}
+
 void ReviewCards::addNotes(QLayout *layout)
 {
-    const auto add = [&](const QString &title, look::Role role, const QList<events::Note> &notes) {
-        QStringList sentences;
-        QList<runreview::Remedy> remedies;
-        for (const events::Note &note : notes) {
-            sentences.append(note.advice.sentenceOr(note.message));
-            for (const Remedy &remedy : note.advice.remedies) {
-                if (!remedies.contains(runreview::Remedy{remedy}))
-                    remedies.append({remedy});
-            }
-        }
-        if (sentences.isEmpty())
-            return;
-        sentences.removeDuplicates();
-        auto *card = new look::Card(role == look::Role::Info ? u"info"_s : u"warning"_s, title, role);
-        card->body()->addWidget(new look::TextBlock(sentencesHtml(sentences)));
-        if (!remedies.isEmpty())
-            card->body()->addWidget(buttonsFor(remedies));
-        layout->addWidget(card);
-    };
+    const auto add = std::bind_front(&ReviewCards::addNoteCard, this, layout);
     using enum events::Note::Meaning;
     QList<events::Note> losses;
     QMap<events::Note::Meaning, QList<events::Note>> others;
     for (const events::Note &note : std::as_const(m_review.notices)) {
         if (note.isFinal && m_review.asksToDelete())
             losses.append(note);
-        else if (showsDetails() || !isSaidByRows(note, m_review))
+        else if (!events::isOfKind(note, events::Notice::HeldBack) &&
+                 (showsDetails() || !isSaidByRows(note, m_review)))
             others[note.meaning].append(note);
     }
     add(tr("Deleted without a copy"), look::Role::Destroy, losses);

@@ -36,6 +36,8 @@ Q_SIGNALS:
 private:
     void rebuild();
     QWidget *detailsToggle();
+    void addNoteCard(QLayout *layout, const QString &title, look::Role role,
+                     const QList<events::Note> &notes);
     void addNotes(QLayout *layout);
     void addDetails(QLayout *layout);
     QLayout *renew(QWidget *&section);

@@ -79,13 +79,10 @@ StageResult Generation::prepare()
             m_run.emission.roots.end())
             return m_run.fail(tr("--migrate-state: '%1' is not a root module of this run").arg(name));
     }
-    for (const QString &name : std::as_const(m_request.onlyBuilders)) {
-        if (!std::ranges::contains(m_run.emission.roots, name, &lifecycle::Root::name))
-            return m_run.fail(
-                tr("The builder %1 has no root module in this run. Check that it has entries, and "
-                   "that the run includes its lifecycle and its runtime.")
-                    .arg(name));
-    }
+    if (!m_request.onlyBuilders.isEmpty() && m_run.emission.roots.isEmpty())
+        return m_run.fail(tr("The builder %1 has no root module in this run. Check that it has entries, and "
+                             "that the run includes its lifecycle and its runtime.")
+                              .arg(m_request.onlyBuilders.first()));
     m_run.summary.bakePlan = lifecycle::bakePlan(*m_run.tree.configuration, m_run.tree.meta, options);
     for (const auto &[series, action] : m_run.summary.bakePlan.asKeyValueRange())
         m_run.console.detail(u"bake plan: %1: %2"_s.arg(series, action));
