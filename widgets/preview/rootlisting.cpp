@@ -42,14 +42,16 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
                         const std::optional<QMap<QString, QByteArray>> &earlier)
 {
     RootListing made{.listing = {.path = folder + u".tf"_s}, .parts = {}};
-    QMap<QString, QByteArray> left = earlier.value_or(QMap<QString, QByteArray>());
+    QMap<QString, QByteArray> removed = earlier.value_or(QMap<QString, QByteArray>());
     const auto nameOf = [&](const lifecycle::EmittedFile &file) { return file.path.mid(folder.size() + 1); };
     // The gate's file describes one run, so it is no change of the root module.
     const auto isChanged = [&](const lifecycle::EmittedFile &file) {
         return earlier && nameOf(file) != terraform::guardsFile() &&
                earlier->value(nameOf(file)) != file.bytes;
     };
-    made.changedFiles = int(std::ranges::count_if(files, isChanged));
+    for (const lifecycle::EmittedFile &file : files)
+        removed.remove(nameOf(file));
+    made.changedFiles = int(std::ranges::count_if(files, isChanged) + removed.size());
     int line = 0;
     for (const lifecycle::EmittedFile &file : files) {
         const QString name = nameOf(file);
@@ -58,9 +60,8 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
         const int lines = int(text.count('\n')) - 1; // without the heading
         if (!isChanged(file))
             made.listing.applied += text;
-        else if (left.contains(name))
-            made.listing.applied += withHeading(heading, left.value(name));
-        left.remove(name);
+        else if (earlier && earlier->contains(name))
+            made.listing.applied += withHeading(heading, earlier->value(name));
         if (made.changedFiles > 0 ? isChanged(file) : name.endsWith(".tf"_L1) && line < mostOpenLines) {
             for (Fold fold :
                  boilerplateIn({.path = file.path, .bytes = file.bytes, .provenance = file.provenance})) {
@@ -76,10 +77,8 @@ RootListing rootListing(const QString &folder, const QList<lifecycle::EmittedFil
         made.parts.append({file, line + 1});
         line += lines + 1;
     }
-    for (const auto &[name, bytes] : left.asKeyValueRange()) {
-        ++made.changedFiles;
+    for (const auto &[name, bytes] : removed.asKeyValueRange())
         made.listing.applied += withHeading(headingOf(folder + u'/' + name), bytes);
-    }
     if (made.changedFiles == 0)
         made.listing.applied.clear();
     return made;
