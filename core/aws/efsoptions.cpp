@@ -3,6 +3,7 @@
 #include "core/aws/efsoptions.h"
 
 #include "core/base/names.h"
+#include "core/meta/applied.h"
 #include "core/meta/resources.h"
 
 using namespace Qt::StringLiterals;
@@ -40,7 +41,10 @@ QString adoptedFileSystem(const model::Storage &storage, const meta::MetaState &
         return {};
     const meta::StorageRecord record = meta.storageState.value(storage.name);
     const bool exists = record.state == "active"_L1 || record.state == "retained"_L1;
-    return exists && !record.facts.contains(u"adopted"_s) ? QString() : storage.fileSystemId;
+    // The Python program does not record an adoption. Our first apply does.
+    const bool hasOwn =
+        exists && !record.facts.contains(u"adopted"_s) && meta::appliedRoots(meta).contains(storage.type);
+    return hasOwn ? QString() : storage.fileSystemId;
 }
 
 EfsOptions efsOptionsOf(const config::Configuration &configuration, const meta::MetaState &meta,

@@ -3,6 +3,7 @@
 #include "core/lifecycle/recording.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/efsoptions.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/storageviews.h"
 #include "core/aws/unfinishedwork.h"
@@ -112,6 +113,8 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
             sealState(record, configuration, storage);
             changed = true;
         }
+        if (facts.contains(u"adopted"_s) && !record.facts.contains(u"adopted"_s) && !aws::adoptedFileSystem(storage, meta).isEmpty())
+            record.facts.insert(u"adopted"_s, storage.fileSystemId);
         if (isRestored && run.state && run.state->modules.value(aws::moduleAddress(storage.ref())).parts.value(u"aws_ebs_volume.this"_s) != storage.replacesVolume)
             record.facts.insert(u"snapshot_id"_s, storage.snapshotId);
         if (!run.isPartialFor(storage.ref())) {

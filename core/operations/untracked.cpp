@@ -74,6 +74,17 @@ bool isRecordedWithoutId(const meta::MetaState &meta, const model::ItemRef &item
            meta::Resources(meta).find(item.kind, item.name).id.isEmpty();
 }
 
+// Until its rename is applied, a resource has its former name in AWS.
+bool awaitsRenameWithoutId(const config::Configuration &configuration, const meta::MetaState &meta,
+                           const model::ItemRef &former)
+{
+    const meta::Resources resources(meta);
+    return std::ranges::any_of(configuration.names(former.kind), [&](const QString &name) {
+        return resources.find(former.kind, name).movedFrom.contains(former.name) &&
+               isRecordedWithoutId(meta, {former.kind, name});
+    });
+}
+
 } // namespace
 
 Result<QList<Untracked>> findUntracked(const config::Configuration &configuration,
@@ -122,7 +133,8 @@ Result<QList<Untracked>> findUnrecorded(const config::Configuration &configurati
                 // A root volume has no name, and counts with its instance.
                 const bool isRootVolume = item.name.isEmpty() && resource.state == "in-use"_L1;
                 if (known.contains(resource.id) || isRootVolume || !resource.tags.contains(aws::projectTag) ||
-                    !isOwnResource(configuration, resource) || isRecordedWithoutId(meta, item))
+                    !isOwnResource(configuration, resource) || isRecordedWithoutId(meta, item) ||
+                    awaitsRenameWithoutId(configuration, meta, item))
                     continue;
                 known.insert(resource.id);
                 found.append({item, resource.id, runtime->name});

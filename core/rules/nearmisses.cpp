@@ -3,7 +3,6 @@
 #include "core/rules/nearmisses.h"
 
 #include "core/aws/efsoptions.h"
-#include "core/meta/resources.h"
 #include "core/model/registry.h"
 #include "core/model/safeguards.h"
 #include "core/rules/facts.h"
@@ -81,10 +80,7 @@ void checkNearMisses(const Subject &subject, Findings &findings)
                     .arg(storage.name));
         if (!traits || traits->capability != "efs"_L1 || storage.fileSystemId.isEmpty())
             continue;
-        // The Python program records neither the ID nor the adoption. Then the gate protects its own one.
-        const QString recorded = meta::Resources(subject.meta).find(storage.kind, storage.name).id;
-        if (aws::adoptedFileSystem(storage, subject.meta).isEmpty() && !recorded.isEmpty() &&
-            recorded != storage.fileSystemId)
+        if (aws::adoptedFileSystem(storage, subject.meta).isEmpty())
             findings.add(storage, storage.config.find(u"file_system_id"),
                          RuleText::tr("'%1' already has its own file system, which the instances would go on "
                                       "using. Adopt the other one under a new storage name.")

@@ -61,6 +61,10 @@ class Switch(Emulated, Throwaway):
         for backend in sorted(self.project.glob("generated/*/*/*/*.tfbackend.hcl"), reverse=True):
             script = f'tofu init -plugin-dir="$CSIS_PROVIDER_MIRROR" -backend-config={backend.name} && tofu apply -auto-approve'
             subprocess.run(["sh", "-c", script], cwd=backend.parent, env=self.env, stdout=subprocess.DEVNULL, check=True)
+        types = {"disks": "ebs", "shares": "efs", "buckets": "s3"}
+        builders = {name: storage.get("type", "disks") for name, storage in self.storages.items()}
+        records = {name: {"state": "active", "facts": {"builder": one, "type": types[one]}} for name, one in builders.items()}
+        self.write("meta-state/storage-state.yaml", json.dumps({"storages": records}))
         self.instance_id = self.instance("analysis")
 
     def start_the_old_instance(self):

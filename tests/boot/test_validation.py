@@ -165,8 +165,8 @@ class Validation(ProjectTest):
         self.edit(STORAGES, "type: shares", "type: shares\n    mount_targets: create")
         self.assertIn("mount_target_subnet_ids", self.generate())
         self.write("meta-state/storage-state.yaml", "storages: {homes: {state: active, facts: {builder: shares, type: efs}}}")
-        self.cli("validate")  # the Python program does not record whether it adopted one
-        self.write("meta-state/resources.yaml", "storages: {homes: {root: shares, id: fs-87654321}}")
+        self.assertIn("existing_file_system_id", self.generate())  # the Python program does not record an adoption
+        self.write("meta-state/applied.yaml", "roots: {shares: {serial: 1}}")
         self.assertIn("already has its own file system", self.cli("validate", code=1).text)
 
     def test_an_adopted_file_system_takes_no_backups(self):
