@@ -162,8 +162,9 @@ private Q_SLOTS:
             const QString text = u"instances:\n  - name: web\n    storages:"_s + mounts;
             const int column = int(text.section(u'\n', -1).indexOf("data"_L1)) + 1;
             const config::Loaded loaded = loadText(loader, text.toUtf8());
-            const auto found = config::mentionAt(loaded, projectFile, loaded.documents.value(projectFile).root,
-                                                 int(text.count(u'\n')), column);
+            const auto found =
+                config::mentionAt(loaded, projectFile, loaded.documents.value(projectFile).root,
+                                  int(text.count(u'\n')), column);
             QCOMPARE(found.value_or(config::Mention()).to, (model::ItemRef{u"storages"_s, u"data"_s}));
         }
     }

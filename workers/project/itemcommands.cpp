@@ -317,7 +317,8 @@ CommandAnswer removeResources(const TreeOptions &options, const Removal &removal
     if (!hasUsers)
         return {0, lines, {}};
     // Where their files stay depends on what has just been removed.
-    const Result<LoadedTree> rest = items.isEmpty() ? tree : loadWholeProject(options, files::SystemClock().now());
+    const Result<LoadedTree> rest =
+        items.isEmpty() ? tree : loadWholeProject(options, files::SystemClock().now());
     const std::optional<CommandAnswer> failed = loadFailure(rest);
     CommandAnswer answer = failed ? *failed : removeUsers(*rest, *leavers, removal.isDryRun);
     answer.out = lines + answer.out;

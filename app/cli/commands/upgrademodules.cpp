@@ -65,7 +65,8 @@ private:
             return *failed;
         const QString base = tree->configuration->settings.config.moduleSourceBase;
         const QString copy = runs::moduleDirectory(*tree->configuration);
-        const bool hasLostThem = !tree->configuration->settings.uuid.isEmpty() && !tree->configuration->modules.missing.isEmpty();
+        const bool hasLostThem =
+            !tree->configuration->settings.uuid.isEmpty() && !tree->configuration->modules.missing.isEmpty();
         if (!QDir(copy).exists() && !hasLostThem && !runs::lacksImpliedModules(*tree->configuration))
             return runs::refusal(
                 tr("module_source_base (%1) is not a local directory, so there is no copy to upgrade.")
