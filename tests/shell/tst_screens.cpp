@@ -791,6 +791,10 @@ private Q_SLOTS:
             QTRY_VERIFY(!dialog() && !QApplication::activeModalWidget());
         }
         trigger("run.set-up");
+        // This is the one place that is meant to show a command line.
+        auto *command = window().findChild<QLabel *>(u"command"_s);
+        QCOMPARE(command->text(), u"cs-image-system apply --target cloud"_s);
+        command->hide();
         SCREEN_HAS("Identity provider");
         QApplication::activeModalWidget()->close();
     }
