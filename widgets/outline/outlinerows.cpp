@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/outline/outlinerows.h"
 
+#include "core/config/inactiveoverlays.h"
 #include "core/model/singlefile.h"
 #include "widgets/outline/outlinemodel.h"
 
@@ -209,7 +210,7 @@ QString storageDetail(const config::Configuration &tree, const model::Storage &s
 
 void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
 {
-    const auto isOverlay = [&](const QString &path) { return path.startsWith("overlays/"_L1) || content.activeOverlays.contains(path); };
+    const auto isOverlay = [&](const QString &path) { return config::isInOverlayFolder(path) || content.activeOverlays.contains(path); };
     if (group == OutlineGroup::Overlays) {
         for (const QString &path : content.files) {
             if (isOverlay(path))

@@ -18,7 +18,7 @@ class ProblemModel : public QAbstractItemModel
     Q_OBJECT
 public:
     enum Column { Message, Place, Rule, ColumnCount };
-    /// FoldRole: of a group that stands for the many warnings or notes of one rule, a text that identifies it.
+    /// FoldRole: a text that identifies a group of many warnings or notes of one rule.
     enum Role { IndexRole = Qt::UserRole, SeverityRole, FoldRole };
 
     using QAbstractItemModel::QAbstractItemModel;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/runspage/runconfigurationdialog.h"
 
+#include "core/config/inactiveoverlays.h"
 #include "widgets/look/look.h"
 
 #include <QClipboard>
@@ -178,7 +179,7 @@ void RunConfigurationDialog::showConfiguration()
     const auto project = m_workspace->configuration();
     m_target->setCurrentIndex(int(now.target));
     QStringList overlays = m_workspace->files();
-    overlays.removeIf([](const QString &file) { return !file.startsWith("overlays/"_L1); });
+    overlays.removeIf(std::not_fn(config::isInOverlayFolder));
     showTicks(m_overlays, overlays, now.overlays);
     for (QCheckBox *box : std::as_const(m_lifecycles))
         box->setChecked(now.lifecycles.contains(box->objectName()));
