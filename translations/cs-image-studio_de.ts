@@ -9167,7 +9167,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::operations::ListColumns</name>
+    <name>csis::people::ListColumns</name>
     <message>
         <source>Choose with --column %1=COLUMN, where COLUMN is a title or a number.</source>
         <translation>Wählen Sie mit --column %1=COLUMN, wobei COLUMN ein Titel oder eine Nummer ist.</translation>
@@ -9438,7 +9438,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::operations::UserAddition</name>
+    <name>csis::people::UserAddition</name>
     <message>
         <source>Row %1 has the same login name. Remove one of them.</source>
         <translation>Zeile %1 hat denselben Anmeldenamen. Entfernen Sie eine der beiden.</translation>
@@ -9533,7 +9533,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::operations::UserList</name>
+    <name>csis::people::UserList</name>
     <message>
         <source>Write yes or no in the column for administrators.</source>
         <translation>Schreiben Sie in die Spalte für Administratoren ja oder nein.</translation>
@@ -9592,7 +9592,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::operations::UserRemoval</name>
+    <name>csis::people::UserRemoval</name>
     <message>
         <source>They keep their access until you run `%1`.</source>
         <translation>Sie behalten ihren Zugang, bis Sie `%1` ausführen.</translation>
@@ -11141,7 +11141,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::AccessText</name>
+    <name>csis::pending::AccessText</name>
     <message>
         <source>When %1 starts: %2</source>
         <translation>Beim Start von %1: %2</translation>
@@ -11260,7 +11260,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::AccountText</name>
+    <name>csis::pending::AccountText</name>
     <message>
         <source>AWS account of %1</source>
         <translation>AWS-Konto von %1</translation>
@@ -11295,7 +11295,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::ChangeText</name>
+    <name>csis::pending::ChangeText</name>
     <message>
         <source>%1 will be created, empty.</source>
         <translation>%1 wird leer angelegt.</translation>
@@ -11542,7 +11542,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::CommonChanges</name>
+    <name>csis::pending::CommonChanges</name>
     <message>
         <source>On %1: %2</source>
         <translation>Auf %1: %2</translation>
@@ -11569,7 +11569,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::HistoryText</name>
+    <name>csis::pending::HistoryText</name>
     <message>
         <source>unknown</source>
         <translation>unbekannt</translation>
@@ -11672,7 +11672,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::HomeLocations</name>
+    <name>csis::pending::HomeLocations</name>
     <message>
         <source>Their files are kept.</source>
         <translation>Ihre Dateien bleiben erhalten.</translation>
@@ -11723,7 +11723,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::ItemComparison</name>
+    <name>csis::pending::ItemComparison</name>
     <message>
         <source>AWS cannot change that, and the gate blocks creating the storage again empty. Undo the edit, or declare a new storage and copy the data.</source>
         <translation>AWS kann das nicht ändern, und das Gate verhindert, dass der Speicher leer neu angelegt wird. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
@@ -11742,14 +11742,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::LaunchComparison</name>
+    <name>csis::pending::LaunchComparison</name>
     <message>
         <source>An instance keeps its AMI until you upgrade its image.</source>
         <translation>Eine Instanz behält ihr AMI, bis Sie ihr Image aktualisieren.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::ProjectComparison</name>
+    <name>csis::pending::ProjectComparison</name>
     <message>
         <source>A file system keeps its first name in AWS, unless you write `tags: {Name: %1}`.</source>
         <translation>Ein Dateisystem behält in AWS seinen ersten Namen, außer Sie schreiben `tags: {Name: %1}`.</translation>
@@ -11768,7 +11768,7 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::review::RowText</name>
+    <name>csis::pending::RowText</name>
     <message>
         <source>Not in effect</source>
         <translation>Nicht wirksam</translation>

@@ -16,7 +16,7 @@ csis_room(widgets settings USES csis_widgets_look csis_core_desk)
 csis_room(widgets effect USES csis_widgets_look csis_core_desk csis_core_runreview csis_core_cost)
 csis_room(widgets workspace USES csis_widgets_effect csis_widgets_forms csis_widgets_outline csis_widgets_preview csis_widgets_run
   csis_core_overview)
-csis_room(widgets operations USES csis_widgets_workspace csis_core_operations)
+csis_room(widgets operations USES csis_widgets_workspace csis_core_operations csis_core_people)
 csis_room(widgets editpage USES csis_widgets_operations csis_widgets_problems)
 csis_room(widgets mappage USES csis_widgets_operations csis_widgets_map)
 csis_room(widgets runspage USES csis_widgets_operations)

@@ -10,7 +10,7 @@ csis_room(workers providers MOC USES csis_core_providers csis_workers_process cs
 csis_room(workers cloud USES csis_workers_process csis_workers_files csis_workers_net csis_core_rules)
 csis_room(workers sandbox USES csis_workers_tools csis_core_rules Qt6::Network)
 csis_room(workers store USES csis_core_stateless csis_workers_cloud)
-csis_room(workers runs MOC USES csis_workers_providers csis_workers_sandbox csis_workers_cloud csis_core_operations csis_core_events)
+csis_room(workers runs MOC USES csis_workers_providers csis_workers_sandbox csis_workers_cloud csis_core_operations csis_core_people csis_core_events)
 csis_room(workers project USES csis_workers_runs)
 csis_room(workers team USES csis_workers_project csis_workers_store)
 csis_room(workers bake USES csis_workers_team)

@@ -6,7 +6,7 @@
 #include "app/cli/streams.h"
 #include "core/config/projectedit.h"
 #include "core/model/singlefile.h"
-#include "core/operations/userlist.h"
+#include "core/people/userlist.h"
 #include "core/rules/trialedit.h"
 #include "workers/cloud/discovery.h"
 #include "workers/desk/proposals.h"
@@ -76,7 +76,7 @@ QString directoryFault(const QString &directory)
 
 QString loginFault(const QString &user)
 {
-    const QString fault = operations::loginNameFault(user);
+    const QString fault = people::loginNameFault(user);
     return fault.isEmpty() ? firstUserFault(u"minimal"_s, user) : fault;
 }
 
@@ -180,7 +180,7 @@ QString firstUserFault(const QString &templateName, const QString &user)
                                                        rules::validateEdited(filled).diagnostics);
     if (errors.isEmpty())
         return {};
-    const QString fault = operations::loginNameFault(user);
+    const QString fault = people::loginNameFault(user);
     return fault.isEmpty() ? errors.first().forPeople() : fault;
 }
 

@@ -29,7 +29,7 @@ overview::Summary summaryOf(const runs::DeployedProject &project, const operatio
         facts.meta = project.tree().meta;
     }
     for (const events::PendingItem &item : status.changes.items)
-        facts.pending.append(review::Pending{item});
+        facts.pending.append(pending::Pending{item});
     if (facts.configuration && overview::isSwitchingFromPython(facts)) {
         facts.isCommitted = !runs::committedConfiguration(project.tree()).isEmpty();
         facts.errors =

@@ -41,7 +41,7 @@ QStringList SummaryView::linesOf(runreview::ChangeRow row, const runreview::Revi
     using enum runreview::ChangeRow::State;
     using runreview::ReviewText;
     if (row.isApplied || row.state == Done || row.state == Running ||
-        (m_omitsDeletions && row.verb == review::Verb::Delete))
+        (m_omitsDeletions && row.verb == pending::Verb::Delete))
         return {};
     if (review.kind == events::RunKind::Bootstrap)
         return QStringList{u"%1: %2."_s.arg(row.title, ReviewText::verb(row))} + resourceLines(row, true);
@@ -51,7 +51,7 @@ QStringList SummaryView::linesOf(runreview::ChangeRow row, const runreview::Revi
         m_shownLines.insert(row.title + text);
         return wasShown;
     };
-    row.lines.removeIf([&](const review::ChangeLine &line) { return isShown(line.text); });
+    row.lines.removeIf([&](const pending::ChangeLine &line) { return isShown(line.text); });
     QStringList advice{row.advice};
     for (const runreview::Remedy &remedy : std::as_const(row.remedies)) {
         if (remedy.kind == Remedy::Kind::Command && !remedy.arguments.isEmpty() &&
@@ -74,7 +74,7 @@ QStringList SummaryView::linesOf(runreview::ChangeRow row, const runreview::Revi
                (listsResources ? resourceLines(row, false) : QStringList());
     }
     QStringList lines{ReviewText::heading(row)};
-    for (const review::ChangeLine &line : std::as_const(row.lines))
+    for (const pending::ChangeLine &line : std::as_const(row.lines))
         lines.append(u"  "_s + line.text);
     for (const QString &text : std::as_const(advice))
         lines.append(u"  "_s + text);

@@ -5,7 +5,7 @@
 #include "app/cli/console.h"
 #include "core/aws/accountsettings.h"
 #include "core/base/text.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "core/runreview/reviewtext.h"
 #include "workers/desk/reviewfiles.h"
 #include "workers/process/hints.h"
@@ -194,7 +194,7 @@ void TerminalReview::take(const events::RunFinished &finished)
                 blocked.append(block.item);
         }
         const QStringList lines =
-            review::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices, blocked);
+            pending::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices, blocked);
         m_view.message(lines.join(u"\n  "_s), lines.size() == 1 ? Color::Green : Color::Yellow);
     }
     // Every block has ended with its own advice.

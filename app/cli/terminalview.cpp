@@ -184,13 +184,13 @@ void TerminalView::showResult(const Followed &followed, bool isDone)
                              tr("prepared"), tr("launched"),          tr("removed")};
     // An earlier pass only gets an item ready for its deletion or replacement.
     const bool isEarlierPass = followed.item.action == runreview::ReviewAction::Update &&
-                               followed.item.verb <= review::Verb::Archive;
-    review::Verb verb = isEarlierPass ? review::Verb::Update : followed.item.verb;
-    if (verb == review::Verb::LaunchAndRemove && followed.item.action == runreview::ReviewAction::Destroy)
-        verb = review::Verb::VerifyAndRemove;
-    else if (verb == review::Verb::VerifyAndRemove &&
+                               followed.item.verb <= pending::Verb::Archive;
+    pending::Verb verb = isEarlierPass ? pending::Verb::Update : followed.item.verb;
+    if (verb == pending::Verb::LaunchAndRemove && followed.item.action == runreview::ReviewAction::Destroy)
+        verb = pending::Verb::VerifyAndRemove;
+    else if (verb == pending::Verb::VerifyAndRemove &&
              followed.item.action != runreview::ReviewAction::Destroy)
-        verb = review::Verb::Update;
+        verb = pending::Verb::Update;
     const QString time =
         followed.timer.isValid() ? u" (%1 s)"_s.arg(followed.timer.elapsed() / 1000) : QString();
     message(u"  %1: %2%3"_s.arg(followed.item.title,

@@ -23,7 +23,7 @@ struct HomeLocation
     bool operator==(const HomeLocation &) const = default;
 };
 
-/// How an instance, a storage, a person or an account differs from the YAML. review::pendingChanges() finds
+/// How an instance, a storage, a person or an account differs from the YAML. pending::pendingChanges() finds
 /// these.
 struct PendingItem
 {

@@ -6,7 +6,7 @@
 #include "core/base/remedies.h"
 #include "core/overview/health.h"
 #include "core/overview/overviewtext.h"
-#include "core/review/runhistory.h"
+#include "core/pending/runhistory.h"
 
 #include <QCoreApplication>
 
@@ -115,10 +115,10 @@ private:
     }
 
     // A run that ended before it changed anything is no apply.
-    review::RunResult lastApplyResult() const
+    pending::RunResult lastApplyResult() const
     {
-        using enum review::RunResult;
-        for (const review::HistoryEntry &entry : review::applyHistory(m_facts.meta)) {
+        using enum pending::RunResult;
+        for (const pending::HistoryEntry &entry : pending::applyHistory(m_facts.meta)) {
             if (entry.result == Applied || !entry.root.isEmpty() || (entry.result == Failed && !entry.origin))
                 return entry.result;
         }
@@ -146,8 +146,8 @@ private:
     {
         const QStringList unfinished = namesOf(&DeployedRow::isUnfinished);
         const QList<Button> buttons{review(), {Fix::ShowRuns, tr("Show the runs")}};
-        const review::RunResult last =
-            m_facts.pending.isEmpty() ? review::RunResult::Unknown : lastApplyResult();
+        const pending::RunResult last =
+            m_facts.pending.isEmpty() ? pending::RunResult::Unknown : lastApplyResult();
         if (!unfinished.isEmpty())
             m_found.append(
                 {u"apply.unfinished"_s,
@@ -155,13 +155,13 @@ private:
                  {},
                  tr("An apply has not finished its work on %1.").arg(OverviewText::some(unfinished)),
                  buttons});
-        else if (last == review::RunResult::Stopped)
+        else if (last == pending::RunResult::Stopped)
             m_found.append({u"apply.stopped"_s,
                             Level::Warning,
                             {},
                             tr("The last apply was stopped, and some changes are not applied."),
                             buttons});
-        else if (last == review::RunResult::Failed)
+        else if (last == pending::RunResult::Failed)
             m_found.append({u"apply.failed"_s,
                             Level::Error,
                             {},

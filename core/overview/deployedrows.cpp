@@ -45,7 +45,7 @@ public:
                 rows[one.item.name].resized = one;
         }
         addDeclared();
-        for (const review::Pending &item : m_facts.pending)
+        for (const pending::Pending &item : m_facts.pending)
             addPending(item);
         addCosts();
         return m_instances.values() + m_storages.values() + m_people.values();
@@ -171,7 +171,7 @@ private:
         return rows[item.name];
     }
 
-    void addPending(const review::Pending &found)
+    void addPending(const pending::Pending &found)
     {
         using enum events::PendingItem::Power;
         QMap<QString, DeployedRow> &rows = found.kind == "instances"_L1  ? m_instances

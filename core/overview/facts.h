@@ -28,7 +28,7 @@ struct Facts
     bool hasProject = false;                     ///< the next three have been read
     config::ConfigurationPtr configuration = {}; ///< null if it does not load
     meta::MetaState meta = {};
-    QList<review::Pending> pending = {};
+    QList<pending::Pending> pending = {};
     operations::DeploymentStatus status = {};
     QString statusError = {}; ///< why `status` could not be renewed
     bool isStale = false;     ///< `status` is from an earlier session, or from before that error

@@ -4,8 +4,8 @@
 
 #include "core/base/remedies.h"
 #include "core/cost/costtext.h"
-#include "core/review/changetext.h"
-#include "core/review/rowtext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/rowtext.h"
 
 #include <QLocale>
 
@@ -99,7 +99,7 @@ QString OverviewText::ssh(const DeployedRow &row)
 {
     if (!row.ssh)
         return {};
-    const QString ranges = review::ChangeText::ranges(listValue(row.ssh->ranges));
+    const QString ranges = pending::ChangeText::ranges(listValue(row.ssh->ranges));
     return row.ssh->address.isEmpty() ? tr("SSH is open to %1, but it has no fixed address yet.").arg(ranges)
                                       : tr("SSH is open to %1 at %2.").arg(ranges, row.ssh->address);
 }
@@ -121,12 +121,12 @@ QString OverviewText::backup(const DeployedRow &row, const QDateTime &now)
 
 QString OverviewText::pendingOfItem(const events::PendingItem &item)
 {
-    const QString edits = review::RowText::texts(item).join(u"; "_s);
-    const QString advice = withoutCodeMarks(review::RowText::advice(item).sentence);
+    const QString edits = pending::RowText::texts(item).join(u"; "_s);
+    const QString advice = withoutCodeMarks(pending::RowText::advice(item).sentence);
     if (item.action != events::PendingItem::Action::Update || edits.isEmpty())
-        return review::RowText::describe(item, u" · "_s);
-    if (!review::isApplicable(item))
-        return advice + u' ' + review::ChangeText::tr("Changes: %1.").arg(edits);
+        return pending::RowText::describe(item, u" · "_s);
+    if (!pending::isApplicable(item))
+        return advice + u' ' + pending::ChangeText::tr("Changes: %1.").arg(edits);
     return tr("Apply: %1").arg(advice.isEmpty() ? edits : edits + u". "_s + advice);
 }
 
@@ -139,7 +139,7 @@ QString OverviewText::pendingOfPerson(const DeployedRow &row)
         if (item.ref() == row.item)
             steps.append(pendingOfItem(item));
         else if (item.access.isEmpty() || item.waitsForStart() || !item.obstacle.isEmpty())
-            steps.append(withoutCodeMarks(review::RowText::advice(item).sentence));
+            steps.append(withoutCodeMarks(pending::RowText::advice(item).sentence));
         else
             steps.prepend(losesLogin ? tr("Apply to revoke the access") : tr("Apply to change the access"));
     }

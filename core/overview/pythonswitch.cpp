@@ -8,7 +8,7 @@
 #include "core/lifecycle/removals.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/applied.h"
-#include "core/review/runhistory.h"
+#include "core/pending/runhistory.h"
 
 #include <algorithm>
 
@@ -32,7 +32,7 @@ public:
     {
         if (m_applied.isEmpty())
             return !lifecycle::deployedItems(m_meta).isEmpty() &&
-                   (hasOldModules() || hasRun(review::RunResult::Applied));
+                   (hasOldModules() || hasRun(pending::RunResult::Applied));
         const bool hasPythonImage = std::ranges::any_of(m_meta.launchParams, [this](const auto &launch) {
             return launch.launched && lifecycle::hasForeignImage(m_meta, launch);
         });
@@ -60,7 +60,7 @@ public:
     QList<SwitchStep> steps(const Facts &facts) const
     {
         using enum SwitchStep::Task;
-        const bool isPlanned = !m_applied.isEmpty() || hasRun(review::RunResult::Planned);
+        const bool isPlanned = !m_applied.isEmpty() || hasRun(pending::RunResult::Planned);
         return {
             {Commit, u"commit"_s, tr("Commit the project. Back up its states too, which is not checked."),
              facts.isCommitted || isPlanned, tr("Commit…")},
@@ -95,9 +95,9 @@ public:
 private:
     bool hasOldModules() const { return m_project.modules.isRead && !m_project.modules.publishesAccounts; }
 
-    bool hasRun(review::RunResult result) const
+    bool hasRun(pending::RunResult result) const
     {
-        return std::ranges::contains(m_meta.runs[u"runs"_s].list(), result, review::resultOf);
+        return std::ranges::contains(m_meta.runs[u"runs"_s].list(), result, pending::resultOf);
     }
 
     bool inheritsAccounts() const

@@ -6,7 +6,7 @@
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
 #include "core/lifecycle/renameedits.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 #include "core/rules/mending.h"
 
 #include <QRegularExpression>
@@ -18,7 +18,7 @@ namespace {
 
 using config::ProjectEdit;
 
-void fixMissingEntry(Mending &m, const meta::MetaState &meta, const review::Pending &item)
+void fixMissingEntry(Mending &m, const meta::MetaState &meta, const pending::Pending &item)
 {
     constexpr qsizetype mostNames = 4;
     for (const QString &name : item.possibleNames.mid(0, mostNames)) {
@@ -38,8 +38,8 @@ void fixMissingEntry(Mending &m, const meta::MetaState &meta, const review::Pend
 void fixBlockedChange(Mending &m)
 {
     const meta::MetaState meta = lifecycle::withDeclaredMoves(m.configuration, m.meta());
-    const review::PendingChanges pending = review::pendingChanges(m.configuration, meta);
-    if (const review::Pending *item = pending.find({m.argument(u"kind"_s), m.argument(u"name"_s)}))
+    const pending::PendingChanges pending = pending::pendingChanges(m.configuration, meta);
+    if (const pending::Pending *item = pending.find({m.argument(u"kind"_s), m.argument(u"name"_s)}))
         fixMissingEntry(m, meta, *item);
 }
 

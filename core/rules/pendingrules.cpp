@@ -5,9 +5,9 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/model/singlefile.h"
-#include "core/review/changetext.h"
-#include "core/review/pendingchanges.h"
-#include "core/review/rowtext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/pendingchanges.h"
+#include "core/pending/rowtext.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 #include "core/terraform/sources.h"
@@ -17,8 +17,8 @@ using namespace Qt::StringLiterals;
 namespace csis::rules {
 namespace {
 
-using review::ChangeText;
-using review::Pending;
+using pending::ChangeText;
+using pending::Pending;
 
 bool isImmutable(const Pending &item, const SettingChange &change)
 {
@@ -70,7 +70,7 @@ void checkImmutable(const Subject &subject, Findings &findings)
 
 Advice adviceOnRow(const events::PendingItem &item)
 {
-    return {review::RowText::describe(item, u" · "_s), review::RowText::advice(item).remedies};
+    return {pending::RowText::describe(item, u" · "_s), pending::RowText::advice(item).remedies};
 }
 
 // The instances on which the next apply revokes the access of the same people.
@@ -157,9 +157,9 @@ void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
             return (change.isInside && !whole.inside.isEmpty()) || isImmutable(whole, change) ||
                    (item.obstacle.isEmpty() && change.obstacle.isEmpty()) == areBlocked;
         });
-        if (item.settings.isEmpty() && (areBlocked ? item.obstacle.isEmpty() : !review::isApplicable(item)))
+        if (item.settings.isEmpty() && (areBlocked ? item.obstacle.isEmpty() : !pending::isApplicable(item)))
             continue;
-        if (!areBlocked && review::consequenceOf(item) < Consequence::LostProtection)
+        if (!areBlocked && pending::consequenceOf(item) < Consequence::LostProtection)
             continue;
         Diagnostic &found = findings.add(item.ref(), u"name"_s, ChangeText::describe(item));
         if (!item.settings.isEmpty())

@@ -3,7 +3,7 @@
 #include "core/rules/reviewwarnings.h"
 
 #include "core/meta/applied.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 
 #include <QSet>
 
@@ -43,10 +43,10 @@ void addSourcesOfNew(QSet<const model::Item *> &items, const config::Configurati
 
 QSet<const model::Item *> touchedItems(const config::Configuration &project, const meta::MetaState &meta)
 {
-    using enum review::Pending::Action;
+    using enum pending::Pending::Action;
     QSet<const model::Item *> items;
-    const review::PendingChanges pending = review::pendingChanges(project, meta);
-    for (const review::Pending &change : pending.items) {
+    const pending::PendingChanges pending = pending::pendingChanges(project, meta);
+    for (const pending::Pending &change : pending.items) {
         items << project.item(
             change.kind == "accounts"_L1 ? model::ItemRef{u"runtime_builders"_s, change.name} : change.ref());
         for (const SettingChange &setting : change.settings)

@@ -4,7 +4,7 @@
 
 #include "core/base/placeholders.h"
 #include "core/base/plainmessage.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -102,9 +102,9 @@ QList<Diagnostic> validate(const Subject &asked)
     const Facts facts(asked.configuration);
     Subject subject = asked;
     subject.facts = &facts;
-    review::PendingChanges pending;
+    pending::PendingChanges pending;
     if (!subject.pending)
-        subject.pending = &(pending = review::pendingChanges(subject.configuration, subject.meta));
+        subject.pending = &(pending = pending::pendingChanges(subject.configuration, subject.meta));
     QList<Diagnostic> found;
     for (const Rule &rule : allRules()) {
         if (!rule.judge)

@@ -8,7 +8,7 @@
 #include "core/meta/records.h"
 #include "core/yaml/reader.h"
 
-namespace csis::review {
+namespace csis::pending {
 struct PendingChanges;
 }
 
@@ -27,7 +27,7 @@ struct Subject {
     const live::AccountLook *account = nullptr;        ///< what the account answered; null: not asked
     const Facts *facts = nullptr; ///< looked up by validate for all rules
     QMap<QString, QByteArray> moduleVariables = {}; ///< variables.tf of the project's modules, by module; absent if not read
-    const review::PendingChanges *pending = nullptr; ///< found by validate, unless the caller has them
+    const pending::PendingChanges *pending = nullptr; ///< found by validate, unless the caller has them
     bool loads = true; ///< otherwise entries and values may be missing, which looks like a change
     bool isForStudio = false; ///< which tints pending changes, and reports only those that lose something
     QHash<QString, yaml::Document> documents = {}; ///< as they are written

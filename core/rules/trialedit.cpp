@@ -5,7 +5,7 @@
 #include "core/config/projectedit.h"
 #include "core/config/sharededit.h"
 #include "core/model/singlefile.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "core/yaml/writtentree.h"
 
 #include <QCoreApplication>
@@ -23,7 +23,7 @@ QStringList identityOf(const model::ItemRef &item, const SettingChange &change)
 QSet<QStringList> differencesIn(const Verdict &verdict)
 {
     QSet<QStringList> all;
-    for (const review::Pending &item : verdict.pending.items) {
+    for (const pending::Pending &item : verdict.pending.items) {
         all.insert({item.kind, item.name, QString::number(int(item.action))});
         for (const SettingChange &change : item.settings)
             all.insert(identityOf(item.ref(), change));
@@ -128,7 +128,7 @@ Result<QList<FileEdit>> revertEdits(const config::SourceTree &tree, const model:
         u"edit.unsupported"_s,
         QCoreApplication::translate(
             "csis::rules", "%1 cannot be reverted by itself. Undo the edit, or write the applied value: %2")
-            .arg(review::ChangeText::key(change), change.before));
+            .arg(pending::ChangeText::key(change), change.before));
 }
 
 } // namespace csis::rules

@@ -99,7 +99,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
             return finding.severity == Severity::Error && finding.id != "secrets.no-identity"_L1
                 && !finding.id.startsWith("account."_L1); // a run asks no account before its plan
         };
-        verdict.pending = review::pendingChanges(configuration, moved, {.omitsUnseen = true});
+        verdict.pending = pending::pendingChanges(configuration, moved, {.omitsUnseen = true});
         const Subject subject{configuration, moved, run.dryRun, tree.files.value(config::stateReportFile), {}, outside.executables.get(),
                               outside.account.get(), nullptr, {}, &verdict.pending, std::ranges::none_of(verdict.diagnostics, stops), true,
                               config::activeDocuments(verdict.loaded.documents, configuration)};

@@ -7,7 +7,7 @@
 #include "core/live/account.h"
 #include "core/live/executables.h"
 #include "core/meta/records.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 #include "core/rules/silence.h"
 
 #include <QMap>
@@ -28,7 +28,7 @@ struct Verdict {
     bool emitted = false;          ///< an emission was made; without one the preview keeps its last good state
     QString stopped;               ///< why there is no emission, in words
     meta::MetaState meta;
-    review::PendingChanges pending; ///< empty if the project does not load
+    pending::PendingChanges pending; ///< empty if the project does not load
     config::SourceTree tree;       ///< that was judged; what its documents were read from
     /// Files as stored below generated/ and meta-state/, to compare the emission with.
     std::shared_ptr<const QMap<QString, QByteArray>> onDisk;

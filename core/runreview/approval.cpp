@@ -165,7 +165,7 @@ bool Approval::coversTeardown(const QString &root, const Review &now) const
     const auto wasAnnounced = [this](const ItemChanges &item) {
         const auto row = std::ranges::find(m_shown.rows, item.item, &ChangeRow::item);
         return item.isTeardown && row != m_shown.rows.end() &&
-               (row->verb == review::Verb::LaunchAndRemove || row->verb == review::Verb::VerifyAndRemove);
+               (row->verb == pending::Verb::LaunchAndRemove || row->verb == pending::Verb::VerifyAndRemove);
     };
     return !now.loading && items.removeIf(wasAnnounced) > 0 &&
            std::ranges::all_of(items, [](const ItemChanges &item) { return isExpected({}, item); });
@@ -207,7 +207,7 @@ QStringList Approval::news(const events::Ask &question, const Review &now) const
         const qsizetype before = lines.size();
         if (isNew || ReviewText::heading(*shown) != ReviewText::heading(*row))
             lines.append(ReviewText::heading(*row));
-        for (const review::ChangeLine &line : row->lines) {
+        for (const pending::ChangeLine &line : row->lines) {
             if (isNew || !shown->lines.contains(line))
                 lines.append(u"%1: %2"_s.arg(row->title, line.text));
         }

@@ -4,7 +4,7 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/base/remedies.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "core/runreview/approval.h"
 #include "core/runreview/gatetext.h"
 #include "core/runreview/reviewtext.h"
@@ -19,9 +19,9 @@ using namespace Qt::StringLiterals;
 namespace csis::runreview {
 namespace {
 
-using review::ChangeLine;
-using review::ChangeText;
-using review::RowText;
+using pending::ChangeLine;
+using pending::ChangeText;
+using pending::RowText;
 
 // Whether it is a policy or a setting of a role or a bucket that `bootstrap` manages.
 bool isAccountPart(const ResourceChange &resource)
@@ -49,7 +49,7 @@ void mergePass(ItemChanges &whole, const ItemChanges &pass)
 events::PendingItem asPlanned(events::PendingItem pending, const ItemChanges &planned, const Review &review)
 {
     using enum events::PendingItem::Action;
-    const bool archives = RowText::verbOf(pending) == review::Verb::Archive;
+    const bool archives = RowText::verbOf(pending) == pending::Verb::Archive;
     pending.kind = planned.item.kind;
     if (planned.action <= ReviewAction::Replace && planned.destroysData && !archives) {
         // The side effects of a blocked plan are never listed.
@@ -112,9 +112,9 @@ QList<ChangeLine> accountLines(const ItemChanges &planned, const events::Pending
 
 } // namespace
 
-review::Verb verbOfAction(ReviewAction action)
+pending::Verb verbOfAction(ReviewAction action)
 {
-    using enum review::Verb;
+    using enum pending::Verb;
     constexpr std::array verbs{Delete, Replace, StopManaging, Update, Create, Import, Rename};
     return verbs.at(std::size_t(action));
 }
@@ -156,7 +156,7 @@ bool ChangeRows::isIncidental(const ItemChanges &shared) const
     if (!shared.isExposed && std::ranges::all_of(shared.resources, follows))
         return true;
     const bool hasListedItem = std::ranges::any_of(m_forecast, [&](const events::PendingItem &one) {
-        return one.root == shared.root && review::isApplicable(one);
+        return one.root == shared.root && pending::isApplicable(one);
     });
     return hasListedItem && shared.action == Update && !m_subjects.contains(shared.item) &&
            (m_review.loading || isExpected(m_forecast, shared));
@@ -180,15 +180,15 @@ void ChangeRows::collect(const events::Forecast &forecast)
     // or whether a new account lacks anything.
     std::ranges::stable_sort(m_order, {}, [this](const model::ItemRef &item) {
         return item.kind == aws::accountsKind
-                   ? review::Verb::Prepare
-                   : std::min(RowText::verbOf(m_subjects[item].pending), review::Verb::Restore);
+                   ? pending::Verb::Prepare
+                   : std::min(RowText::verbOf(m_subjects[item].pending), pending::Verb::Restore);
     });
     const qsizetype listed = m_order.size();
     for (const events::PendingItem &one : forecast.drift)
         subjectOf(one.ref()) = {.pending = one};
     for (const model::ItemRef &item : std::as_const(m_order))
         m_forecast.append(m_subjects[item].pending);
-    m_common = review::CommonChanges(m_forecast);
+    m_common = pending::CommonChanges(m_forecast);
     const bool isAccount = m_review.kind == events::RunKind::Bootstrap;
     for (ItemChanges one : std::as_const(m_review.items)) {
         const bool isPlanned = std::ranges::contains(m_review.gates, one.root, &events::Gate::root);
@@ -234,7 +234,7 @@ ChangeRow ChangeRows::rowOf(const model::ItemRef &item, const Subject &subject) 
                            .hasUnknown = pending.hasUnknownPrice},
                   .isApplicable = planned ||
                                   (!pending.changedInAws.isEmpty() && pending.obstacle.isEmpty()) ||
-                                  review::isApplicable(pending)};
+                                  pending::isApplicable(pending)};
     if (pending.action == events::PendingItem::Action::Create)
         row.description = ChangeText::creationPhrases(pending).join(u", "_s);
     for (const ChangeLine &line : std::exchange(row.lines, {}))
@@ -385,7 +385,7 @@ void ChangeRows::addUnlisted(ChangeRow &row, const Subject &subject) const
                                                               : ChangeLine::Weight::Irreversible});
         }
     }
-    if (planned.destroysData && row.weight() == ChangeLine::Weight::Routine && row.verb != review::Verb::Move)
+    if (planned.destroysData && row.weight() == ChangeLine::Weight::Routine && row.verb != pending::Verb::Move)
         add({tr("This change destroys data."), ChangeLine::Weight::Loss});
 }
 
@@ -507,7 +507,7 @@ void ChangeRows::addOutcome(ChangeRow &row, const Subject &subject) const
     if (const auto found = std::ranges::find(m_review.resources, row.item, &DeployedResource::item);
         found != m_review.resources.end() && row.state == Done)
         row.result = found->address.isEmpty() ? found->id : u"%1 · %2"_s.arg(found->id, found->address);
-    if (row.state == Done && row.verb == review::Verb::Create && !row.result.isEmpty() &&
+    if (row.state == Done && row.verb == pending::Verb::Create && !row.result.isEmpty() &&
         row.item.kind == "instances"_L1 && !m_review.sandbox)
         row.remedies.append({Remedies::connect(row.item.name), row.item});
     if (row.state == Failed || row.state == Blocked) {

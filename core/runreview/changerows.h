@@ -8,7 +8,7 @@
 
 namespace csis::runreview {
 
-review::Verb verbOfAction(ReviewAction action);
+pending::Verb verbOfAction(ReviewAction action);
 
 /// Makes the rows of a review. The pending changes give each row its place and its words. The plans add what
 /// those lack, and the apply adds the progress and the result.
@@ -57,7 +57,7 @@ private:
     QHash<model::ItemRef, events::PendingItem> m_left;
     QHash<QString, QStringList> m_mountedOn; ///< by storage
     QList<events::PendingItem> m_forecast;
-    review::CommonChanges m_common;
+    pending::CommonChanges m_common;
 };
 
 } // namespace csis::runreview

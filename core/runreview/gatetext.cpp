@@ -3,7 +3,7 @@
 #include "core/runreview/gatetext.h"
 
 #include "core/gate/datalesstypes.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "core/runreview/gatereview.h"
 #include "core/runreview/reviewtext.h"
 
@@ -24,7 +24,7 @@ QString namesWhere(const Review &review, const std::function<bool(const ItemChan
                              : one.item.name);
     }
     names.removeDuplicates();
-    return review::ChangeText::names(names);
+    return pending::ChangeText::names(names);
 }
 
 } // namespace
@@ -118,7 +118,7 @@ QString GateText::passed(const Review &review)
     if (!exposed(true).isEmpty())
         sentences.append(tr("Wider access to the project's shared resources is allowed."));
     add(later.size() == 1 ? tr("It checks %1 before that changes.") : tr("It checks %1 before they change."),
-        review::ChangeText::list(later));
+        pending::ChangeText::list(later));
     if (later.isEmpty() && review.hasUnplannedRoots)
         sentences.append(tr("It checks the rest before that changes."));
     return sentences.join(u' ');
@@ -155,7 +155,7 @@ QString GateText::result(const Review &review)
 
 QString GateText::evidence(const Review &review, const ItemChanges &item, const events::Change &change)
 {
-    using enum review::Verb;
+    using enum pending::Verb;
     if (change.sanction == gate::Sanction::Refused)
         return tr("Blocked, because nothing requests that.");
     if (change.actionReason == "replace_because_tainted"_L1)
@@ -167,7 +167,7 @@ QString GateText::evidence(const Review &review, const ItemChanges &item, const 
     if (review.kind != events::RunKind::Project)
         return GateReview::tr("Allowed by the gate: %1")
             .arg(change.declaredBy.isEmpty() ? change.reason : change.declaredBy);
-    const QMap<review::Verb, QString> requests{
+    const QMap<pending::Verb, QString> requests{
         {Delete, tr("Allowed, because you removed it from the project.")},
         {Replace, tr("Allowed, because its replacement is requested.")},
         {RollBack, tr("Allowed, because you requested the rollback.")},

@@ -6,7 +6,7 @@
 #include "core/cost/plancost.h"
 #include "core/events/notices.h"
 #include "core/model/item.h"
-#include "core/review/commonchanges.h"
+#include "core/pending/commonchanges.h"
 
 #include <QDateTime>
 #include <QMap>
@@ -100,10 +100,10 @@ struct ChangeRow
 
     model::ItemRef item;
     QString title;
-    review::Verb verb = review::Verb::Update;
+    pending::Verb verb = pending::Verb::Update;
     QString description = {}; ///< the main settings of a new item
-    QList<review::ChangeLine> lines = {};
-    QList<review::ChangeLine> commonLines =
+    QList<pending::ChangeLine> lines = {};
+    QList<pending::ChangeLine> commonLines =
         {}; ///< `Review::commonChanges` has these, so they are not in `lines`
     cost::Difference cost = {};
     bool isApplicable = true; ///< the run does at least a part of it
@@ -123,10 +123,10 @@ struct ChangeRow
     bool exceedsList = false; ///< its plan holds more than the pending changes
 
     bool operator==(const ChangeRow &) const = default;
-    review::ChangeLine::Weight weight() const
+    pending::ChangeLine::Weight weight() const
     {
-        return lines.isEmpty() ? review::ChangeLine::Weight::Routine
-                               : std::ranges::max_element(lines, {}, &review::ChangeLine::weight)->weight;
+        return lines.isEmpty() ? pending::ChangeLine::Weight::Routine
+                               : std::ranges::max_element(lines, {}, &pending::ChangeLine::weight)->weight;
     }
 };
 
@@ -197,13 +197,13 @@ struct Review
     QList<ChangeRow> rows = {}; ///< of a project or of `bootstrap`; their order never changes during a run
     /// Shared resources that only follow from `rows`. Only JSON lists them.
     QList<ChangeRow> incidentalRows = {};
-    QList<review::CommonChange> commonChanges = {}; ///< access, and what several rows share
+    QList<pending::CommonChange> commonChanges = {}; ///< access, and what several rows share
     QStringList news = {};                          ///< what a second question has that was not approved
 
     QStringList commonTexts() const
     {
         QStringList texts;
-        for (const review::CommonChange &change : commonChanges)
+        for (const pending::CommonChange &change : commonChanges)
             texts.append(change.text);
         return texts;
     }

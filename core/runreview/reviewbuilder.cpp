@@ -7,7 +7,7 @@
 #include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "core/rules/rules.h"
 #include "core/runreview/changerows.h"
 #include "core/runreview/failurecause.h"
@@ -494,7 +494,7 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
     const bool hasCompared = m_remaining || (m_started.options.applies() &&
                                              events::meaningOf(m_notices) != events::Note::Meaning::Nothing);
     // A policy such as `protect` changes only meta-state.
-    if (m_forecast && std::ranges::any_of(m_forecast->items, review::isApplicable))
+    if (m_forecast && std::ranges::any_of(m_forecast->items, pending::isApplicable))
         return hasCompared && review.items.isEmpty() ? Applied : Planned;
     return review.items.isEmpty() &&
                    !any([](const RootReport &root) { return !root.gate || !root.gate->unchanged; })
@@ -584,7 +584,7 @@ Review ReviewBuilder::build() const
     addErrors(review);
     if (m_remaining && !m_remaining->unchecked.isEmpty())
         review.notices.append(events::makeNote(events::Notice::SettingsUnknown,
-                                               review::ChangeText::unknown(m_remaining->unchecked)));
+                                               pending::ChangeText::unknown(m_remaining->unchecked)));
     for (const events::Gate &gate : m_activity ? review.gates : QList<events::Gate>()) {
         for (const events::SideEffect &effect : gate.sideEffects) {
             if (gate.root == m_activity->step.root && effect.item.name == m_activity->step.item)

@@ -6,7 +6,7 @@
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
 #include "core/gate/valuediff.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "core/runreview/gatetext.h"
 
 #include <QRegularExpression>
@@ -119,7 +119,7 @@ QString markdownRows(const Review &review)
         lines.append(u"- "_s + markdownText(ReviewText::heading(row) +
                                             (row.status.isEmpty() ? QString() : u" · "_s + row.status)));
         QStringList below;
-        for (const review::ChangeLine &line : row.lines)
+        for (const pending::ChangeLine &line : row.lines)
             below.append(line.text);
         if (row.state != ChangeRow::State::Blocked) // its block has a section
             below << row.advice << remedyLines(review, row.remedies);
@@ -257,7 +257,7 @@ QString ReviewText::explanation(const Review &review)
         return tr("Nothing was applied.");
     case Applied:
         if (review.remaining && !review.leavesChanges())
-            return review::ChangeText::conclusion(*review.remaining, {}).first();
+            return pending::ChangeText::conclusion(*review.remaining, {}).first();
         return std::ranges::all_of(review.items, &ItemChanges::applied)
                    ? QString()
                    : tr("Only some of the changes were applied.");
@@ -307,7 +307,7 @@ QString ReviewText::item(const model::ItemRef &item, bool hidesRoot)
         return item.name;
     if (item.kind == "images"_L1)
         return tr("Image %1").arg(item.name);
-    return review::ChangeText::name(item);
+    return pending::ChangeText::name(item);
 }
 
 // The keys of the bootstrap module begin with the name in AWS.
@@ -334,12 +334,12 @@ QString ReviewText::title(const ItemChanges &changes, const Review &review)
 
 QString ReviewText::verb(const ChangeRow &row)
 {
-    return row.isApplicable ? review::RowText::word(row.verb) : review::RowText::tr("Not in effect");
+    return row.isApplicable ? pending::RowText::word(row.verb) : pending::RowText::tr("Not in effect");
 }
 
 QString ReviewText::description(const ChangeRow &row)
 {
-    return row.description.isEmpty() ? review::CommonChanges::labels(row.commonLines) : row.description;
+    return row.description.isEmpty() ? pending::CommonChanges::labels(row.commonLines) : row.description;
 }
 
 QString ReviewText::heading(const ChangeRow &row)
@@ -353,7 +353,7 @@ QString ReviewText::heading(const ChangeRow &row)
 QString ReviewText::plainText(const ChangeRow &row)
 {
     QStringList lines{heading(row)};
-    for (const review::ChangeLine &line : row.lines)
+    for (const pending::ChangeLine &line : row.lines)
         lines.append(line.text);
     return withoutCodeMarks((lines << row.advice).join(u'\n').trimmed());
 }
@@ -362,7 +362,7 @@ QString ReviewText::line(ChangeRow row)
 {
     QStringList phrases{row.description};
     QStringList sentences;
-    for (const review::ChangeLine &one : std::exchange(row.commonLines, {}) + row.lines)
+    for (const pending::ChangeLine &one : std::exchange(row.commonLines, {}) + row.lines)
         (one.text.endsWith(u'.') ? sentences : phrases).append(one.text);
     phrases.removeAll(QString());
     row.description = phrases.join(u"; "_s);

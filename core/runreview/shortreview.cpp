@@ -46,8 +46,8 @@ QString dropRoutineItems(Review &review)
 {
     review.items.removeIf(isRoutine);
     review.rows.removeIf([](const ChangeRow &row) {
-        return row.weight() == review::ChangeLine::Weight::Routine && row.advice.isEmpty() &&
-               row.verb > review::Verb::Archive;
+        return row.weight() == pending::ChangeLine::Weight::Routine && row.advice.isEmpty() &&
+               row.verb > pending::Verb::Archive;
     });
     for (events::Gate &gate : review.gates)
         gate.record.reset();

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "tests/review/texts.h"
+#include "tests/pending/texts.h"
 #include "tests/simulation/project.h"
 
 // Questions about the simulated account, by the names in the YAML.

@@ -4,7 +4,7 @@
 // real OpenTofu.
 #include "core/base/csv.h"
 #include "core/overview/summary.h"
-#include "core/review/historytext.h"
+#include "core/pending/historytext.h"
 #include "core/runreview/reviewtext.h"
 #include "tests/simulation/lab.h"
 
@@ -107,8 +107,8 @@ private Q_SLOTS:
         SimulatedAccount().refuse(u"module.storage_extra.aws_ebs_volume.this"_s, u"VolumeLimitExceeded"_s);
         CSIS_ENDS_WITH(project.apply(), 1);
         QCOMPARE(attentionOf(project), u"The last apply failed, and some changes are not applied."_s);
-        const review::HistoryEntry failed = review::applyHistory(project.validate().meta).first();
-        QCOMPARE(review::HistoryText::change(failed.changes.value(0)), u"Create extra, not finished"_s);
+        const pending::HistoryEntry failed = pending::applyHistory(project.validate().meta).first();
+        QCOMPARE(pending::HistoryText::change(failed.changes.value(0)), u"Create extra, not finished"_s);
 
         project.edit("{name: data}\n  - ", "");
         CSIS_ENDS_WITH(project.apply(), 1);
@@ -147,7 +147,7 @@ private Q_SLOTS:
             QCOMPARE(rowsOf(run.questions.first()), u"probe: %1: Planned"_s.arg(verb));
             QCOMPARE(run.questions.first().namesToConfirm(), QStringList());
             QCOMPARE(rowsOf(run.review), u"probe: %1: Done"_s.arg(verb));
-            QCOMPARE(run.review.rows.first().weight(), review::ChangeLine::Weight::Routine);
+            QCOMPARE(run.review.rows.first().weight(), pending::ChangeLine::Weight::Routine);
             QVERIFY(!run.review.cost.value_or(cost::Difference()).removesUsage);
             QCOMPARE(run.review.rows.first().cost.addsUsage, verb.startsWith("Launch"_L1));
             QCOMPARE(attentionOf(project), QString());
@@ -257,12 +257,12 @@ private Q_SLOTS:
         QCOMPARE(second.review.status, runreview::Review::Status::NoChanges);
 
         // It has no commit of the first one, so only the backend can have told it.
-        QList<review::HistoryEntry> history = review::applyHistory(project.validate().meta);
+        QList<pending::HistoryEntry> history = pending::applyHistory(project.validate().meta);
         history.removeIf(
-            [](const review::HistoryEntry &one) { return !one.concerns({u"storages"_s, u"data"_s}); });
+            [](const pending::HistoryEntry &one) { return !one.concerns({u"storages"_s, u"data"_s}); });
         QCOMPARE(history.size(), 1);
-        const QStringList cells = csv::read(*csv::decode(review::HistoryText::csv(history)))->last().cells;
-        using enum review::HistoryText::Column;
+        const QStringList cells = csv::read(*csv::decode(pending::HistoryText::csv(history)))->last().cells;
+        using enum pending::HistoryText::Column;
         QVERIFY2(cells[int(Who)].contains(QSysInfo::machineHostName()), qPrintable(cells[int(Who)]));
         QCOMPARE(cells[int(Result)], u"applied"_s);
         QCOMPARE(cells[int(Commit)], u"not committed"_s);

@@ -340,7 +340,7 @@ private Q_SLOTS:
         project.edit("ia_days: 30", "ia_days: 60", u"storages/storages.yaml"_s);
         CSIS_ENDS_WITH(project.command("apply --yes --no-readiness-check --only-builder shares"), 0);
         QStringList left;
-        for (const review::Pending &item : project.validate().pending.items)
+        for (const pending::Pending &item : project.validate().pending.items)
             left.append(item.name);
         QCOMPARE(left.join(u' '), u"results scratch analysis"_s); // which mounts one of them
         QVERIFY(!QDir(project.path(u"generated/storage/disks/storage-generation"_s)).isEmpty());

@@ -28,7 +28,7 @@ preview::ComparisonPtr filesWithoutChanges(const rules::Verdict &shown, const mo
 {
     constexpr qsizetype mostChanges = 8; // each takes several validations
     const rules::Verdict unedited = rules::validateEdited(shown.tree);
-    const review::Pending *pending = unedited.pending.find(item);
+    const pending::Pending *pending = unedited.pending.find(item);
     if (!pending || pending->settings.size() > mostChanges)
         return nullptr;
     rules::Verdict reverted = unedited;
@@ -69,10 +69,10 @@ void AppliedCode::update()
     State next{m_workspace->views(), verdict->pending, recordsOfApplies(verdict->tree), {}, {}};
     if (next.records != m_state.records)
         m_state = {};
-    for (const review::Pending &pending : verdict->pending.items) {
+    for (const pending::Pending &pending : verdict->pending.items) {
         const model::ItemRef item = pending.ref();
         next.changed.insert(item);
-        if (pending.action == review::Pending::Action::Create)
+        if (pending.action == pending::Pending::Action::Create)
             continue;
         if (m_state.files.contains(item))
             next.files.insert(item, m_state.files.value(item));

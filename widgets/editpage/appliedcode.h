@@ -17,7 +17,7 @@ public:
 
     /// These two belong to the last text without errors. The views are null if there was none.
     const ViewsPtr &views() const { return m_state.views; }
-    const review::PendingChanges &pending() const { return m_state.pending; }
+    const pending::PendingChanges &pending() const { return m_state.pending; }
 
     /// Empty if it is not known. If that can change, found() follows.
     QByteArray text(const model::ItemRef &item, const QString &path);
@@ -33,7 +33,7 @@ private:
     struct State
     {
         ViewsPtr views;
-        review::PendingChanges pending;
+        pending::PendingChanges pending;
         QList<QByteArray> records;
         QSet<model::ItemRef> changed;
         QHash<model::ItemRef, preview::ComparisonPtr> files; ///< null where regenerating failed

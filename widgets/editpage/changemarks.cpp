@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/editpage/changemarks.h"
 
-#include "core/review/changetext.h"
-#include "core/review/rowtext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/rowtext.h"
 #include "core/yaml/lineshape.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/linemarks.h"
@@ -19,7 +19,7 @@ namespace csis::shell {
 namespace {
 
 // A key that is not written has the place of its whole entry, of which only the first line is marked.
-int lastMarkedLine(const review::Pending &item, const SettingChange &change)
+int lastMarkedLine(const pending::Pending &item, const SettingChange &change)
 {
     return (change.location == item.location ? change.location.range.begin : change.location.range.end).line;
 }
@@ -43,16 +43,16 @@ ChangeMarks::ChangeMarks(Workspace *workspace)
 
 QString ChangeMarks::describe(const SettingChange &change)
 {
-    return tr("%1 (not applied yet)").arg(review::ChangeText::setting(change));
+    return tr("%1 (not applied yet)").arg(pending::ChangeText::setting(change));
 }
 
-bool ChangeMarks::isMarkedAsNew(const rules::Verdict &verdict, const review::Pending &item)
+bool ChangeMarks::isMarkedAsNew(const rules::Verdict &verdict, const pending::Pending &item)
 {
-    return item.action == review::Pending::Action::Create &&
+    return item.action == pending::Pending::Action::Create &&
            !(verdict.meta.storageState.isEmpty() && verdict.meta.launchParams.isEmpty());
 }
 
-QList<int> ChangeMarks::linesOf(const review::Pending &item, const SettingChange &change,
+QList<int> ChangeMarks::linesOf(const pending::Pending &item, const SettingChange &change,
                                 const LineMap &toText, const QTextDocument &text)
 {
     const int first = toText.line(change.location.file, change.location.range.begin.line);
@@ -89,12 +89,12 @@ void ChangeMarks::refresh()
         if (texts.size() < mostTexts && !texts.contains(text))
             texts.append(text);
     };
-    for (const review::Pending &item : m_workspace->verdict()->pending.items) {
+    for (const pending::Pending &item : m_workspace->verdict()->pending.items) {
         if (byLine.size() > mostMarks)
             break;
         if (item.location.file == file && isMarkedAsNew(*m_workspace->verdict(), item)) {
             const SourceRange entry = toText.map(item.location).range;
-            const QString text = review::RowText::describe(item);
+            const QString text = pending::RowText::describe(item);
             for (int line = entry.begin.line; line <= entry.end.line; ++line)
                 mark(line, look::Role::Create, text);
         }
@@ -121,7 +121,7 @@ std::optional<ChangeMarks::Change> ChangeMarks::changeAtCursor() const
     const QString file = m_workspace->tabs()->currentFile();
     const int line = m_workspace->shown().fromText.line(file, shown->editor()->caretLine());
     std::optional<Change> found;
-    for (const review::Pending &item : m_workspace->verdict()->pending.items) {
+    for (const pending::Pending &item : m_workspace->verdict()->pending.items) {
         for (const SettingChange &change : item.settings) {
             const SourceRange &range = change.location.range;
             const bool isOnLine = change.location.file == file && range.begin.line <= line &&
@@ -133,7 +133,7 @@ std::optional<ChangeMarks::Change> ChangeMarks::changeAtCursor() const
         }
     }
     // On any other line of an item, a single change is meant all the same.
-    const review::Pending *selected = m_workspace->verdict()->pending.find(m_workspace->selection()->item());
+    const pending::Pending *selected = m_workspace->verdict()->pending.find(m_workspace->selection()->item());
     if (!found && selected && selected->settings.size() == 1 && selected->settings.first().owner.isEmpty())
         found = {selected->ref(), selected->settings.first()};
     return found;

@@ -16,9 +16,9 @@ public:
     /// As in "size: 20 → 30 (not applied yet)".
     static QString describe(const SettingChange &change);
     /// Before the first apply everything is new, and nothing is marked.
-    static bool isMarkedAsNew(const rules::Verdict &verdict, const review::Pending &item);
+    static bool isMarkedAsNew(const rules::Verdict &verdict, const pending::Pending &item);
     /// The lines of `text` that a change is marked on: the entries that a list has gained, or else its key.
-    static QList<int> linesOf(const review::Pending &item, const SettingChange &change, const LineMap &toText,
+    static QList<int> linesOf(const pending::Pending &item, const SettingChange &change, const LineMap &toText,
                               const QTextDocument &text);
 
 private:

@@ -3,7 +3,7 @@
 #include "widgets/editpage/hclpanel.h"
 
 #include "core/model/singlefile.h"
-#include "core/review/rowtext.h"
+#include "core/pending/rowtext.h"
 #include "widgets/editpage/appliedcode.h"
 #include "widgets/editpage/changemarks.h"
 #include "widgets/editpage/rootpanel.h"
@@ -181,7 +181,7 @@ void HclPanel::showSetting(const preview::ComparisonPtr &files)
     };
     const auto &pending = m_applied->pending().items;
     const auto affected = std::ranges::find_if(
-        pending, [&](const review::Pending &item) { return std::ranges::any_of(item.settings, isOwn); });
+        pending, [&](const pending::Pending &item) { return std::ranges::any_of(item.settings, isOwn); });
     if (hasCode && listing.applied.isEmpty() && affected != pending.end())
         listing.applied = m_applied->text(affected->ref(), path());
     m_code->setListing(listing, code.lines);
@@ -200,14 +200,14 @@ void HclPanel::showHeader(const model::Item *item)
         return;
     m_title->setText(item->displayName);
     m_title->setToolTip(Qt::convertFromPlainText(path()));
-    const review::Pending *pending = m_applied->pending().find(item->ref());
+    const pending::Pending *pending = m_applied->pending().find(item->ref());
     if (preview::isLaunchScript(path()) && !(pending && pending->isDeleted())) {
         m_note->setText(tr("Its launch script, which runs once as root at the first boot"));
     } else if (pending) {
         const int room = std::max(m_note->width(), width() / 2) * 5 / 2; // three lines at most
         m_note->setText(m_note->fontMetrics().elidedText(headline(*pending), Qt::ElideRight, room));
         m_note->setToolTip(
-            Qt::convertFromPlainText(review::RowText::describe(*pending), Qt::WhiteSpaceNormal));
+            Qt::convertFromPlainText(pending::RowText::describe(*pending), Qt::WhiteSpaceNormal));
     } else if (const QStringList roots = sharedBy(*item); !roots.isEmpty()) {
         m_note->setText(
             tr("It affects %n root module(s): %1", nullptr, int(roots.size())).arg(roots.join(u", "_s)));
@@ -226,14 +226,14 @@ QStringList HclPanel::sharedBy(const model::Item &item) const
 }
 
 // The most serious consequence comes first, because the end may not fit.
-QString HclPanel::headline(const review::Pending &pending) const
+QString HclPanel::headline(const pending::Pending &pending) const
 {
-    if (pending.settings.isEmpty() || pending.action == review::Pending::Action::Create)
-        return review::RowText::describe(pending, u" · "_s);
-    review::Pending sorted = pending;
+    if (pending.settings.isEmpty() || pending.action == pending::Pending::Action::Create)
+        return pending::RowText::describe(pending, u" · "_s);
+    pending::Pending sorted = pending;
     std::ranges::stable_sort(sorted.settings, std::greater(), &SettingChange::consequence);
-    QStringList texts = review::RowText::texts(sorted);
-    if (pending.action == review::Pending::Action::Replace)
+    QStringList texts = pending::RowText::texts(sorted);
+    if (pending.action == pending::Pending::Action::Replace)
         texts.prepend(m_item.kind == "instances"_L1 ? tr("The next apply replaces this instance")
                                                     : tr("The next apply replaces this storage"));
     return texts.join(u" · "_s);
@@ -309,10 +309,10 @@ void HclPanel::addChanges(preview::Listing &listing)
     for (const model::ItemRef &ref : std::as_const(contributors)) {
         const bool ownsFile =
             preview::isLaunchScript(path()) ? ref == m_item : !preview::moduleCallIn(m_file, ref).isEmpty();
-        const review::Pending *pending = ownsFile ? m_applied->pending().find(ref) : nullptr;
+        const pending::Pending *pending = ownsFile ? m_applied->pending().find(ref) : nullptr;
         if (!pending || !project->item(ref))
             continue;
-        if (pending->action == review::Pending::Action::Create) {
+        if (pending->action == pending::Pending::Action::Create) {
             const bool isMarked = ChangeMarks::isMarkedAsNew(*m_workspace->verdict(), *pending);
             for (int line = isMarked ? int(m_file.bytes.count('\n')) : 0; line > 0; --line)
                 listing.marks.insert(line - 1, preview::LineMark::Added);

@@ -42,7 +42,7 @@ private:
     void showRoot(const RootModule &root);
     void showHeader(const model::Item *item);
     QStringList sharedBy(const model::Item &item) const;
-    QString headline(const review::Pending &pending) const;
+    QString headline(const pending::Pending &pending) const;
     QString reasonForNoCode(const model::Item *item) const;
     QString reasonForNoCode(const preview::SettingCode &code) const;
     preview::LineRange linesOf(const model::Item &item, const QString &key, QStringList words = {}) const;

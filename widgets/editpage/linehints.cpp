@@ -3,7 +3,7 @@
 #include "widgets/editpage/linehints.h"
 
 #include "core/cost/costtext.h"
-#include "core/review/rowtext.h"
+#include "core/pending/rowtext.h"
 #include "core/rules/decidedvalues.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/linenotes.h"
@@ -136,13 +136,13 @@ void LineHints::addInstance(const model::Instance &instance)
         add(where, cost::CostText::hardware(brief));
     }
     if (instance.schedule && !(instance.schedule->start.isEmpty() && instance.schedule->stop.isEmpty()))
-        add(project->locate(instance.ref(), u"schedule"_s), review::RowText::schedule(*instance.schedule));
+        add(project->locate(instance.ref(), u"schedule"_s), pending::RowText::schedule(*instance.schedule));
 }
 
 void LineHints::addChanges(const QTextDocument &text)
 {
-    QMap<int, std::pair<const review::Pending *, const SettingChange *>> mostSerious;
-    for (const review::Pending &item : m_workspace->verdict()->pending.items) {
+    QMap<int, std::pair<const pending::Pending *, const SettingChange *>> mostSerious;
+    for (const pending::Pending &item : m_workspace->verdict()->pending.items) {
         for (const SettingChange &change : item.settings) {
             if (!isInView(change.location))
                 continue;
@@ -161,14 +161,14 @@ void LineHints::addChanges(const QTextDocument &text)
     }
 }
 
-QString LineHints::consequence(const review::Pending &item, const SettingChange &change)
+QString LineHints::consequence(const pending::Pending &item, const SettingChange &change)
 {
     if (!change.obstacle.isEmpty())
         return tr("cannot be applied");
     if (change.key == "storages"_L1 && !item.detached.isEmpty() && !item.isDeleted())
         return tr("unmounts %1").arg(item.detached.join(u", "_s));
     if (change.key == "availability_zone"_L1 && item.kind == "storages"_L1 &&
-        review::RowText::verbOf(item) == review::Verb::Move)
+        pending::RowText::verbOf(item) == pending::Verb::Move)
         return tr("moves with its data");
     switch (change.consequence) {
     case Consequence::Deletion:
@@ -185,7 +185,7 @@ QString LineHints::consequence(const review::Pending &item, const SettingChange 
     case Consequence::InPlace:
         break;
     }
-    return review::RowText::line(change).weight == review::ChangeLine::Weight::Irreversible
+    return pending::RowText::line(change).weight == pending::ChangeLine::Weight::Irreversible
                ? tr("cannot shrink again")
                : tr("updated in place");
 }

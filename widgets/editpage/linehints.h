@@ -22,7 +22,7 @@ private:
     void addInstance(const model::Instance &instance);
     bool isInView(const Location &where) const;
     void add(const Location &where, const QString &hint);
-    static QString consequence(const review::Pending &item, const SettingChange &change);
+    static QString consequence(const pending::Pending &item, const SettingChange &change);
 
     Workspace *m_workspace;
     Location m_view; ///< the visible lines, as Workspace::verdict() counts them

@@ -5,8 +5,8 @@
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
 #include "core/lifecycle/runscope.h"
-#include "core/review/changetext.h"
-#include "core/review/rowtext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/rowtext.h"
 #include "core/runreview/changerows.h"
 #include "core/runreview/reviewtext.h"
 
@@ -23,8 +23,8 @@ struct PendingRows
 
 namespace {
 
-using review::ChangeText;
-using review::Pending;
+using pending::ChangeText;
+using pending::Pending;
 
 // An item without an entry leads to its record, whose key is indented by two columns.
 Location recordOf(const rules::Verdict &verdict, const Pending &item)
@@ -53,10 +53,10 @@ EffectLine lineOf(const rules::Verdict &verdict, const Pending &item, const QStr
         return line(look::Role::Create, u"chip-create"_s);
     if (item.action == Pending::Action::Destroy)
         return line(look::Role::Destroy, u"chip-destroy"_s);
-    if (review::consequenceOf(item) == Consequence::Replacement)
+    if (pending::consequenceOf(item) == Consequence::Replacement)
         return line(look::Role::Replace, u"chip-replace"_s);
-    if (!review::isApplicable(item) || !item.inside.revoked.isEmpty() ||
-        review::consequenceOf(item) >= Consequence::LostProtection)
+    if (!pending::isApplicable(item) || !item.inside.revoked.isEmpty() ||
+        pending::consequenceOf(item) >= Consequence::LostProtection)
         return line(look::Role::Warning, u"warning"_s);
     return line(look::Role::Change, item.formerName.isEmpty() ? u"chip-change"_s : u"chip-move"_s);
 }
@@ -94,7 +94,7 @@ Effects effectsOf(const rules::Verdict &verdict, int most, const Effects &before
         effects.lines.append(
             lineOf(verdict, *verdict.pending.find(row.item), runreview::ReviewText::plainText(row)));
     effects.count += int(pending.size());
-    for (const review::CommonChange &change : rows.commonChanges) {
+    for (const pending::CommonChange &change : rows.commonChanges) {
         const Pending &first = *verdict.pending.find(change.item);
         const SettingChange *cause = first.setting(change.key);
         if (hasRoom())
@@ -105,7 +105,7 @@ Effects effectsOf(const rules::Verdict &verdict, int most, const Effects &before
         const bool isAllNew = item.kind == aws::storagesKind ? verdict.meta.storageState.isEmpty()
                                                              : verdict.meta.launchParams.isEmpty();
         if (!isAllNew && !item.location.file.isEmpty())
-            effects.pending.insert(item.kind + u':' + item.name, review::RowText::describe(item));
+            effects.pending.insert(item.kind + u':' + item.name, pending::RowText::describe(item));
     }
     QStringList unknown;
     for (const model::ItemRef &item : verdict.pending.unknown)
@@ -122,10 +122,10 @@ QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict)
     QList<desk::MapMark> marks;
     for (const Pending &item : verdict.pending.items)
         marks.append({item.ref(),
-                      item.action == Pending::Action::Update && !review::isApplicable(item)
+                      item.action == Pending::Action::Update && !pending::isApplicable(item)
                           ? Differs
                           : byAction.at(std::size_t(item.action)),
-                      review::RowText::describe(item)});
+                      pending::RowText::describe(item)});
     return marks;
 }
 

@@ -18,9 +18,9 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
-QIcon verbIcon(review::Verb verb)
+QIcon verbIcon(pending::Verb verb)
 {
-    using enum review::Verb;
+    using enum pending::Verb;
     switch (verb) {
     case Delete:
         return look::icon(u"chip-destroy"_s, look::Role::Destroy);
@@ -131,7 +131,7 @@ void SavedPlanView::showPlan(const runreview::Review &review)
                                                                   : verbIcon(row.verb),
                 ReviewText::plainText(row), row.item);
     for (const QString &change : review.commonTexts())
-        addLine(verbIcon(review::Verb::Update), change);
+        addLine(verbIcon(pending::Verb::Update), change);
     if (const QString result = runreview::GateText::result(review); !result.isEmpty())
         addLine(look::icon(u"gate"_s, look::Role::Muted), result);
     m_list->setVisible(m_list->count() > 0);

@@ -15,7 +15,7 @@
 #include "core/model/distributions.h"
 #include "core/model/instancekeys.h"
 #include "core/model/registry.h"
-#include "core/operations/useraddition.h"
+#include "core/people/useraddition.h"
 #include "core/rules/trialedit.h"
 #include "widgets/effect/itemprice.h"
 #include "widgets/operations/builderrows.h"
@@ -96,9 +96,9 @@ QList<rules::KeyAccount> AddForm::accounts() const
     return all;
 }
 
-Result<operations::UserAddition> AddForm::userAddition() const
+Result<people::UserAddition> AddForm::userAddition() const
 {
-    operations::NewUser user{.name = m_values.value(u"name"_s),
+    people::NewUser user{.name = m_values.value(u"name"_s),
                              .accounts = accounts(),
                              .isAdmin =
                                  !(m_values.value(u"admin"_s) + m_values.value(groupAdminRow)).isEmpty(),
@@ -107,7 +107,7 @@ Result<operations::UserAddition> AddForm::userAddition() const
                              .uid = m_values.value(u"uid"_s)};
     const QString keys = m_values.value(u"public_keys"_s);
     return (keys.isEmpty() ? Result<void>() : user.addKeys(keys)).transform([&] {
-        return operations::UserAddition(
+        return people::UserAddition(
             m_project, m_verdict->meta,
             {.users = {user}, .restored = m_allowsFormerLogin ? QStringList{user.name} : QStringList()},
             m_published);
@@ -116,7 +116,7 @@ Result<operations::UserAddition> AddForm::userAddition() const
 
 Result<QList<FileEdit>> AddForm::userEdits(const QString &file) const
 {
-    return userAddition().and_then([&](const operations::UserAddition &addition) -> Result<QList<FileEdit>> {
+    return userAddition().and_then([&](const people::UserAddition &addition) -> Result<QList<FileEdit>> {
         if (!addition.problems().isEmpty())
             return failure(u"users.row"_s, addition.problems().first());
         config::ProjectEdit edit(m_verdict->loaded, m_verdict->tree.files);
@@ -128,7 +128,7 @@ Result<QList<FileEdit>> AddForm::userEdits(const QString &file) const
 bool AddForm::reusesLogin() const
 {
     return m_kind == "users"_L1 &&
-           userAddition().transform(&operations::UserAddition::reusesLogin).value_or(false);
+           userAddition().transform(&people::UserAddition::reusesLogin).value_or(false);
 }
 
 bool AddForm::givesKeys() const
@@ -167,7 +167,7 @@ QList<FormField> AddForm::userRows() const
                     {.name = u"members"_s,
                      .doc = tr("The user gets an account on the instances of this group."),
                      .form = {tr("Group")}}};
-    group.value = operations::usualGroup(m_project);
+    group.value = people::usualGroup(m_project);
     for (const model::Group &one : m_project.groups)
         group.options.append({one.name, one.displayName});
     group.options.append({{}, tr("None, and so no account")});
@@ -176,7 +176,7 @@ QList<FormField> AddForm::userRows() const
     admin.field.name = u"admins"_s;
     admin.field.doc = tr("Lists the user as an administrator of the group.");
     rows << group << admin << row(u"first_name"_s) << row(u"last_name"_s) << row(u"uid"_s);
-    rows.last().fallback = operations::UidChooser(m_project, m_verdict->meta).take({});
+    rows.last().fallback = people::UidChooser(m_project, m_verdict->meta).take({});
     for (FormField &one : rows) // the addition fills in the names that are left empty
         one.field.required = false;
     return rows;
@@ -434,7 +434,7 @@ QStringList AddForm::notes() const
 {
     if (m_kind != "users"_L1)
         return {};
-    const Result<operations::UserAddition> addition = userAddition();
+    const Result<people::UserAddition> addition = userAddition();
     return addition ? addition->fingerprints() + addition->warnings() + addition->notes() : QStringList();
 }
 

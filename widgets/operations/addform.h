@@ -68,7 +68,7 @@ private:
     QList<FormField> instanceRows() const;
     QList<FormField> requiredRows() const;
     QString fittingImage() const;
-    Result<operations::UserAddition> userAddition() const;
+    Result<people::UserAddition> userAddition() const;
     Result<QList<FileEdit>> userEdits(const QString &file) const;
     QMultiMap<QString, Diagnostic> accountProblems() const;
     QString valueOf(const FormField &row) const;

@@ -10,7 +10,7 @@
 
 namespace csis::shell {
 
-using operations::ColumnRole;
+using people::ColumnRole;
 
 ColumnSelector::ColumnSelector()
 {
@@ -22,7 +22,7 @@ ColumnSelector::ColumnSelector()
     grid->setVerticalSpacing(look::spaceTiny);
     for (const ColumnRole role : {Login, Key, GitHub, GitLab, Admin, FirstName, LastName}) {
         const int index = int(m_boxes.size());
-        auto *label = new QLabel(operations::ListColumns::label(role));
+        auto *label = new QLabel(people::ListColumns::label(role));
         auto *box = m_boxes[role] = new QComboBox;
         label->setBuddy(box);
         label->setForegroundRole(QPalette::PlaceholderText);
@@ -37,11 +37,11 @@ ColumnSelector::ColumnSelector()
     setEnabled(false);
 }
 
-void ColumnSelector::setColumns(const operations::ListColumns &columns)
+void ColumnSelector::setColumns(const people::ListColumns &columns)
 {
     if (columns.titles == m_titles && columns.withKeys == m_withKeys)
         return;
-    const operations::ColumnChoices before = choices();
+    const people::ColumnChoices before = choices();
     const bool isSameTable = std::exchange(m_titles, columns.titles) == columns.titles;
     m_withKeys = columns.withKeys;
     QStringList withKeys;
@@ -64,9 +64,9 @@ void ColumnSelector::setColumns(const operations::ListColumns &columns)
         Q_EMIT changed();
 }
 
-operations::ColumnChoices ColumnSelector::choices() const
+people::ColumnChoices ColumnSelector::choices() const
 {
-    operations::ColumnChoices chosen;
+    people::ColumnChoices chosen;
     for (const auto &[role, box] : m_boxes.asKeyValueRange()) {
         if (box->currentIndex() > 0)
             chosen.insert(role, box->currentData().toStringList());

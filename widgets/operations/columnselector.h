@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/listcolumns.h"
+#include "core/people/listcolumns.h"
 
 #include <QWidget>
 
@@ -19,14 +19,14 @@ public:
     ColumnSelector();
 
     /// Offers the columns of a list. The choices stay as long as its titles do.
-    void setColumns(const operations::ListColumns &columns);
-    operations::ColumnChoices choices() const;
+    void setColumns(const people::ListColumns &columns);
+    people::ColumnChoices choices() const;
 
 Q_SIGNALS:
     void changed();
 
 private:
-    QMap<operations::ColumnRole, QComboBox *> m_boxes;
+    QMap<people::ColumnRole, QComboBox *> m_boxes;
     QStringList m_titles;
     QList<qsizetype> m_withKeys;
 };

@@ -4,7 +4,7 @@
 
 #include "core/config/runtimes.h"
 #include "core/lifecycle/removals.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -96,7 +96,7 @@ CommandField CommandCatalog::deletedItemField() const
     const meta::MetaState &meta = m_workspace->verdict()->meta;
     const auto add = [&](const model::ItemRef &item, bool isGone) {
         if (isGone || !project->item(item))
-            field.choices.append({item.name, review::ChangeText::name(item), item.kind.chopped(1)});
+            field.choices.append({item.name, pending::ChangeText::name(item), item.kind.chopped(1)});
     };
     for (const auto &[name, record] : meta.storageState.asKeyValueRange())
         add({u"storages"_s, name}, record.state == "destroyed"_L1);

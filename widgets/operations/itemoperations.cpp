@@ -14,7 +14,7 @@
 #include "core/meta/resources.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
-#include "core/operations/userremoval.h"
+#include "core/people/userremoval.h"
 #include "core/rules/recordnames.h"
 #include "core/rules/trialedit.h"
 #include "core/rules/verdict.h"
@@ -152,7 +152,7 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
     made.notes += fallbackNotes(fallbacks, referrers);
     if (item.kind == "users"_L1) {
         for (const QString &line :
-             operations::UserRemoval(verdict->loaded, records, {item.name}).consequences())
+             people::UserRemoval(verdict->loaded, records, {item.name}).consequences())
             made.notes.append(forStudio(line));
         return made;
     }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/userlistsheet.h"
 
-#include "core/operations/useraddition.h"
+#include "core/people/useraddition.h"
 #include "core/rules/trialedit.h"
 #include "widgets/operations/columnselector.h"
 #include "widgets/operations/itemoperations.h"
@@ -37,7 +37,7 @@ void UserListSheet::open(Workspace *workspace)
     QObject::connect(list, &QPlainTextEdit::textChanged, columns, [list, columns] {
         const QString text = list->toPlainText();
         workElsewhere(
-            columns, [text] { return operations::readUserList(text).columns; },
+            columns, [text] { return people::readUserList(text).columns; },
             [list, columns, text](const auto &found) {
                 if (list->toPlainText() == text)
                     columns->setColumns(*found);
@@ -49,7 +49,7 @@ void UserListSheet::open(Workspace *workspace)
     restored->setPlaceholderText(tr("Login names of removed people, who get their files back"));
     const QComboBox *group = project.isSingleFile ? nullptr
                                                   : sheet->addChoice(tr("Group"), project.names(u"groups"_s),
-                                                                     operations::usualGroup(project));
+                                                                     people::usualGroup(project));
     QObject::connect(sheet->addButton(tr("Open a CSV file…")), &QPushButton::clicked, sheet,
                      [workspace, sheet, list] {
                          workspace->chooseUserList(sheet, [sheet, list](const Result<QString> &text) {
@@ -72,9 +72,9 @@ void UserListSheet::open(Workspace *workspace)
     sheet->open();
 }
 
-operations::UserList UserListSheet::Input::list() const
+people::UserList UserListSheet::Input::list() const
 {
-    operations::UserList read = operations::readUserListAs(text, columns);
+    people::UserList read = people::readUserListAs(text, columns);
     read.restored = QString(restored).replace(u',', u' ').split(u' ', Qt::SkipEmptyParts);
     return read;
 }
@@ -82,8 +82,8 @@ operations::UserList UserListSheet::Input::list() const
 EditSheet::Outcome UserListSheet::outcomeOf(const Input &input)
 {
     const rules::Verdict &verdict = *input.verdict;
-    const operations::UserList list = input.list();
-    const operations::UserAddition addition(*verdict.loaded.configuration, verdict.meta, list,
+    const people::UserList list = input.list();
+    const people::UserAddition addition(*verdict.loaded.configuration, verdict.meta, list,
                                             input.published);
     const int count = int(addition.users().size() + addition.gainers().size());
     const QStringList notes = list.notes + addition.warnings() + addition.notes();

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/userlist.h"
+#include "core/people/userlist.h"
 #include "widgets/operations/editsheet.h"
 
 #include <QCoreApplication>
@@ -25,13 +25,13 @@ private:
     {
         rules::VerdictPtr verdict;
         QString text;
-        operations::ColumnChoices columns;
+        people::ColumnChoices columns;
         QString restored; ///< names, as they were typed
         QString file;
         QString group;
         rules::PublishedKeys published;
 
-        operations::UserList list() const;
+        people::UserList list() const;
     };
 
     static EditSheet::Outcome outcomeOf(const Input &input);

@@ -4,8 +4,8 @@
 
 #include "core/base/placeholders.h"
 #include "core/lifecycle/moves.h"
-#include "core/operations/userremoval.h"
-#include "core/review/changetext.h"
+#include "core/people/userremoval.h"
+#include "core/pending/changetext.h"
 #include "core/rules/trialedit.h"
 #include "widgets/operations/itemoperations.h"
 
@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
-using operations::UserRemoval;
+using people::UserRemoval;
 
 QStringList declaredUsersAmong(const config::Configuration &project, const QList<model::ItemRef> &items)
 {
@@ -39,7 +39,7 @@ EditSheet::Outcome removalOf(const rules::VerdictPtr &verdict, const QStringList
     EditSheet::Outcome made;
     made.text = [verdict](const QString &file) { return verdict->tree.files.value(file); };
     made.apply = removalTitle(names.size());
-    made.undoText = UserRemovalSheet::tr("remove %1").arg(review::ChangeText::list(names));
+    made.undoText = UserRemovalSheet::tr("remove %1").arg(pending::ChangeText::list(names));
     if (names.isEmpty()) {
         made.explanation = UserRemovalSheet::tr("There is nobody to remove.");
         return made;
@@ -47,7 +47,7 @@ EditSheet::Outcome removalOf(const rules::VerdictPtr &verdict, const QStringList
     constexpr qsizetype mostNamed = 60; // more would push the preview out of the sheet
     made.explanation =
         UserRemovalSheet::tr("Removes these users and every mention of them: %1.")
-            .arg(names.size() > mostNamed ? review::ChangeText::list(names) : names.join(u", "_s));
+            .arg(names.size() > mostNamed ? pending::ChangeText::list(names) : names.join(u", "_s));
     const UserRemoval removal(
         verdict->loaded, lifecycle::withDeclaredMoves(*verdict->loaded.configuration, verdict->meta), names);
     made.edits = removal.edits(made.text);
@@ -84,7 +84,7 @@ void UserRemovalSheet::open(Workspace *workspace, const QList<model::ItemRef> &s
         UserRemoval::administratorsAmong(project, declaredUsersAmong(project, selected));
     EditSheet *sheet = makeEditSheet(workspace, tr("Remove users"), {});
     const QCheckBox *withAdministrators = sheet->addTick(tr("Also remove the administrators: %1")
-                                                             .arg(review::ChangeText::list(administrators))
+                                                             .arg(pending::ChangeText::list(administrators))
                                                              .replace(u'&', u"&&"_s),
                                                          false);
     sheet->setMake([=]() -> EditSheet::Job {

@@ -4,7 +4,7 @@
 
 #include "core/cost/costtext.h"
 #include "core/overview/overviewtext.h"
-#include "core/review/rowtext.h"
+#include "core/pending/rowtext.h"
 #include "widgets/overview/billedcommands.h"
 #include "widgets/overview/buttonrow.h"
 #include "widgets/overview/rowcommands.h"
@@ -108,7 +108,7 @@ QStringList ResourceDetails::describeInstance(const overview::DeployedRow &row) 
     if (!row.people.isEmpty())
         lines << tr("Accounts: %1").arg(row.people.join(u", "_s));
     if (row.schedule)
-        lines << tr("Schedule: %1").arg(review::RowText::schedule(*row.schedule));
+        lines << tr("Schedule: %1").arg(pending::RowText::schedule(*row.schedule));
     for (QString *time : {&report.time, report.upkeep.updates ? &report.upkeep.updates->time : nullptr}) {
         if (const QDateTime parsed = time ? QDateTime::fromString(*time, Qt::ISODate) : QDateTime();
             parsed.isValid())

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/historyview.h"
 
-#include "core/review/historytext.h"
+#include "core/pending/historytext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 #include "widgets/run/comparewindow.h"
@@ -25,10 +25,10 @@ namespace {
 
 enum HistoryColumn { What, Took };
 
-review::RunResult resultOfPastRun(const desk::PastRun &run)
+pending::RunResult resultOfPastRun(const desk::PastRun &run)
 {
-    using enum review::RunResult;
-    static const QHash<QString, review::RunResult> results{{u"refused"_s, Blocked}, {u"cancelled"_s, Declined}, {u"stopped"_s, Stopped}};
+    using enum pending::RunResult;
+    static const QHash<QString, pending::RunResult> results{{u"refused"_s, Blocked}, {u"cancelled"_s, Declined}, {u"stopped"_s, Stopped}};
     if (run.verdict != "ok"_L1)
         return results.value(run.verdict, Failed);
     if (!run.options.plans())
@@ -69,12 +69,12 @@ QString verdictWord(const desk::PastRun &run)
 {
     if (run.going)
         return HistoryView::tr("running");
-    return run.verdict.isEmpty() ? HistoryView::tr("interrupted") : review::HistoryText::result(resultOfPastRun(run));
+    return run.verdict.isEmpty() ? HistoryView::tr("interrupted") : pending::HistoryText::result(resultOfPastRun(run));
 }
 
-QIcon resultIcon(review::RunResult result)
+QIcon resultIcon(pending::RunResult result)
 {
-    using enum review::RunResult;
+    using enum pending::RunResult;
     if (result == Unknown)
         return look::icon(u"help"_s, look::Role::Muted);
     if (result == Declined || result == Stopped)

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/desk/pastrun.h"
-#include "core/review/runhistory.h"
+#include "core/pending/runhistory.h"
 #include "widgets/run/runchoice.h"
 
 #include <QWidget>
@@ -20,7 +20,7 @@ RunChoice choiceOf(const desk::PastRun &run);
 QString whenText(const QDateTime &when, const QDateTime &now);
 /// The word for how a run ended, or that it goes on.
 QString verdictWord(const desk::PastRun &run);
-QIcon resultIcon(review::RunResult result);
+QIcon resultIcon(pending::RunResult result);
 
 /// The runs that lie in the tree's folder, newest first; one that is going on is among them.
 class HistoryView : public QWidget

@@ -139,8 +139,8 @@ bool isSaidByRows(const events::Note &note, const runreview::Review &review)
 {
     using enum events::Notice;
     const bool isSettled = review.status > runreview::Review::Status::Applying ||
-                           std::ranges::contains(review.commonChanges, review::CommonChange::Topic::Access,
-                                                 &review::CommonChange::topic);
+                           std::ranges::contains(review.commonChanges, pending::CommonChange::Topic::Access,
+                                                 &pending::CommonChange::topic);
     return note.isDetail || events::isOfKind(note, PendingInside) ||
            (events::isOfKind(note, WillRevoke) && isSettled);
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/runname.h"
-#include "core/review/rowtext.h"
+#include "core/pending/rowtext.h"
 
 #include <QCoreApplication>
 
@@ -29,11 +29,11 @@ QString runName(const desk::PastRun &run)
     if (run.options.isDryRun())
         return RunName::tr("Dry run");
     QStringList parts;
-    QMap<review::Verb, QStringList> namesByVerb;
+    QMap<pending::Verb, QStringList> namesByVerb;
     for (const events::PendingItem &item : run.changes)
-        namesByVerb[review::RowText::verbOf(item)].append(item.name);
+        namesByVerb[pending::RowText::verbOf(item)].append(item.name);
     for (const auto &[verb, names] : namesByVerb.asKeyValueRange()) {
-        parts.append(review::RowText::task(verb, names.size() > 3
+        parts.append(pending::RowText::task(verb, names.size() > 3
                                                      ? RunName::tr("%n item(s)", nullptr, int(names.size()))
                                                      : names.join(u", "_s)));
     }

@@ -26,9 +26,9 @@ QString inColor(const QString &text, look::Role role)
                                                        withCodeSpans(text));
 }
 
-look::Role verbRole(review::Verb verb)
+look::Role verbRole(pending::Verb verb)
 {
-    using enum review::Verb;
+    using enum pending::Verb;
     if (verb == Delete)
         return look::Role::Destroy;
     return verb <= Archive ? look::Role::Replace : verb <= Update ? look::Role::Change : look::Role::Create;
@@ -53,13 +53,13 @@ QString tableRow(const QString &label, const QString &text, const QString &right
 // Red and the present tense are for what will happen.
 QString rowHtml(const runreview::ChangeRow &row)
 {
-    using enum review::ChangeLine::Weight;
+    using enum pending::ChangeLine::Weight;
     const bool isOff = row.state == RowState::Blocked || row.state == RowState::NotApplied;
     QStringList lines{u"<b>%1</b>"_s.arg(row.title.toHtmlEscaped())};
     if (const QString description = runreview::ReviewText::description(row); !description.isEmpty())
         lines.first() += u": "_s + description.toHtmlEscaped();
     bool isConditional = false;
-    for (const review::ChangeLine &line : row.lines) {
+    for (const pending::ChangeLine &line : row.lines) {
         if (line.weight == Routine || row.state == RowState::Done)
             lines.append(withCodeSpans(line.text));
         else if (isOff)
@@ -163,8 +163,8 @@ void SummaryCard::setReview(const runreview::Review &review, qsizetype limit, bo
 {
     m_rows.clear();
     for (runreview::ChangeRow row : review.rows) {
-        const bool needsAttention = row.weight() != review::ChangeLine::Weight::Routine ||
-                                    row.verb <= review::Verb::Archive || !row.advice.isEmpty() ||
+        const bool needsAttention = row.weight() != pending::ChangeLine::Weight::Routine ||
+                                    row.verb <= pending::Verb::Archive || !row.advice.isEmpty() ||
                                     !row.remedies.isEmpty() || row.state == RowState::Blocked;
         if (m_rows.size() >= limit && !needsAttention)
             continue;
@@ -175,14 +175,14 @@ void SummaryCard::setReview(const runreview::Review &review, qsizetype limit, bo
         });
         m_rows.append(row);
     }
-    QMap<review::CommonChange::Topic, QStringList> byTopic;
-    for (const review::CommonChange &change : review.commonChanges)
+    QMap<pending::CommonChange::Topic, QStringList> byTopic;
+    for (const pending::CommonChange &change : review.commonChanges)
         byTopic[change.topic].append(change.text);
     QString footer;
     if (!byTopic.isEmpty() && review.status > runreview::Review::Status::Applied)
         footer = tableRow({}, tr("Once everything is applied:"));
     for (const auto &[topic, texts] : byTopic.asKeyValueRange())
-        footer += tableRow(inColor(review::CommonChanges::title(topic), look::Role::Info),
+        footer += tableRow(inColor(pending::CommonChanges::title(topic), look::Role::Info),
                            withCodeSpans(texts.join(u'\n')));
     if (std::exchange(m_footerHtml, footer) != footer)
         m_footer->setHtml(footer);

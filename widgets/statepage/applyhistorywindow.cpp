@@ -4,8 +4,8 @@
 
 #include "core/aws/addresses.h"
 #include "core/meta/applied.h"
-#include "core/review/changetext.h"
-#include "core/review/historytext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/historytext.h"
 #include "widgets/run/historyview.h"
 
 #include <QComboBox>
@@ -23,9 +23,9 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
-using review::HistoryText;
+using pending::HistoryText;
 
-QStringList cellsInLocalTime(const review::HistoryEntry &entry)
+QStringList cellsInLocalTime(const pending::HistoryEntry &entry)
 {
     QStringList cells = HistoryText::cells(entry);
     if (const QDateTime time = entry.time(); time.isValid())
@@ -126,7 +126,7 @@ void ApplyHistoryWindow::readHistory()
     const QList<yaml::Record> source{meta.runs, meta.files.value(meta::file::applied)};
     if (std::exchange(m_source, source) == source)
         return;
-    m_history = review::applyHistory(meta);
+    m_history = pending::applyHistory(meta);
     fillFilters();
     fillTable();
 }
@@ -135,9 +135,9 @@ void ApplyHistoryWindow::fillFilters()
 {
     m_items = {{}, m_item};
     QStringList roots{m_root};
-    for (const review::HistoryEntry &entry : std::as_const(m_history)) {
+    for (const pending::HistoryEntry &entry : std::as_const(m_history)) {
         roots.append(entry.root);
-        for (const review::AppliedChange &change : entry.changes) {
+        for (const pending::AppliedChange &change : entry.changes) {
             if (change.item.kind == aws::instancesKind || change.item.kind == aws::storagesKind)
                 m_items.append(change.item);
         }
@@ -151,7 +151,7 @@ void ApplyHistoryWindow::fillFilters()
     const QSignalBlocker rootsBlocked(m_rootFilter);
     m_itemFilter->clear();
     for (const model::ItemRef &item : std::as_const(m_items))
-        m_itemFilter->addItem(item.name.isEmpty() ? tr("All items") : review::ChangeText::name(item));
+        m_itemFilter->addItem(item.name.isEmpty() ? tr("All items") : pending::ChangeText::name(item));
     m_itemFilter->setCurrentIndex(int(m_items.indexOf(m_item)));
     m_rootFilter->clear();
     m_rootFilter->addItem(tr("All root modules"));
@@ -165,14 +165,14 @@ void ApplyHistoryWindow::fillTable()
     m_table->clear();
     m_shown.clear();
     int unknown = 0; // hidden, although they may match
-    for (const review::HistoryEntry &entry : std::as_const(m_history)) {
+    for (const pending::HistoryEntry &entry : std::as_const(m_history)) {
         const bool isOfRoot = m_root.isEmpty() || entry.root == m_root;
         if (isOfRoot && (m_item.name.isEmpty() || entry.concerns(m_item)))
             m_shown.append(entry);
         else if (!entry.origin && (isOfRoot || entry.root.isEmpty()))
             ++unknown;
     }
-    for (const review::HistoryEntry &entry : std::as_const(m_shown)) {
+    for (const pending::HistoryEntry &entry : std::as_const(m_shown)) {
         auto *row = new QTreeWidgetItem(m_table, cellsInLocalTime(entry).replaceInStrings(u"\n"_s, u" · "_s));
         row->setIcon(int(HistoryText::Column::Result), run::resultIcon(entry.result));
     }
@@ -189,7 +189,7 @@ void ApplyHistoryWindow::fillTable()
     showDetails();
 }
 
-const review::HistoryEntry *ApplyHistoryWindow::currentEntry() const
+const pending::HistoryEntry *ApplyHistoryWindow::currentEntry() const
 {
     const int row = m_table->indexOfTopLevelItem(m_table->currentItem());
     return row >= 0 && row < m_shown.size() ? &m_shown.at(row) : nullptr;
@@ -197,7 +197,7 @@ const review::HistoryEntry *ApplyHistoryWindow::currentEntry() const
 
 void ApplyHistoryWindow::showDetails()
 {
-    const review::HistoryEntry *entry = currentEntry();
+    const pending::HistoryEntry *entry = currentEntry();
     m_showRun->setEnabled(
         entry && std::ranges::contains(m_workspace->project()->runs, entry->run, &desk::PastRun::id));
     const QStringList labels = HistoryText::columns();

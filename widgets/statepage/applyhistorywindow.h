@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/review/runhistory.h"
+#include "core/pending/runhistory.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QDialog>
@@ -33,12 +33,12 @@ private:
     void fillFilters();
     void fillTable();
     void showDetails();
-    const review::HistoryEntry *currentEntry() const;
+    const pending::HistoryEntry *currentEntry() const;
 
     Workspace *m_workspace;
     QList<yaml::Record> m_source; ///< the files that m_history was read from
-    QList<review::HistoryEntry> m_history;
-    QList<review::HistoryEntry> m_shown;
+    QList<pending::HistoryEntry> m_history;
+    QList<pending::HistoryEntry> m_shown;
     QList<model::ItemRef> m_items; ///< in the order of their filter
     model::ItemRef m_item;
     QString m_root;

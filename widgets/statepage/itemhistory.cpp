@@ -3,8 +3,8 @@
 #include "widgets/statepage/itemhistory.h"
 
 #include "core/base/remedies.h"
-#include "core/review/accesstext.h"
-#include "core/review/historytext.h"
+#include "core/pending/accesstext.h"
+#include "core/pending/historytext.h"
 #include "core/runreview/changerows.h"
 #include "core/runreview/reviewtext.h"
 #include "widgets/run/historyview.h"
@@ -22,7 +22,7 @@ QString historyLine(const events::PendingItem &change, const model::ItemRef &sub
     if (subject.kind == "users"_L1 && change.kind != subject.kind) {
         events::PendingItem own = change;
         own.access.removeIf([&subject](const AccessChange &one) { return one.user != subject.name; });
-        return review::AccessText::sentences({own}).join(u' ');
+        return pending::AccessText::sentences({own}).join(u' ');
     }
     // A past run's advice may no longer hold.
     runreview::ChangeRow row = runreview::ChangeRows::ofPending({change}).rows.first();
@@ -97,15 +97,15 @@ QString ItemHistory::runsHtml(const model::ItemRef &item) const
 
 QString ItemHistory::sharedHtml(const model::ItemRef &item) const
 {
-    using review::HistoryText;
+    using pending::HistoryText;
     QString html;
-    for (const review::HistoryEntry &entry : review::applyHistory(m_workspace->verdict()->meta)) {
+    for (const pending::HistoryEntry &entry : pending::applyHistory(m_workspace->verdict()->meta)) {
         if (!entry.concerns(item) ||
             std::ranges::contains(m_workspace->project()->runs, entry.run, &desk::PastRun::id))
             continue;
         QStringList lines{u"%1 · %2 · %3"_s.arg(run::whenText(entry.time(), QDateTime::currentDateTime()),
                                                 HistoryText::result(entry.result), HistoryText::who(entry))};
-        for (const review::AppliedChange &change : entry.changes) {
+        for (const pending::AppliedChange &change : entry.changes) {
             if (change.concerns(item))
                 lines.append(HistoryText::change(change));
         }

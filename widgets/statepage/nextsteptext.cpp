@@ -9,8 +9,8 @@
 #include "core/lifecycle/runscope.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
-#include "core/review/changetext.h"
-#include "core/review/rowtext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/rowtext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -23,21 +23,21 @@ QString NextStepText::of(const model::ItemRef &item) const
         lifecycle::rootOfItem(m_project, m_meta, item));
     if (builder && !aws::runtimeOf(m_project, *builder))
         return tr("Another program manages its builder, %1, so no apply changes it.").arg(builder->name);
-    const review::Pending *change = m_pending.find(item);
+    const pending::Pending *change = m_pending.find(item);
     if (!change)
         return ofUnchanged(item);
     QString text = ofPending(*change);
     if (const auto root = std::ranges::find(m_roots, change->root, &lifecycle::Root::name);
-        root != m_roots.end() && !root->mayApply && review::isApplicable(*change))
+        root != m_roots.end() && !root->mayApply && pending::isApplicable(*change))
         text += u'\n' + tr("That waits until config.%1 or the run configuration allows applying %2.")
                             .arg(lifecycle::applyKeyOf(*root), root->name);
     return text;
 }
 
-QString NextStepText::ofPending(const review::Pending &change) const
+QString NextStepText::ofPending(const pending::Pending &change) const
 {
     if (!m_project.item(change.ref())) {
-        const QString fate = change.action == review::Pending::Action::Forget
+        const QString fate = change.action == pending::Pending::Action::Forget
                                  ? tr("The next apply stops managing it, and it stays in AWS.")
                              : change.obstacle.isEmpty()
                                  ? tr("The next apply removes it if the gate allows it.")
@@ -47,10 +47,10 @@ QString NextStepText::ofPending(const review::Pending &change) const
                                  : tr("Declare it again to keep it, or choose the overlay that declares it.");
         return u"%1 %2 %3"_s.arg(tr("It is no longer declared."), fate, keep);
     }
-    if (const SettingChange *state = change.setting(u"state"); state && review::isApplicable(change))
+    if (const SettingChange *state = change.setting(u"state"); state && pending::isApplicable(change))
         return tr("The next apply changes it from %1 to %2. Set “state: %1” to prevent that.")
             .arg(state->before, state->after);
-    return forStudio(review::RowText::describe(change));
+    return forStudio(pending::RowText::describe(change));
 }
 
 QString NextStepText::ofUnchanged(const model::ItemRef &item) const

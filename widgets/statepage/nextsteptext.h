@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/emission.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 
 #include <QCoreApplication>
 
@@ -16,7 +16,7 @@ class NextStepText
 
 public:
     NextStepText(const config::Configuration &project, const meta::MetaState &meta,
-                 const review::PendingChanges &pending, const QList<lifecycle::Root> &roots)
+                 const pending::PendingChanges &pending, const QList<lifecycle::Root> &roots)
         : m_project(project), m_meta(meta), m_pending(pending), m_roots(roots)
     {
     }
@@ -24,12 +24,12 @@ public:
     QString of(const model::ItemRef &item) const;
 
 private:
-    QString ofPending(const review::Pending &change) const;
+    QString ofPending(const pending::Pending &change) const;
     QString ofUnchanged(const model::ItemRef &item) const;
 
     const config::Configuration &m_project;
     const meta::MetaState &m_meta;
-    const review::PendingChanges &m_pending;
+    const pending::PendingChanges &m_pending;
     const QList<lifecycle::Root> &m_roots;
 };
 

@@ -5,9 +5,9 @@
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
 #include "core/meta/fields.h"
-#include "core/review/changetext.h"
-#include "core/review/historytext.h"
-#include "core/review/rowtext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/historytext.h"
+#include "core/pending/rowtext.h"
 #include "widgets/effect/effect.h"
 #include "widgets/statepage/nextsteptext.h"
 
@@ -155,18 +155,18 @@ StateTable instances(const meta::MetaState &state, const config::Configuration *
     return table;
 }
 
-StateTable pendingTable(const review::PendingChanges &pending)
+StateTable pendingTable(const pending::PendingChanges &pending)
 {
     StateTable table{u"parameters"_s, StateWords::tr("Pending changes"),
                      {StateWords::tr("Item"), StateWords::tr("Key"), StateWords::tr("In effect"), StateWords::tr("Declared")}, {}};
-    for (const review::Pending &item : pending.items) {
+    for (const pending::Pending &item : pending.items) {
         for (const SettingChange &change : item.settings) {
             StateRow row;
-            row.cells = {item.name, review::ChangeText::key(change), change.before, change.after};
+            row.cells = {item.name, pending::ChangeText::key(change), change.before, change.after};
             row.role = look::Role::Change;
             row.icon = u"chip-change"_s;
             row.item = item.ref();
-            row.may = review::RowText::describe(item);
+            row.may = pending::RowText::describe(item);
             row.details = [change](const meta::MetaState &) {
                 return section(StateWords::tr("In effect"), change.before) + section(StateWords::tr("Declared"), change.after);
             };
@@ -251,12 +251,12 @@ StateTable runs(const meta::MetaState &state)
     const yaml::Record::List &list = runList(state).list();
     for (std::size_t at = list.size(); at-- > 0;) {
         const yaml::Record &entry = list[at];
-        const review::RunResult result = review::resultOf(entry);
+        const pending::RunResult result = pending::resultOf(entry);
         const bool ok = entry[u"ok"_s].boolean();
-        const bool isEndedByUser = result == review::RunResult::Declined || result == review::RunResult::Stopped;
+        const bool isEndedByUser = result == pending::RunResult::Declined || result == pending::RunResult::Stopped;
         table.rows.append({{dateText(entry[u"run"_s].text()), joined(entry[u"requested"_s]), entry[u"dry_run"_s].boolean()
             ? StateWords::tr("dry run") : StateWords::tr("real"),
-                            review::HistoryText::result(result),
+                            pending::HistoryText::result(result),
                             isEndedByUser ? QString() : withoutRunErrorPrefix(entry[u"error"_s].text())},
                            ok ? look::Role::Ok : isEndedByUser ? look::Role::Muted : look::Role::Error,
                            ok ? u"ok"_s : isEndedByUser ? u"stop"_s : u"error"_s, {}, [at](const meta::MetaState &now) {
@@ -303,7 +303,7 @@ StateTable verifications(const meta::MetaState &state)
 
 } // namespace
 
-QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree, const review::PendingChanges &pending,
+QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree, const pending::PendingChanges &pending,
                               const QList<lifecycle::Root> &roots)
 {
     const auto next = tree ? std::optional(NextStepText(*tree, state, pending, roots)) : std::nullopt;

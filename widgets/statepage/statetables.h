@@ -4,7 +4,7 @@
 
 #include "core/config/configuration.h"
 #include "core/lifecycle/emit.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 #include "widgets/look/look.h"
 
 #include <QSet>
@@ -35,6 +35,6 @@ struct StateTable {
 
 /// The records as tables. `tree` may be null.
 QList<StateTable> stateTables(const meta::MetaState &state, const config::Configuration *tree,
-                              const review::PendingChanges &pending, const QList<lifecycle::Root> &roots = {});
+                              const pending::PendingChanges &pending, const QList<lifecycle::Root> &roots = {});
 
 } // namespace csis::shell

@@ -17,7 +17,7 @@ void revertSetting(Workspace *workspace, const model::ItemRef &item, const Setti
         return;
     }
     // A run's events have no locations, and the text may have been edited since.
-    const review::Pending *pending = verdict->pending.find(item);
+    const pending::Pending *pending = verdict->pending.find(item);
     const QList<SettingChange> settings = pending ? pending->settings : QList<SettingChange>();
     const auto current = std::ranges::find_if(settings, [&change](const SettingChange &one) {
         return one.key == change.key && one.owner == change.owner;

@@ -59,7 +59,7 @@ RootModules rootModulesOf(const rules::Verdict &verdict, const RootModules &befo
                        .builder = builder->ref(),
                        .region = runtime && !root.runtime.isEmpty() ? runtime->region : QString(),
                        .changes =
-                           int(std::ranges::count(verdict.pending.items, root.name, &review::Pending::root)),
+                           int(std::ranges::count(verdict.pending.items, root.name, &pending::Pending::root)),
                        .isInRun = lifecycle::isInRun(project, verdict.run, root.name),
                        .files = lifecycle::filesOf(verdict.emission, root)};
         if (made.basis != before.basis)

@@ -60,14 +60,14 @@ bool hasSameRecords(const rules::Verdict &one, const rules::Verdict &other)
     return one.onDisk == other.onDisk || (one.onDisk && other.onDisk && *one.onDisk == *other.onDisk);
 }
 
-review::PendingChanges earlierChanges(const rules::Verdict &earlier, const rules::Verdict &latest)
+pending::PendingChanges earlierChanges(const rules::Verdict &earlier, const rules::Verdict &latest)
 {
     if (hasSameRecords(earlier, latest))
         return earlier.pending;
     const config::Configuration &project = *earlier.loaded.configuration;
     return earlier.loaded.loads
-               ? review::pendingChanges(project, lifecycle::withDeclaredMoves(project, latest.meta))
-               : review::PendingChanges();
+               ? pending::pendingChanges(project, lifecycle::withDeclaredMoves(project, latest.meta))
+               : pending::PendingChanges();
 }
 
 } // namespace
@@ -148,10 +148,10 @@ ShownProject shownProject(const rules::Verdict &latest, const ShownProject &befo
         }
         return shown;
     }
-    verdict->pending.items.removeIf([&](const review::Pending &item) {
+    verdict->pending.items.removeIf([&](const pending::Pending &item) {
         return item.location.file.isEmpty() == (latest.loaded.configuration->item(item.ref()) != nullptr);
     });
-    for (review::Pending &item : verdict->pending.items) {
+    for (pending::Pending &item : verdict->pending.items) {
         const Location entry = std::exchange(item.location, latest.loaded.configuration->locate(item.ref()));
         for (SettingChange &change : item.settings)
             change.location = change.location == entry ? item.location : edits.map(change.location);

@@ -27,8 +27,8 @@ ViewsPtr viewsOf(const rules::Verdict &latest, const QStringList &files, const V
             }
         }
         QList<model::ItemRef> changed;
-        for (const review::Pending &item : verdict.pending.items) {
-            if (item.action != review::Pending::Action::Create)
+        for (const pending::Pending &item : verdict.pending.items) {
+            if (item.action != pending::Pending::Action::Create)
                 changed.append(item.ref());
         }
         made->appliedCost = cost::estimateApplied(*project, verdict.meta, prices, changed);

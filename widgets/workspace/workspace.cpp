@@ -142,8 +142,8 @@ void Workspace::nameRun(const QString &name, const std::optional<run::RunConfigu
 QList<events::PendingItem> Workspace::pendingInRun(const lifecycle::RunOptions &run) const
 {
     QList<events::PendingItem> items;
-    for (const review::Pending &item :
-         configuration() ? verdict()->pending.items : QList<review::Pending>()) {
+    for (const pending::Pending &item :
+         configuration() ? verdict()->pending.items : QList<pending::Pending>()) {
         if (lifecycle::isInRun(*configuration(), run, item.ref(), item.root))
             items.append(item);
     }

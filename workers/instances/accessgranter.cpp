@@ -5,7 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/projecttag.h"
 #include "core/live/awstables.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/resourcegrants.h"
 #include "workers/runs/say.h"
@@ -32,7 +32,7 @@ QString instancesInShort(QStringList names)
     names.removeDuplicates();
     if (names.isEmpty())
         return tr("no instance");
-    return names.size() <= few ? review::ChangeText::list(names) : tr("%1 instances").arg(names.size());
+    return names.size() <= few ? pending::ChangeText::list(names) : tr("%1 instances").arg(names.size());
 }
 
 } // namespace

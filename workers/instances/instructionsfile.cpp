@@ -6,7 +6,7 @@
 #include "core/aws/recordedsettings.h"
 #include "core/aws/sshinstructions.h"
 #include "core/base/remedies.h"
-#include "core/review/rowtext.h"
+#include "core/pending/rowtext.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/runs/say.h"
@@ -23,7 +23,7 @@ QString appliedHours(const meta::MetaState &meta, const QString &instance)
     const model::ItemRef item{aws::instancesKind, instance};
     model::InstanceOptions applied;
     aws::RecordedSettings(meta::Resources(meta).find(item.kind, instance), nullptr).readInto(applied);
-    return applied.schedule ? review::RowText::schedule(*applied.schedule) : QString();
+    return applied.schedule ? pending::RowText::schedule(*applied.schedule) : QString();
 }
 
 // What the next apply will make outdated.

@@ -7,7 +7,7 @@
 #include "core/config/runtimes.h"
 #include "core/config/sourcetree.h"
 #include "core/operations/drifttext.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
@@ -343,7 +343,7 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     if (wantsPlainMessages() && lasting)
         answer.err.clear();
     const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
-    answer.err += scripts.problems + review::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
+    answer.err += scripts.problems + pending::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
     if (json)
         *json = QJsonDocument::fromJson(forStorage(*report).encode()).object();
     if (report->hasNoAnswer)

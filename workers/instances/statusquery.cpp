@@ -8,7 +8,7 @@
 #include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/operations/untracked.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/instances/instancefinder.h"
@@ -178,15 +178,15 @@ private:
 
     void addPending(bool isWholeProject)
     {
-        const review::PendingChanges pending =
-            review::pendingChanges(*configurationForTarget(m_tree), m_tree.meta,
+        const pending::PendingChanges pending =
+            pending::pendingChanges(*configurationForTarget(m_tree), m_tree.meta,
                                    {.isStopped = m_isStopped,
                                     .expectsAccount = m_tree.target == Target::Cloud,
                                     .omitsUnseen = true});
         m_report.appliedElsewhere += pending.unseen;
         m_report.appliedElsewhere.removeDuplicates();
         for (operations::InstanceStatus &instance : m_report.instances) {
-            if (const review::Pending *item = pending.find({aws::instancesKind, instance.name});
+            if (const pending::Pending *item = pending.find({aws::instancesKind, instance.name});
                 item && !instance.id.isEmpty())
                 instance.pending = item->inside.changes;
             instance.report.confirmed &= instance.pending.isEmpty();

@@ -7,7 +7,7 @@
 #include "core/aws/place.h"
 #include "core/base/text.h"
 #include "core/lifecycle/projectchanges.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/revocationdelivery.h"
 #include "workers/pipeline/applyrecorder.h"
@@ -101,7 +101,7 @@ QString AccessRevoker::describe() const
     }
     QStringList phrases;
     for (const auto &[grants, names] : instances.asKeyValueRange())
-        phrases.append(tr("%1 on %2").arg(grants, review::ChangeText::names(names)));
+        phrases.append(tr("%1 on %2").arg(grants, pending::ChangeText::names(names)));
     return phrases.join(u"; "_s);
 }
 

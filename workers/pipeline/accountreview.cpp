@@ -10,7 +10,7 @@
 #include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/removals.h"
 #include "core/live/refusals.h"
-#include "core/review/accounttext.h"
+#include "core/pending/accounttext.h"
 #include "workers/cloud/accountcomparison.h"
 #include "workers/pipeline/accountrecord.h"
 #include "workers/pipeline/bootstrapconclusion.h"
@@ -285,7 +285,7 @@ void AccountReview::announce(const Account &account)
                                                ? QList<SettingChange>()
                                                : plannedChanges(m_run, *account.survey)) {
             if (!account.survey->managesNothing() || change.consequence == Consequence::Access)
-                m_run.note(Notice::Preparation, review::AccountText::change(change));
+                m_run.note(Notice::Preparation, pending::AccountText::change(change));
         }
     }
     account.root->announce();

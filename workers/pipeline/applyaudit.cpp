@@ -4,7 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/meta/applied.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "core/runreview/changerows.h"
 #include "core/runreview/gatereview.h"
 #include "core/secrets/publicsafe.h"
@@ -33,14 +33,14 @@ QStringList publicTexts(const RunContext &run, QStringList texts)
 }
 
 // `left` has what the apply has not done, or is null.
-review::AppliedChange appliedChange(const RunContext &run, const events::PendingItem &listed,
+pending::AppliedChange appliedChange(const RunContext &run, const events::PendingItem &listed,
                                     const events::PendingItem *left)
 {
-    review::AppliedChange change{listed.ref(),
-                                 review::RowText::verbOf(listed),
+    pending::AppliedChange change{listed.ref(),
+                                 pending::RowText::verbOf(listed),
                                  {},
                                  listed.formerName,
-                                 left != nullptr && review::isApplicable(*left)};
+                                 left != nullptr && pending::isApplicable(*left)};
     for (const SettingChange &setting : listed.settings) {
         if (listed.action != events::PendingItem::Action::Create &&
             (change.isUnfinished || !left || !left->setting(setting.key)))
@@ -52,7 +52,7 @@ review::AppliedChange appliedChange(const RunContext &run, const events::Pending
 
 } // namespace
 
-review::RunOrigin originOf(const RunContext &run)
+pending::RunOrigin originOf(const RunContext &run)
 {
     constexpr qsizetype shortCommit = 12; // a whole ID looks like a secret
     const RunRequest &request = run.request;
@@ -88,15 +88,15 @@ review::RunOrigin originOf(const RunContext &run)
             .scope = publicTexts(run, scope)};
 }
 
-QList<review::HistoryEntry> accountApplies(const RunContext &run)
+QList<pending::HistoryEntry> accountApplies(const RunContext &run)
 {
-    QList<review::HistoryEntry> applies;
+    QList<pending::HistoryEntry> applies;
     for (const events::PendingItem &account : run.accountForecast) {
         const bool hasFailed = run.progress.failures.contains(aws::moduleAddress(account.ref()));
         if (hasFailed || run.progress.roots.contains(account.root))
             applies.append({.run = run.id,
                             .root = account.root,
-                            .result = hasFailed ? review::RunResult::Failed : review::RunResult::Applied,
+                            .result = hasFailed ? pending::RunResult::Failed : pending::RunResult::Applied,
                             .changes = {appliedChange(run, account, hasFailed ? &account : nullptr)}});
     }
     return applies;
@@ -108,7 +108,7 @@ void ApplyAudit::noteStep(const events::Gate &gate)
         m_gates.append(gate);
 }
 
-QList<review::AppliedChange> ApplyAudit::changes(bool hasFailed) const
+QList<pending::AppliedChange> ApplyAudit::changes(bool hasFailed) const
 {
     runreview::GateReview reader;
     for (const QString &kind : {QString(aws::storagesKind), QString(aws::instancesKind)}) {
@@ -126,18 +126,18 @@ QList<review::AppliedChange> ApplyAudit::changes(bool hasFailed) const
     }
 
     const lifecycle::RunOptions options = m_context.options();
-    const review::PendingChanges pending =
-        review::pendingChanges(*m_context.emitted, m_context.tree.meta, {&options, m_context.isStopped});
-    QList<review::AppliedChange> found;
+    const pending::PendingChanges pending =
+        pending::pendingChanges(*m_context.emitted, m_context.tree.meta, {&options, m_context.isStopped});
+    QList<pending::AppliedChange> found;
     for (const events::PendingItem &listed : std::as_const(m_context.forecast.items)) {
-        const review::Pending *left = pending.find(listed.ref());
+        const pending::Pending *left = pending.find(listed.ref());
         const auto action = planned.constFind(listed.ref());
         // No plan shows a policy such as `protect`.
         if (listed.root != m_root || (action == planned.cend() && (left || listed.isEphemeral)))
             continue;
-        review::AppliedChange &change = found.emplace_back(appliedChange(m_context, listed, left));
+        pending::AppliedChange &change = found.emplace_back(appliedChange(m_context, listed, left));
         if (action != planned.cend() && *action <= runreview::ReviewAction::Replace &&
-            change.verb > review::Verb::Archive && !listed.isEphemeral)
+            change.verb > pending::Verb::Archive && !listed.isEphemeral)
             change.verb = runreview::verbOfAction(*action);
         // An ephemeral instance that could not be launched is not pending.
         change.isUnfinished |= listed.isEphemeral && *action != runreview::ReviewAction::Destroy;
@@ -166,10 +166,10 @@ QStringList ApplyAudit::allowRules() const
     return publicTexts(m_context, rules);
 }
 
-review::HistoryEntry ApplyAudit::describe(RootRun::Status status) const
+pending::HistoryEntry ApplyAudit::describe(RootRun::Status status) const
 {
-    using enum review::RunResult;
-    review::RunResult result = Applied;
+    using enum pending::RunResult;
+    pending::RunResult result = Applied;
     if (status == RootRun::Status::Refused)
         result = Blocked;
     else if (status != RootRun::Status::Ok && m_context.stopped())
@@ -184,7 +184,7 @@ review::HistoryEntry ApplyAudit::describe(RootRun::Status status) const
 
 void ApplyAudit::share(RootRun::Status status)
 {
-    review::HistoryEntry apply = describe(status);
+    pending::HistoryEntry apply = describe(status);
     const meta::AppliedRoots roots = meta::appliedRoots(m_context.tree.meta);
     // Writing to the backend would put the other clones behind for nothing.
     if (apply.changes.isEmpty() && roots.value(m_root).run != m_context.id)
@@ -193,7 +193,7 @@ void ApplyAudit::share(RootRun::Status status)
     if (!roots.contains(m_root))
         return;
     if (const Result<void> written = m_context.changeRecord(
-            meta::file::applied, [&] { return review::withApply(m_context.tree.meta, apply); });
+            meta::file::applied, [&] { return pending::withApply(m_context.tree.meta, apply); });
         !written)
         m_context.console.say(
             tr("The history of %1 lacks this apply: %2").arg(m_root, written.error().message));

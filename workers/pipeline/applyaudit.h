@@ -7,9 +7,9 @@
 namespace csis::runs {
 
 /// Who started the run and how, without anything that a public repository must not have.
-review::RunOrigin originOf(const RunContext &run);
+pending::RunOrigin originOf(const RunContext &run);
 /// What the run did to the accounts, which have no ApplyAudit.
-QList<review::HistoryEntry> accountApplies(const RunContext &run);
+QList<pending::HistoryEntry> accountApplies(const RunContext &run);
 
 /// Collects what a run does to one root module, for the history.
 class ApplyAudit
@@ -25,14 +25,14 @@ public:
     void close(RootRun::Status status);
 
 private:
-    review::HistoryEntry describe(RootRun::Status status) const;
-    QList<review::AppliedChange> changes(bool hasFailed) const;
+    pending::HistoryEntry describe(RootRun::Status status) const;
+    QList<pending::AppliedChange> changes(bool hasFailed) const;
     QStringList allowRules() const;
 
     RunContext &m_context;
     QString m_root;
     QList<events::Gate> m_gates; ///< one for each plan
-    std::optional<review::HistoryEntry> m_shared;
+    std::optional<pending::HistoryEntry> m_shared;
 };
 
 } // namespace csis::runs

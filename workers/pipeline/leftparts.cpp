@@ -17,7 +17,7 @@
 #include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/model/statelessbackend.h"
-#include "core/review/pendingchanges.h"
+#include "core/pending/pendingchanges.h"
 #include "core/terraform/backend.h"
 #include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/leftoverparts.h"
@@ -45,7 +45,7 @@ class PartSearch
 {
 public:
     PartSearch(RunContext &run, const model::Builder &builder, const model::AwsRuntime &runtime,
-               const review::PendingChanges &pending)
+               const pending::PendingChanges &pending)
         : m_run(run), m_builder(builder), m_runtime(runtime), m_pending(pending), m_resources(run.tree.meta),
           m_isThorough(run.request.isShutdown || run.followsKilledApply ||
                        aws::isLastApplyUnfinished(run.tree.meta, builder.name))
@@ -60,7 +60,7 @@ public:
         if (hasLostState)
             findSharedGroup(ids);
         if (m_isThorough || hasLostState ||
-            std::ranges::contains(m_pending.items, m_builder.name, &review::Pending::root))
+            std::ranges::contains(m_pending.items, m_builder.name, &pending::Pending::root))
             addParameters(ids, parts, m_isThorough || hasLostState);
         for (const auto &[name, found] : parts.asKeyValueRange())
             importOrDelete(name, ids[name], found);
@@ -441,7 +441,7 @@ private:
     RunContext &m_run;
     const model::Builder &m_builder;
     const model::AwsRuntime &m_runtime;
-    const review::PendingChanges &m_pending;
+    const pending::PendingChanges &m_pending;
     meta::Resources m_resources;
     bool m_isThorough;
     bool m_needsAnswers = false;
@@ -471,7 +471,7 @@ const model::AwsRuntime *searchedRuntime(const RunContext &run, const model::Bui
 StageResult findLeftParts(RunContext &run)
 {
     const lifecycle::RunOptions options = run.options();
-    const review::PendingChanges pending = review::pendingChanges(*run.emitted, run.tree.meta, {&options});
+    const pending::PendingChanges pending = pending::pendingChanges(*run.emitted, run.tree.meta, {&options});
     const auto search = [&](const model::Builder &builder, const QString &kind,
                             void (PartSearch::*findParts)()) {
         const model::AwsRuntime *runtime = searchedRuntime(run, builder, kind);

@@ -7,7 +7,7 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/inheritedroster.h"
 #include "core/lifecycle/sharedrecords.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/runs/say.h"
 
@@ -18,10 +18,10 @@ namespace {
 
 QString notRevoked(const QString &instance, const QStringList &people)
 {
-    return tr("Access to instance %1 is not revoked for %2.").arg(instance, review::ChangeText::list(people));
+    return tr("Access to instance %1 is not revoked for %2.").arg(instance, pending::ChangeText::list(people));
 }
 
-Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const review::Pending &item)
+Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const pending::Pending &item)
 {
     const config::Configuration &project = *run.emitted;
     const Remedy replace = Remedies::replace(item.name);
@@ -77,8 +77,8 @@ StageResult requireRevocations(RunContext &run)
     const lifecycle::RunOptions options = run.options();
     const LaunchScripts scripts = readLaunchScripts(*run.emitted, run.tree.meta, run.target.environment);
     StageResult result = requireRevocationsInImages(run);
-    for (const review::Pending &item :
-         review::pendingChanges(*run.emitted, run.tree.meta, {&options, run.isStopped, scripts.byId}).items) {
+    for (const pending::Pending &item :
+         pending::pendingChanges(*run.emitted, run.tree.meta, {&options, run.isStopped, scripts.byId}).items) {
         const auto root = std::ranges::find(run.emission.roots, item.root, &lifecycle::Root::name);
         if (item.inside.revoked.isEmpty() || root == run.emission.roots.end() ||
             (root->mayApply && item.updatesAtBoot && run.isStopped.value(item.name)))
@@ -106,7 +106,7 @@ StageResult requireApplyKeys(RunContext &run)
     return missing.isEmpty() ? StageResult::Done
                              : run.report(tr("The project does not allow these changes to be applied. Under "
                                              "`config`, write %1.")
-                                              .arg(review::ChangeText::list(missing)));
+                                              .arg(pending::ChangeText::list(missing)));
 }
 
 } // namespace csis::runs

@@ -7,9 +7,9 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/place.h"
 #include "core/meta/resources.h"
-#include "core/review/changetext.h"
-#include "core/review/forecaster.h"
-#include "core/review/rowtext.h"
+#include "core/pending/changetext.h"
+#include "core/pending/forecaster.h"
+#include "core/pending/rowtext.h"
 #include "workers/cloud/openedports.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/instances/instanceupdater.h"
@@ -22,10 +22,10 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-review::PendingChanges pendingIn(const RunContext &context, const LaunchScripts &scripts = {})
+pending::PendingChanges pendingIn(const RunContext &context, const LaunchScripts &scripts = {})
 {
     const lifecycle::RunOptions options = context.options();
-    return review::pendingChanges(*context.emitted, context.tree.meta,
+    return pending::pendingChanges(*context.emitted, context.tree.meta,
                                   {&options, context.isStopped, scripts.byId});
 }
 
@@ -66,19 +66,19 @@ QList<events::PendingItem> driftForecast(const RunContext &context)
     meta::MetaState actual = context.tree.meta;
     actual.files.insert(meta::file::resources, resources.record());
     const lifecycle::RunOptions options = context.options();
-    review::PendingChanges pending =
-        review::pendingChanges(*context.emitted, actual, {&options, context.isStopped});
-    pending.items.removeIf([&](const review::Pending &item) { return !drifted.contains(item.ref()); });
+    pending::PendingChanges pending =
+        pending::pendingChanges(*context.emitted, actual, {&options, context.isStopped});
+    pending.items.removeIf([&](const pending::Pending &item) { return !drifted.contains(item.ref()); });
     // If the YAML has taken the value over, nothing is left of that change.
     for (const events::PendingItem &listed : context.forecast.items) {
         if (drifted.contains(listed.ref()) && !pending.find(listed.ref()))
-            pending.items.append(review::Pending{{listed.root, listed.kind, listed.name}});
+            pending.items.append(pending::Pending{{listed.root, listed.kind, listed.name}});
     }
-    for (review::Pending &item : pending.items) {
+    for (pending::Pending &item : pending.items) {
         for (const QString &key : drifted.value(item.ref()))
             item.changedInAws.append(context.conceal(key));
     }
-    return review::forecastOf(pending, *context.emitted, actual, context.plannedRoots, cloud::cachedPrices())
+    return pending::forecastOf(pending, *context.emitted, actual, context.plannedRoots, cloud::cachedPrices())
         .items;
 }
 
@@ -130,20 +130,20 @@ void addSnapshotTime(events::PendingItem &item, const LoadedTree &tree)
 
 void sendForecast(RunContext &context)
 {
-    review::PendingChanges pending = pendingIn(context);
+    pending::PendingChanges pending = pendingIn(context);
     // The survey of an account knows more than its record. A speculative plan has only the record.
-    for (const review::Pending &item : std::as_const(pending.items)) {
+    for (const pending::Pending &item : std::as_const(pending.items)) {
         if (item.kind == aws::accountsKind && context.request.isSpeculative())
             context.accountForecast.append(item);
     }
-    pending.items.removeIf([](const review::Pending &item) { return item.kind == aws::accountsKind; });
+    pending.items.removeIf([](const pending::Pending &item) { return item.kind == aws::accountsKind; });
     QStringList launching;
     for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
         if (root.mayApply && root.lifecycle == "instance-image"_L1 && !context.request.isShutdown)
             launching.append(root.name);
     }
-    pending.items += review::ephemeralLaunches(*context.emitted, context.tree.meta, launching);
-    context.forecast = review::forecastOf(pending, *context.emitted, context.tree.meta, context.plannedRoots,
+    pending.items += pending::ephemeralLaunches(*context.emitted, context.tree.meta, launching);
+    context.forecast = pending::forecastOf(pending, *context.emitted, context.tree.meta, context.plannedRoots,
                                           cloud::cachedPrices());
     context.forecast.items += context.accountForecast;
     for (const QString &root : std::as_const(context.plannedRoots))
@@ -151,7 +151,7 @@ void sendForecast(RunContext &context)
     context.forecast.drift = driftForecast(context) + portForecast(context);
     for (QList<events::PendingItem> *items : {&context.forecast.items, &context.forecast.drift}) {
         for (events::PendingItem &item : *items) {
-            if (review::RowText::verbOf(item) == review::Verb::RollBack)
+            if (pending::RowText::verbOf(item) == pending::Verb::RollBack)
                 addSnapshotTime(item, context.tree);
         }
     }
@@ -164,12 +164,12 @@ void reportRemaining(const RunContext &context)
         context.request.plans() && !context.stopped()
             ? readLaunchScripts(*context.emitted, context.tree.meta, context.target.environment)
             : LaunchScripts();
-    review::PendingChanges pending = pendingIn(context, scripts);
+    pending::PendingChanges pending = pendingIn(context, scripts);
     for (const events::PendingItem &account : context.accountForecast) {
         if (!pending.find(account.ref()) &&
             (context.progress.failures.contains(aws::moduleAddress(account.ref())) ||
              !context.progress.roots.contains(account.root)))
-            pending.items.append(review::Pending{account});
+            pending.items.append(pending::Pending{account});
     }
     for (const QString &sentence : scripts.problems)
         context.note(Notice::InstanceUnread, sentence);
@@ -181,10 +181,10 @@ void reportRemaining(const RunContext &context)
     }
     if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
         return;
-    review::ApplyProgress progress = context.progress;
+    pending::ApplyProgress progress = context.progress;
     progress.hasFailed = !context.error.isEmpty() || context.stopped();
     progress.isBlocked = context.blocked && !context.stepFailed && !context.stopped();
-    const events::Remaining remaining = review::remainingOf(pending, context.tree.meta, progress);
+    const events::Remaining remaining = pending::remainingOf(pending, context.tree.meta, progress);
     // A plan may have held more than the list, such as the repair of a change made in AWS.
     const bool isComplete =
         !progress.hasFailed && std::ranges::all_of(context.plannedRoots, [&](const QString &root) {
@@ -200,7 +200,7 @@ void reportRemaining(const RunContext &context)
         if (!progress.refusals.value(aws::moduleAddress(item.ref())).isEmpty())
             blocked.append(item.ref());
     }
-    for (const QString &line : review::ChangeText::conclusion(remaining, context.notes, blocked))
+    for (const QString &line : pending::ChangeText::conclusion(remaining, context.notes, blocked))
         context.console.detail(line);
 }
 

@@ -15,7 +15,7 @@
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 #include "core/model/sshranges.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "workers/cloud/accountcomparison.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapsurvey.h"
@@ -178,7 +178,7 @@ void noteInstancesLeftStopped(RunContext &context)
     context.stopSource = interrupted;
     for (const events::PendingItem &item : context.forecast.items + context.forecast.drift) {
         if (item.kind != aws::instancesKind || before.value(item.name, true) ||
-            !context.isStopped.value(item.name) || review::consequenceOf(item) < Consequence::Restart)
+            !context.isStopped.value(item.name) || pending::consequenceOf(item) < Consequence::Restart)
             continue;
         const Remedy start = Remedies::start(item.name);
         const events::Note note = events::makeNote(

@@ -6,8 +6,8 @@
 #include "core/live/readiness.h"
 #include "core/operations/settingsdrift.h"
 #include "core/operations/untracked.h"
-#include "core/review/forecaster.h"
-#include "core/review/runhistory.h"
+#include "core/pending/forecaster.h"
+#include "core/pending/runhistory.h"
 #include "workers/cloud/awsclient.h"
 #include "workers/pipeline/request.h"
 #include "workers/runs/recordstore.h"
@@ -47,7 +47,7 @@ struct RunContext : RunSession
     QList<std::shared_ptr<SharedBackend>> backends;
     QString commit;        ///< that holds the configuration of this run; empty if there is none
     QString auditedCommit; ///< the same for the history, which also names it with overlays or local states
-    QList<review::HistoryEntry> applies;
+    QList<pending::HistoryEntry> applies;
     gate::ReviewedPlans plannedTerms;
     QMap<QString, lifecycle::SharedRecords> sharedRecords; ///< as the backends had them at the start
     QMap<model::ItemRef, QString> proofs;
@@ -58,7 +58,7 @@ struct RunContext : RunSession
     events::Forecast forecast;
     QMap<QString, QString> forecastDigests; ///< by root module
     QSet<QString> changedOutsidePlans;      ///< IDs; what the run itself did to them is no drift
-    review::ApplyProgress progress;
+    pending::ApplyProgress progress;
     std::function<void(const lifecycle::Root &)> afterApproval; ///< of each plan, before it changes anything
     QStringList rolesToCreate; ///< by the plan of an account that is yet to be applied
     QList<events::PendingItem> accountForecast;

@@ -21,9 +21,9 @@ QString summaryError(const RunContext &run)
     return run.error.isEmpty() ? QString() : process::hints().portable().fill(runErrorPrefix + run.error);
 }
 
-review::RunResult resultOfRun(const RunContext &run, bool ok)
+pending::RunResult resultOfRun(const RunContext &run, bool ok)
 {
-    using enum review::RunResult;
+    using enum pending::RunResult;
     if (!ok && run.stopped())
         return Stopped;
     if (!ok)
@@ -51,9 +51,9 @@ StageResult writeJournal(RunContext &run, bool ok)
     entry.set(u"ok"_s, ok);
     entry.set(u"apply"_s, apply);
     if (run.request.applies())
-        review::describeRun(entry, resultOfRun(run, ok), originOf(run), accountApplies(run) + run.applies);
+        pending::describeRun(entry, resultOfRun(run, ok), originOf(run), accountApplies(run) + run.applies);
     else
-        review::describeRun(entry, resultOfRun(run, ok), std::nullopt, {});
+        pending::describeRun(entry, resultOfRun(run, ok), std::nullopt, {});
     entry.set(u"error"_s, run.error.isEmpty() ? yaml::Record() : yaml::Record(summaryError(run)));
     const Result<void> added = run.takeRecords().and_then([&](const RecordStore &store) {
         const QByteArray journal = yaml::writeRecord(meta::withRun(store.read().state.runs, entry));

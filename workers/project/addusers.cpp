@@ -5,7 +5,7 @@
 #include "core/base/names.h"
 #include "core/base/remedies.h"
 #include "core/config/itemedits.h"
-#include "core/operations/useraddition.h"
+#include "core/people/useraddition.h"
 #include "workers/files/system.h"
 #include "workers/project/keysources.h"
 #include "workers/project/projectedits.h"
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-using operations::UserAddition;
+using people::UserAddition;
 
 struct AddText
 {
@@ -27,7 +27,7 @@ CommandAnswer nobodyAdded(const QStringList &problems)
     return {1, {}, problems + QStringList{AddText::tr("Nobody was added.")}};
 }
 
-QString nameOrCount(const QList<operations::NewUser> &users)
+QString nameOrCount(const QList<people::NewUser> &users)
 {
     return users.size() == 1 ? users.first().name : AddText::tr("%1 users").arg(users.size());
 }
@@ -36,7 +36,7 @@ CommandAnswer saveAddition(const LoadedTree &tree, const UserAddition &addition,
 {
     const config::Configuration &project = *tree.configuration;
     const QString group = project.isSingleFile      ? QString()
-                          : request.group.isEmpty() ? operations::usualGroup(project)
+                          : request.group.isEmpty() ? people::usualGroup(project)
                                                     : safeName(request.group);
     config::ProjectEdit edit(tree.loaded(), tree.texts);
     addition.addTo(edit, config::filesFor(tree.loaded(), tree.texts.keys(), u"users"_s).value(0), group);

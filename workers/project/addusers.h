@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/userlist.h"
+#include "core/people/userlist.h"
 #include "workers/runs/machines.h"
 
 namespace csis::runs {
 
 struct UsersToAdd
 {
-    operations::UserList list;
+    people::UserList list;
     QString group; ///< of a project in separate files; empty for the usual one
     bool isDryRun = false;
 };

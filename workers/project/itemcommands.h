@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/userlist.h"
+#include "core/people/userlist.h"
 #include "workers/runs/machines.h"
 
 namespace csis::runs {
@@ -21,7 +21,7 @@ struct Removal
     QList<model::ItemRef> items = {}; ///< a kind may be empty
     bool keep = false;
     QString id = {}; ///< a resource that has the item's address, although meta-state does not record it
-    std::optional<operations::UserList> list = {}; ///< more users
+    std::optional<people::UserList> list = {}; ///< more users
     bool isDryRun = false;                         ///< only for users
 };
 

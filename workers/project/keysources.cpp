@@ -3,7 +3,7 @@
 #include "workers/project/keysources.h"
 
 #include "core/base/csv.h"
-#include "core/operations/userlist.h"
+#include "core/people/userlist.h"
 #include "core/rules/keyreader.h"
 #include "core/rules/publickeys.h"
 #include "workers/net/transfer.h"
@@ -66,7 +66,7 @@ private:
         return net::transfer({.url = address,
                               .headers = {"User-Agent: csis-studio"},
                               .timeoutMs = timeoutMs,
-                              .largestBody = operations::largestUserList},
+                              .largestBody = people::largestUserList},
                              stop);
     }
 
@@ -143,11 +143,11 @@ Result<QString> readListFile(const QString &path, bool *isWindows1252)
     QFile file(path);
     if (!(path == u'-' ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
         return rejected(file.errorString());
-    const QByteArray bytes = file.read(operations::largestUserList + 1);
+    const QByteArray bytes = file.read(people::largestUserList + 1);
     if (file.error() != QFile::NoError)
         return rejected(file.errorString());
     const Result<QString> text = csv::decode(bytes, isWindows1252);
-    if (text && bytes.size() > operations::largestUserList)
+    if (text && bytes.size() > people::largestUserList)
         return rejected(KeySite::tr("It is larger than 1 MiB. Split the list."));
     return text ? text : rejected(text.error().message);
 }

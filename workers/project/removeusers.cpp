@@ -7,7 +7,7 @@
 #include "core/base/placeholders.h"
 #include "core/base/suggest.h"
 #include "core/lifecycle/revocations.h"
-#include "core/operations/userremoval.h"
+#include "core/people/userremoval.h"
 #include "workers/project/projectedits.h"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-using operations::UserRemoval;
+using people::UserRemoval;
 
 struct RemoveText
 {
@@ -74,7 +74,7 @@ QString whyUnknown(const config::Configuration &project, const QString &name, co
 } // namespace
 
 std::expected<Leavers, CommandAnswer> leaversOf(const LoadedTree &tree, const QStringList &named,
-                                                const operations::UserList &list)
+                                                const people::UserList &list)
 {
     const config::Configuration &project = *tree.configuration;
     if (!list.problems.isEmpty())
@@ -87,7 +87,7 @@ std::expected<Leavers, CommandAnswer> leaversOf(const LoadedTree &tree, const QS
     QStringList listed;
     QStringList gone;
     QStringList problems;
-    for (const operations::NewUser &row : list.users) {
+    for (const people::NewUser &row : list.users) {
         const QString name = safeName(row.name);
         if (project.user(name))
             listed.append(name);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/userlist.h"
+#include "core/people/userlist.h"
 #include "workers/runs/machines.h"
 
 namespace csis::runs {
@@ -17,7 +17,7 @@ struct Leavers
 /// Adds the people on a list to `named`. Administrators and former users are skipped, and any other name
 /// that the project lacks is an error.
 std::expected<Leavers, CommandAnswer> leaversOf(const LoadedTree &tree, const QStringList &named,
-                                                const operations::UserList &list);
+                                                const people::UserList &list);
 
 /// Removes all of the users from the YAML, or none.
 CommandAnswer removeUsers(const LoadedTree &tree, const Leavers &leavers, bool isDryRun);

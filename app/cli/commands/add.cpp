@@ -57,7 +57,7 @@ public:
 
     QString validate(const GlobalOptions &) const override
     {
-        if (const auto choices = operations::ListColumns::parseChoices(m_columns); !choices)
+        if (const auto choices = people::ListColumns::parseChoices(m_columns); !choices)
             return u"--column: "_s + choices.error().message;
         return (m_user.name + m_github + m_gitlab + m_listFile).isEmpty()
                    ? tr("add user: Give a login name, or a list with --from FILE.")
@@ -66,7 +66,7 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        Result<operations::UserList> list = m_listFile.isEmpty() ? readUser() : readList();
+        Result<people::UserList> list = m_listFile.isEmpty() ? readUser() : readList();
         if (!list)
             return tell(global, runs::refusal(list.error()));
         list->restored = m_restored;
@@ -75,12 +75,12 @@ public:
     }
 
 private:
-    Result<operations::UserList> readList() const
+    Result<people::UserList> readList() const
     {
         bool isWindows1252 = false;
         return runs::readListFile(m_listFile, &isWindows1252).transform([&](const QString &text) {
-            operations::UserList list =
-                operations::readUserListAs(text, *operations::ListColumns::parseChoices(m_columns));
+            people::UserList list =
+                people::readUserListAs(text, *people::ListColumns::parseChoices(m_columns));
             if (isWindows1252)
                 list.notes.append(
                     tr("The list is not UTF-8, and was read as Windows-1252. If a name looks wrong, "
@@ -89,7 +89,7 @@ private:
         });
     }
 
-    Result<operations::UserList> readUser()
+    Result<people::UserList> readUser()
     {
         using enum rules::KeyAccount::Site;
         Result<void> read;
@@ -103,7 +103,7 @@ private:
             read = m_user.addAccount(GitLab, m_gitlab);
         if (m_user.name.isEmpty())
             m_user.name = m_user.accounts.value(0).name;
-        return read.transform([this] { return operations::UserList{{m_user}}; });
+        return read.transform([this] { return people::UserList{{m_user}}; });
     }
 
     Result<void> addKeyFile(const QString &file)
@@ -111,7 +111,7 @@ private:
         return runs::readKeyFile(file).transform([this](const QStringList &keys) { m_user.keys += keys; });
     }
 
-    operations::NewUser m_user;
+    people::NewUser m_user;
     QStringList m_keys;
     QStringList m_keyFiles;
     QString m_github;

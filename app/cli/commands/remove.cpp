@@ -53,7 +53,7 @@ public:
     {
         if (m_listFile.isEmpty() && !m_listFile.isNull())
             return tr("--from needs a file.");
-        if (const auto choices = operations::ListColumns::parseChoices(m_columns); !choices)
+        if (const auto choices = people::ListColumns::parseChoices(m_columns); !choices)
             return u"--column: "_s + choices.error().message;
         if (m_words.isEmpty() && m_listFile.isEmpty())
             return tr("remove needs a name: `remove NAME`, `remove storage NAME`, `remove instance NAME` or "
@@ -69,7 +69,7 @@ public:
             if (!text)
                 return tell(global, runs::refusal(text.error()));
             m_removal.list =
-                operations::readUserListAs(*text, *operations::ListColumns::parseChoices(m_columns));
+                people::readUserListAs(*text, *people::ListColumns::parseChoices(m_columns));
             // The parser takes a kind that no name follows for a name.
             if (m_words.size() == 1 && model::kindNamed(m_words.first(), m_kinds) == "users"_L1)
                 m_words.clear();

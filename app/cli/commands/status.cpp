@@ -5,7 +5,7 @@
 #include "app/cli/overviewoutput.h"
 #include "app/cli/table.h"
 #include "core/overview/overviewtext.h"
-#include "core/review/changetext.h"
+#include "core/pending/changetext.h"
 #include "workers/instances/deploymentquery.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/instances/statusquery.h"
@@ -81,7 +81,7 @@ QStringList changeLines(const events::Remaining &changes)
 {
     return changes.isEmpty()
                ? QStringList()
-               : QStringList{QString(), review::ChangeText::conclusion(changes, {}).join(u"\n  "_s)};
+               : QStringList{QString(), pending::ChangeText::conclusion(changes, {}).join(u"\n  "_s)};
 }
 
 QStringList unrecordedLines(const QList<operations::UnrecordedResource> &resources)
