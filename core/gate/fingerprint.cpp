@@ -170,17 +170,30 @@ QString fingerprintOf(const QMap<QString, QByteArray> &digests)
     return QString::fromLatin1(hash.result().toHex());
 }
 
-QStringList changedPaths(const PlanTerm &before, const PlanTerm &now)
+bool isTolerated(const QString &key, const PlanTerm &earlier, const PlanTerm &now, Leeway leeway)
 {
-    QStringList paths;
-    for (auto value = now.values.cbegin(); value != now.values.cend(); ++value) {
-        if (before.values.value(value.key()) != *value)
-            paths.append(value.key());
-    }
-    for (auto value = before.values.cbegin(); value != before.values.cend(); ++value) {
-        if (!now.values.contains(value.key()))
-            paths.append(value.key());
-    }
+    if (leeway == Leeway::None || (key == "before.id"_L1 && earlier.values.value(key) != now.values.value(key)))
+        return earlier.values.value(key) == now.values.value(key);
+    if (!now.values.contains(key))
+        return true;
+    const QString path = key.sliced(key.startsWith("after"_L1) ? 5 : 6);
+    const QString before = u"before"_s + path;
+    const QString after = u"after"_s + path;
+    const bool isUpdate = now.actions.contains("update"_L1);
+    if (isUpdate && now.values.value(before) == now.values.value(after))
+        return true;
+    if (isUpdate && leeway == Leeway::LessFromSameValues && now.values.value(before) != earlier.values.value(before))
+        return false;
+    // Terms lack the values that are not known yet.
+    return earlier.values.contains(after) ? earlier.values[after] == now.values.value(after)
+                                          : !isUpdate || earlier.values.contains(before);
+}
+
+QStringList changedPaths(const PlanTerm &before, const PlanTerm &now, Leeway leeway)
+{
+    QStringList paths = before.values.keys() + now.values.keys();
+    paths.removeDuplicates();
+    paths.removeIf([&](const QString &key) { return isTolerated(key, before, now, leeway); });
     paths.sort();
     return paths;
 }
@@ -229,21 +242,23 @@ Result<PlanTerms> readTerms(QByteArray json)
     return readPlan(std::move(json), {.fingerprint = true, .terms = &terms}).transform([&](const Plan &) { return terms; });
 }
 
-QStringList differences(const PlanTerms &before, const PlanTerms &now)
+QStringList differences(const PlanTerms &before, const PlanTerms &now, Leeway leeway)
 {
     QStringList lines;
     for (auto term = now.cbegin(); term != now.cend(); ++term) {
+        if (leeway != Leeway::None && term.key().startsWith("output."_L1))
+            continue;
         const auto known = before.constFind(term.key());
         const QString actions = term->actions.join(u", "_s);
         if (known == before.constEnd())
             lines.append(u"%1: %2, which was not planned before"_s.arg(term.key(), actions));
         else if (known->actions != term->actions)
             lines.append(u"%1: %2 instead of %3"_s.arg(term.key(), actions, known->actions.join(u", "_s)));
-        else if (known->values != term->values)
-            lines.append(u"%1: %2, with other values: %3"_s.arg(term.key(), actions, changedPaths(*known, *term).join(u", "_s)));
+        else if (const QStringList paths = changedPaths(*known, *term, leeway); !paths.isEmpty())
+            lines.append(u"%1: %2, with other values: %3"_s.arg(term.key(), actions, paths.join(u", "_s)));
     }
     for (auto term = before.cbegin(); term != before.cend(); ++term) {
-        if (!now.contains(term.key()))
+        if (leeway == Leeway::None && !now.contains(term.key()))
             lines.append(u"%1: %2 is not planned any more"_s.arg(term.key(), term->actions.join(u", "_s)));
     }
     lines.sort();

@@ -51,8 +51,15 @@ private:
     QHash<QString, int> m_times; ///< how often objects came again
 };
 
+/// How a plan may differ from an earlier one. With any leeway, outputs do not count.
+enum class Leeway {
+    None,
+    LessFromSameValues, ///< as Less, and each value that it updates is still the one that the earlier plan found
+    Less                ///< it does only some of the earlier plan's changes, to the same resources
+};
+
 /// What `now` would do that `before` would not, one sentence each, sorted by address. Empty for equal fingerprints.
-QStringList differences(const PlanTerms &before, const PlanTerms &now);
+QStringList differences(const PlanTerms &before, const PlanTerms &now, Leeway leeway = Leeway::None);
 
 /// Terms as they are kept with an approval, and back. Errors: "gate.terms".
 QByteArray encodeTerms(const PlanTerms &terms);

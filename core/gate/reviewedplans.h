@@ -20,13 +20,10 @@ struct ReviewedPlans
     /// Errors: "gate.approval".
     static Result<ReviewedPlans> decode(const QByteArray &bytes);
 
-    /// Blocks a plan that would do anything else than the reviewed one of its root module.
-    std::optional<Block> check(const QString &root, const PlanTerms &terms) const;
+    std::optional<PlanTerms> planOf(const QString &root) const
+    {
+        return roots.contains(root) ? std::optional(roots[root]) : std::nullopt;
+    }
 };
-
-/// Whether `now` does only some of what `approved` would have done, to the same resources.
-bool isWithin(const PlanTerms &now, const PlanTerms &approved);
-/// Whether each value that `now` updates is still the one that `approved` found.
-bool startsFromSameValues(const PlanTerms &now, const PlanTerms &approved);
 
 } // namespace csis::gate

@@ -113,6 +113,22 @@ bool areSharedChangesExpected(const QList<ExpectedItem> &forecast, ItemChanges p
            });
 }
 
+bool onlyTearsDown(QList<ItemChanges> items, const QList<model::ItemRef> &announced)
+{
+    items.removeIf(std::mem_fn(&ItemChanges::applied));
+    const auto isAnnounced = [&](const ItemChanges &one) {
+        return one.isTeardown && announced.contains(one.item);
+    };
+    return items.removeIf(isAnnounced) > 0 &&
+           std::ranges::all_of(items, [](const ItemChanges &one) { return isExpected({}, one); });
+}
+
+QList<gate::Block> notReviewed(const QString &cause, const QStringList &details = {})
+{
+    const QString heading = ReviewText::tr("NOT REVIEWED: %1. Plan again and review that plan.").arg(cause);
+    return {{u"not-reviewed"_s, (QStringList{heading} + details).join(u"\n  "_s)}};
+}
+
 } // namespace
 
 bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &planned)
@@ -158,39 +174,53 @@ bool isExpected(const QList<events::PendingItem> &forecast, const ItemChanges &p
     return expected->action == ExpectedItem::Action::Update && unlistedChanges(planned, *expected).isEmpty();
 }
 
-bool Approval::coversTeardown(const QString &root, const Review &now) const
+QList<gate::Block> approvalBlocks(const ApprovedChanges &approved, const PlannedChanges &plan)
 {
-    QList<ItemChanges> items = now.items;
-    items.removeIf([&](const ItemChanges &item) { return item.root != root || item.applied; });
-    const auto wasAnnounced = [this](const ItemChanges &item) {
-        const auto row = std::ranges::find(m_shown.rows, item.item, &ChangeRow::item);
-        return item.isTeardown && row != m_shown.rows.end() &&
-               (row->verb == pending::Verb::LaunchAndRemove || row->verb == pending::Verb::VerifyAndRemove);
-    };
-    return !now.loading && items.removeIf(wasAnnounced) > 0 &&
-           std::ranges::all_of(items, [](const ItemChanges &item) { return isExpected({}, item); });
+    if (plan.items && onlyTearsDown(*plan.items, approved.teardowns))
+        return {};
+    if (approved.terms) {
+        const QStringList lines = gate::differences(*approved.terms, plan.terms, approved.leeway);
+        return lines.isEmpty() ? QList<gate::Block>()
+                               : notReviewed(ReviewText::tr("the plan differs from the reviewed one"), lines);
+    }
+    if (!approved.forecast || !plan.items)
+        return notReviewed(ReviewText::tr("the reviewed run has no plan for this root module"));
+    if (approved.forecastDigest != plan.forecastDigest ||
+        !std::ranges::all_of(plan.warnings,
+                             [&](const QString &one) { return approved.warnings.contains(one); }))
+        return notReviewed(
+            ReviewText::tr("the configuration or what is deployed has changed since the review"));
+    QStringList names;
+    for (const ItemChanges &item : *plan.items) {
+        if (!isExpected(*approved.forecast, item))
+            names.append(item.item.name);
+    }
+    if (names.isEmpty())
+        return {};
+    return notReviewed(
+        ReviewText::tr("the plan goes beyond the reviewed changes of %1").arg(names.join(u", "_s)));
 }
 
 bool Approval::cover(const events::Ask &question, const Review &now)
 {
+    // A review knows a plan by the digest of its file.
+    const auto termsOf = [](const QString &digest) { return gate::PlanTerms{{u"file"_s, {{digest}, {}}}}; };
     const QString &root = question.root;
-    if (root.isEmpty())
-        return false;
-    const bool wasAsked = m_asked.contains(root);
+    ApprovedChanges approved{.warnings = m_shown.warnings()};
+    for (const ChangeRow &row : std::as_const(m_shown.rows)) {
+        if (row.verb == pending::Verb::LaunchAndRemove || row.verb == pending::Verb::VerifyAndRemove)
+            approved.teardowns.append(row.item);
+    }
+    if (!m_asked.contains(root)) {
+        approved.forecast = m_shown.expected;
+        if (m_shown.approvable.contains(root))
+            approved.terms = termsOf(m_shown.approvable[root]);
+    }
     m_asked.insert(root);
-    if (coversTeardown(root, now))
-        return true;
-    if (wasAsked)
-        return false;
-    QList<ItemChanges> items = now.items;
-    items.removeIf([&](const ItemChanges &item) { return item.root != root; });
-    if (m_shown.approvable.contains(root))
-        return m_shown.approvable[root] == question.digest;
-
-    const QStringList warnings = m_shown.warnings();
-    return m_shown.expected && !now.loading && std::ranges::contains(now.gates, root, &events::Gate::root) &&
-           std::ranges::all_of(now.warnings(), [&](const QString &one) { return warnings.contains(one); }) &&
-           std::ranges::all_of(items, std::bind_front(isExpected, *m_shown.expected));
+    PlannedChanges plan{.terms = termsOf(question.digest), .warnings = now.warnings()};
+    if (!now.loading && std::ranges::contains(now.gates, root, &events::Gate::root))
+        plan.items.emplace(now.items).removeIf([&](const ItemChanges &item) { return item.root != root; });
+    return !root.isEmpty() && approvalBlocks(approved, plan).isEmpty();
 }
 
 QStringList Approval::news(const events::Ask &question, const Review &now) const

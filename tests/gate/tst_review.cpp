@@ -37,15 +37,13 @@ class TestReview : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void onlyTheReviewedPlanPasses()
+    void reviewedPlansAreReadAsTheyWereSaved()
     {
         const gate::ReviewedPlans saved{{{u"storage"_s, termsOf("2")}}, {{u"instances"_s, u"digest"_s}}};
         const gate::ReviewedPlans reviewed = gate::ReviewedPlans::decode(saved.encode()).value();
         QCOMPARE(reviewed.forecasts, saved.forecasts);
-        QVERIFY(!reviewed.check(u"storage"_s, termsOf("2")));
-        QVERIFY(
-            reviewed.check(u"storage"_s, termsOf("3")).value_or(gate::Block()).message.contains("size"_L1));
-        QVERIFY(reviewed.check(u"instances"_s, {}).value_or(gate::Block()).message.contains("no plan"_L1));
+        QCOMPARE(reviewed.planOf(u"storage"_s), termsOf("2"));
+        QVERIFY(!reviewed.planOf(u"instances"_s));
     }
 
     void aLaterPlanMayOnlyDoLess_data()
@@ -89,7 +87,9 @@ private Q_SLOTS:
     {
         QFETCH(const QByteArray, approved);
         QFETCH(const QByteArray, now);
-        QTEST(gate::isWithin(gate::readTerms(now).value(), gate::readTerms(approved).value()), "isWithin");
+        const QStringList lines = gate::differences(gate::readTerms(approved).value(),
+                                                    gate::readTerms(now).value(), gate::Leeway::Less);
+        QTEST(lines.isEmpty(), "isWithin");
     }
 
     void outputsNeedNoApprovalOfTheirOwn()
@@ -97,7 +97,7 @@ private Q_SLOTS:
         const QByteArray outputs = R"("output_changes":{"a":{"actions":["create"],"after":1}},)";
         const gate::PlanTerms terms = gate::readTerms(test::planOf({}, outputs)).value();
         QVERIFY(!terms.isEmpty());
-        QVERIFY(gate::isWithin(terms, {}));
+        QVERIFY(gate::differences({}, terms, gate::Leeway::Less).isEmpty());
     }
 
     void aLongValueShowsItsChangedLines_data()

@@ -54,8 +54,10 @@ class Upgrade(EstateTest):
 
     def test_tags_and_approval_of_the_first_release(self):
         self.prepare()
-        changes = self.changes("apply", f"--approved={DATA}/first-release.approval")
-        self.assertEqual(changes, {"aws_ebs_volume.pool[1]": "create"})
+        error = self.stateless("apply", f"--approved={DATA}/first-release.approval", code=3).stderr
+        self.assertRegex(error, r"Plan again.*\n +accounts and regions: ")  # that file names no target
+        self.assertNotIn("with other values", error)
+        self.assertEqual(self.changes("apply"), {"aws_ebs_volume.pool[1]": "create"})
 
 
 class SandboxRecords(EstateTest):

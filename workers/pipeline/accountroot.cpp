@@ -107,8 +107,7 @@ QList<gate::Block> AccountRoot::reviewPlan()
         const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
         m_run.plannedTerms.roots.insert(reviewKey(m_run, m_steps.parent.id), terms);
         if (!isUnreviewed())
-            blocks += unreviewedBlocks(m_run, {.lifecycle = m_steps.parent.lifecycle, .name = name()}, terms,
-                                       m_gate, runFile(u".plan.json"_s));
+            blocks += unreviewedBlocks(m_run, m_steps.parent, terms, m_gate, runFile(u".plan.json"_s));
     }
     return blocks;
 }

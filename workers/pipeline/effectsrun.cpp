@@ -4,6 +4,7 @@
 
 #include "core/base/remedies.h"
 #include "core/events/codec.h"
+#include "core/runreview/approval.h"
 #include "workers/pipeline/reviewfile.h"
 #include "workers/runs/say.h"
 
@@ -106,8 +107,7 @@ QList<gate::Block> EffectsRun::reviewPlan()
     const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
     m_context.plannedTerms.roots.insert(key, terms);
     const std::optional<gate::ReviewedPlans> &approved = m_context.request.approved;
-    const std::optional<gate::Block> block = approved ? approved->check(key, terms) : std::nullopt;
-    return block ? QList<gate::Block>{*block} : QList<gate::Block>();
+    return approved ? runreview::approvalBlocks({approved->planOf(key)}, {terms}) : QList<gate::Block>();
 }
 
 Result<void> EffectsRun::checkStillCurrent()

@@ -206,7 +206,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         block.advice.sentence = m_context.conceal(block.advice.sentence);
     }
     if ((hasChanges() || !terms.isEmpty()) && !isWithinApproval())
-        blocks += unreviewedBlocks(m_context, m_root, terms, m_gate, runFile(u".plan.json"_s));
+        blocks += unreviewedBlocks(m_context, m_steps.parent, terms, m_gate, runFile(u".plan.json"_s));
     if (const QString problem =
             m_gate.sideEffects.isEmpty() ? QString() : m_recorder.backend().leaseProblem();
         !problem.isEmpty())

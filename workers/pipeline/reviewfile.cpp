@@ -8,28 +8,10 @@
 #include "core/runreview/approval.h"
 #include "core/runreview/gatereview.h"
 #include "workers/runs/planinputs.h"
-#include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
-namespace {
-
-QStringList unexpectedItems(const RunContext &context, const events::Gate &gate, const QString &planJson)
-{
-    runreview::GateReview review;
-    for (const events::PendingItem &item : context.forecast.items)
-        review.addName(item.kind, item.name);
-    QStringList names;
-    for (const runreview::ItemChanges &item : review.itemsOf(runreview::RootReport{
-             .gate = gate, .details = runreview::parsePlanDetails(contentsOf(planJson))})) {
-        if (!runreview::isExpected(context.forecast.items, item))
-            names.append(item.item.name);
-    }
-    return names;
-}
-
-} // namespace
 
 QString reviewKey(const RunContext &context, const QString &step)
 {
@@ -56,34 +38,33 @@ QString forecastDigest(const RunContext &context, const QString &root)
     return sha256Hex(words.join(u'\n').toUtf8());
 }
 
-QList<gate::Block> unreviewedBlocks(const RunContext &context, const lifecycle::Root &root,
+QList<gate::Block> unreviewedBlocks(const RunContext &context, const events::Step &root,
                                     const gate::PlanTerms &terms, const events::Gate &gate,
                                     const QString &planJson)
 {
-    const std::optional<gate::ReviewedPlans> &approved = context.request.approved;
-    const QString key = reviewKey(context, root.lifecycle + u'.' + root.name);
-    std::optional<gate::Block> block = approved ? approved->check(key, terms) : std::nullopt;
-    if (!block)
+    using enum gate::Leeway;
+    const std::optional<gate::ReviewedPlans> &file = context.request.approved;
+    if (!file)
         return {};
-    const gate::PlanTerms reviewed = approved->roots.value(key);
+    const QString key = reviewKey(context, root.id);
     // The run has done some of the reviewed work already, or has had to leave some out.
     const bool isRest = context.hasRevoked || !context.changedOutsidePlans.isEmpty() || context.stepFailed;
     // An instance lists the size and the tags of its volumes, which another root module has just changed.
-    const bool followsApply = context.hasApplied && gate::startsFromSameValues(terms, reviewed);
-    if ((isRest || followsApply) && gate::isWithin(terms, reviewed))
-        return {};
-    if (!approved->forecasts.contains(key))
-        return {*block};
-    if (approved->forecasts[key] != context.forecastDigests.value(root.name))
-        block->message = tr("NOT REVIEWED: the configuration or what is deployed has changed since the "
-                            "review. Plan again and review that plan.");
-    else if (const QStringList names = unexpectedItems(context, gate, planJson); !names.isEmpty())
-        block->message = tr("NOT REVIEWED: the plan goes beyond the reviewed changes of %1. Plan again and "
-                            "review that plan.")
-                             .arg(names.join(u", "_s));
-    else
-        return {};
-    return {*block};
+    const gate::Leeway otherwise = context.hasApplied ? LessFromSameValues : None;
+    runreview::ApprovedChanges approved{file->planOf(key), isRest ? Less : otherwise};
+    runreview::PlannedChanges plan{terms};
+    if (file->forecasts.contains(key)) {
+        // The file has only a digest, so the current forecast stands for the reviewed one.
+        approved.forecast = context.forecast.items;
+        approved.forecastDigest = file->forecasts[key];
+        plan.forecastDigest = context.forecastDigests.value(root.root);
+        runreview::GateReview review;
+        for (const events::PendingItem &item : context.forecast.items)
+            review.addName(item.kind, item.name);
+        plan.items = review.itemsOf(runreview::RootReport{
+            .gate = gate, .details = runreview::parsePlanDetails(contentsOf(planJson))});
+    }
+    return runreview::approvalBlocks(approved, plan);
 }
 
 } // namespace csis::runs

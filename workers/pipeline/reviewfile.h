@@ -15,8 +15,8 @@ QString reviewKey(const RunContext &context, const QString &step);
 QString forecastDigest(const RunContext &context, const QString &root);
 
 /// With --approved, a plan must be the reviewed one. If the review could not plan this root module yet, it
-/// must stay within the reviewed forecast.
-QList<gate::Block> unreviewedBlocks(const RunContext &context, const lifecycle::Root &root,
+/// must stay within the reviewed forecast. `root` is its parent step.
+QList<gate::Block> unreviewedBlocks(const RunContext &context, const events::Step &root,
                                     const gate::PlanTerms &terms, const events::Gate &gate,
                                     const QString &planJson);
 

@@ -5,7 +5,7 @@
 #include "core/base/remedies.h"
 #include "core/base/text.h"
 #include "core/events/codec.h"
-#include "core/gate/reviewedplans.h"
+#include "core/runreview/approval.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
@@ -130,7 +130,7 @@ bool RootRun::requireApproval()
 
 bool RootRun::isWithinApproval() const
 {
-    return m_pass > 1 && m_approvedTerms && m_terms && gate::isWithin(*approvalTerms(), *m_approvedTerms);
+    return m_pass > 1 && m_terms && runreview::approvalBlocks({m_approvedTerms, gate::Leeway::Less}, {*approvalTerms()}).isEmpty();
 }
 
 void RootRun::skipApply(const QString &reason)

@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/base/text.h"
+#include "core/runreview/approval.h"
 #include "core/stateless/refusal.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
@@ -25,7 +26,6 @@ using events::StepKind;
 using runs::PlannedStep;
 
 constexpr int blockedExitCode = 3;
-constexpr auto targetTerm = "accounts and regions"_L1;
 
 // A plan that only creates resources looks the same in every account.
 gate::PlanTerms approvalOf(const EstatePlan &plan)
@@ -34,19 +34,8 @@ gate::PlanTerms approvalOf(const EstatePlan &plan)
     for (const events::Account &place : plan.places)
         targets.append(place.account + u' ' + place.region);
     gate::PlanTerms terms = plan.terms;
-    terms.insert(targetTerm, {targets, {}});
+    terms.insert(u"accounts and regions"_s, {targets, {}});
     return terms;
-}
-
-Result<QStringList> differencesFrom(const QString &approvalFile, const EstatePlan &plan)
-{
-    const std::optional<QByteArray> bytes = files::readLargeFile(approvalFile);
-    if (!bytes)
-        return failure(u"stateless.file"_s, say("Cannot read %1").arg(approvalFile));
-    // Format 1 does not have the target.
-    return gate::decodeTerms(*bytes).transform([&plan](const gate::PlanTerms &terms) {
-        return gate::differences(terms, terms.contains(targetTerm) ? approvalOf(plan) : plan.terms);
-    });
 }
 
 Result<void> writeSecret(const QString &path, const QByteArray &bytes)
@@ -142,15 +131,14 @@ private:
                                      .arg(m_job.action)});
             return Status::Refused;
         }
-        const Result<QStringList> differences =
-            m_job.approved.isEmpty() ? QStringList() : differencesFrom(m_job.approved, m_plan);
-        if (!differences) {
-            m_session.report(differences.error().message);
+        const Result<QList<gate::Block>> blocks =
+            m_job.approved.isEmpty() ? QList<gate::Block>() : unapprovedBlocks(m_job.approved, m_plan);
+        if (!blocks) {
+            m_session.report(blocks.error().message);
             return Status::Failed;
         }
-        if (!differences->isEmpty()) {
-            m_session.block({u"approval"_s, say("The plan differs from the approved plan:") + u"\n  "_s +
-                                                differences->join(u"\n  "_s)});
+        if (!blocks->isEmpty()) {
+            m_session.block({u"approval"_s, blocks->first().message});
             return Status::Refused;
         }
         if (const auto &moves = m_job.request.policy.moves;
@@ -237,6 +225,16 @@ void pruneRuns(const QString &directory)
 }
 
 } // namespace
+
+Result<QList<gate::Block>> unapprovedBlocks(const QString &approvalFile, const EstatePlan &plan)
+{
+    const std::optional<QByteArray> bytes = files::readLargeFile(approvalFile);
+    if (!bytes)
+        return failure(u"stateless.file"_s, say("Cannot read %1").arg(approvalFile));
+    return gate::decodeTerms(*bytes).transform([&plan](const gate::PlanTerms &terms) {
+        return runreview::approvalBlocks({terms}, {approvalOf(plan)});
+    });
+}
 
 EstateResult runEstate(const EstateJob &job, runs::RunSession &session)
 {

@@ -29,6 +29,11 @@ struct EstateResult
     bool applied = false;
 };
 
+struct EstatePlan;
+
+/// Why the file that `plan --out` wrote does not cover this plan; empty if it does.
+Result<QList<gate::Block>> unapprovedBlocks(const QString &approvalFile, const EstatePlan &plan);
+
 /// Takes a stateless root module through the run pipeline.
 EstateResult runEstate(const EstateJob &job, runs::RunSession &session);
 
