@@ -90,7 +90,7 @@ class Answers(Account):
 
     def test_a_pipe_and_a_review_file(self):
         self.write("csis.yaml", PROJECT)
-        self.assertEqual(self.answer(2, code=1).blocks(), ["account"])
+        self.answer(0, code=1)
         self.assert_account_is_empty()
         self.answer(3)
         self.commit()
@@ -99,14 +99,14 @@ class Answers(Account):
             step()
 
     def piped_answers(self):
+        """Each answer goes to the next question, and the end of the input is a no."""
         self.change(config={"monthly_budget": 100, "budget_email": "lab@example.org"})
-        run = self.answer(1)
-        self.assertEqual(self.facts(), (11, [], []))
-        self.assertEqual([item["name"] for item in run.named("remaining")[0]["items"]], ["account"])
+        self.answer(0, code=1)
+        self.assertEqual(self.facts(), (10, [], []))
+        self.assertEqual([question["root"] for question in self.answer(1, code=1).named("ask")], ["account", "disks"])
+        self.assertEqual(self.facts(), (10, [100], []))
 
-        self.change(access={"read": [PARTNER]})  # the instances depend on that
-        self.assertEqual(self.answer(1, code=1).blocks(), ["account"])
-        self.assertEqual(self.facts(), (11, [], []))
+        self.change(access={"read": [PARTNER]})
         self.answer(2)
         self.assertEqual(self.facts(), (12, [100], [PARTNER]))
 

@@ -174,6 +174,19 @@ private Q_SLOTS:
         ::close(ends[0]);
     }
 
+    void anAnswerWithoutALineEndCountsOnce()
+    {
+        int ends[2];
+        QCOMPARE(::pipe(ends), 0);
+        QCOMPARE(::write(ends[1], "y", 1), 1);
+        ::close(ends[1]);
+        runs::AnswerReader reader(ends[0]);
+        reader.acceptShortAnswers();
+        QVERIFY(reader.approves({}, {}));
+        QVERIFY(!reader.approves({}, {}));
+        ::close(ends[0]);
+    }
+
     void eventsAreLinesOfJson()
     {
         QTemporaryDir folder;

@@ -318,7 +318,7 @@ void AccountReview::plan()
             !account.root->hasChanges())
             conclude(account);
         else if (account.root->isUnreviewed())
-            leave(account, tr("The reviewed run has no plan for the account."));
+            leaveUnreviewed(account);
     }
 }
 
@@ -329,25 +329,10 @@ bool AccountReview::isNeeded(const Account &account) const
     });
 }
 
-bool AccountReview::asksScript() const
-{
-    return m_run.request.hasPipedAnswers && m_run.request.asks() && m_run.answers && !m_holdsUpRun &&
-           !m_run.stopped();
-}
-
-void AccountReview::apply(qsizetype questions)
+void AccountReview::apply()
 {
     for (Account &account : m_accounts) {
-        if (!account.root || account.isLate)
-            continue;
-        const qsizetype ahead = asksScript() ? m_run.answers->countAhead(questions + 1) : 0;
-        m_hadAnswersAhead |= ahead > 0;
-        const bool isContested = asksScript() && questions > 0 && ahead <= questions;
-        if (isContested && !isNeeded(account) && m_run.rolesToCreate.isEmpty())
-            account.isLate = true;
-        else if (isContested && ahead > 0)
-            leave(account, tr("The input has no answer for the account."));
-        else
+        if (account.root && !account.isLate)
             finish(account);
     }
     if (m_run.request.applies() && !m_holdsUpRun)
@@ -356,21 +341,13 @@ void AccountReview::apply(qsizetype questions)
 
 void AccountReview::finish(Account &account)
 {
-    const bool isOptional = asksScript() && !isNeeded(account) && !m_run.needsNewRole;
-    if (isOptional && m_run.answers->countAhead(1) == 0 && (m_hadAnswersAhead || m_run.answers->hasEnded()))
-        return leave(account, tr("The input has no answer for the account."));
     m_holdsUpRun || m_run.stopped() ? account.root->skipApply() : account.root->runRest();
-    if (isOptional && account.root->status() == RootRun::Status::Declined && !m_run.stopped() &&
-        (account.isLate || m_run.answers->hasEnded())) {
-        m_run.declined = false;
-        return leave(account, tr("The change of the account was not approved."));
-    }
     conclude(account);
 }
 
-// Nobody has approved the account's plan.
-void AccountReview::leave(Account &account, const QString &cause)
+void AccountReview::leaveUnreviewed(Account &account)
 {
+    const QString cause = tr("The reviewed run has no plan for the account.");
     const std::unique_ptr<AccountRoot> root = std::move(account.root);
     root->skipApply(cause);
     root->close();

@@ -25,15 +25,10 @@ public:
 
     void plan();
 
-    /// Applies the plans that the other root modules rely on. `questions` is the number of those root modules
-    /// that may still ask for approval.
-    ///
-    /// A script's `yes` names no root module, and scripts that are older than the account's question have one
-    /// for each of the others. So the account only takes an answer that the others leave over.
-    void apply(qsizetype questions);
+    /// Applies the plans that the other root modules rely on.
+    void apply();
 
-    /// Applies the plans that had to wait: those that take endpoints away, and those that get a script's last
-    /// answer.
+    /// Applies the plans that take endpoints away, which had to wait for the instances.
     void close(bool areInstancesApplied);
 
     /// Whether the other root modules must not be applied.
@@ -71,9 +66,8 @@ private:
     Result<void> recordUnchanged(const Account &account);
     void announce(const Account &account);
     bool isNeeded(const Account &account) const;
-    bool asksScript() const;
     void finish(Account &account);
-    void leave(Account &account, const QString &cause);
+    void leaveUnreviewed(Account &account);
     void conclude(Account &account);
     Error bootstrapFailure(const Account &account, const AccountRoot &root) const;
     void giveUp(Account &account, const Error &cause, bool isOnlyBudget = false);
@@ -84,7 +78,6 @@ private:
     QList<live::Shortfall> m_blocking;
     QString m_whyAllIsKept; ///< by the removal of `destroy`
     bool m_holdsUpRun = false;
-    bool m_hadAnswersAhead = false; ///< the script does not wait for its questions, so no more will come
 };
 
 } // namespace csis::runs

@@ -49,7 +49,6 @@ struct RunRequest : events::RunSettings {
     QStringList discarded;
     QStringList restoredUsers; ///< who may get revoked access back
     bool asksForNames = false; ///< a deletion can be confirmed by typing a name
-    bool hasPipedAnswers = false; ///< they come from a script, not from a terminal or Studio
     bool isShutdown = false;   ///< the run of `destroy`
     bool isReadOnly = false;   ///< what the backends have is not written to meta-state
     bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes

@@ -57,7 +57,7 @@ void RootScheduler::run()
 {
     m_accounts.plan();
     if (m_context.lacksStateBucket) // nothing else can be planned without it
-        m_accounts.apply(questionsOf({}, rootsOf("storage"_L1) + rootsOf("instance-image"_L1)));
+        m_accounts.apply();
     finish(plan(rootsOf("identity"_L1)), true);
     m_context.request.applies() ? applyAll() : planAll();
     if (m_context.request.applies() && !mustStop())
@@ -77,14 +77,6 @@ QList<lifecycle::Root> RootScheduler::heldBack() const
             roots.append(*planned.root);
     }
     return roots;
-}
-
-// A root module that has no plan yet is expected to ask.
-qsizetype RootScheduler::questionsOf(const Runs &planned, const Batch &waiting)
-{
-    return std::ranges::count_if(
-               planned, [](const ProjectRoot *run) { return run->root().mayApply && run->hasChanges(); }) +
-           std::ranges::count_if(waiting, [](const PlannedRoot *one) { return one->root->mayApply; });
 }
 
 void RootScheduler::planAll()
@@ -110,7 +102,7 @@ void RootScheduler::applyAll()
     Runs instances = planBeside(storages, waiting);
     instances += plan(takeIndependent(waiting, storages));
     if (!mustStop())
-        m_accounts.apply(questionsOf(storages + instances, waiting));
+        m_accounts.apply();
     const Runs deletions = applyStorages(storages);
     applyInstances(instances + plan(waiting));
     finish(deletions, !m_context.stepFailed && !m_context.declined);

@@ -30,7 +30,6 @@ private:
     using Outcomes = QHash<const RootRun *, process::Outcome>;
 
     Batch rootsOf(QLatin1StringView lifecycle) const;
-    static qsizetype questionsOf(const Runs &planned, const Batch &waiting);
     void planAll();
     void applyAll();
     /// Those that have changes, but may not be applied.

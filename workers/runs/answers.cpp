@@ -52,20 +52,12 @@ bool AnswerReader::hasInput() const
     return !m_pending.isEmpty() || ::poll(&input, 1, 0) > 0;
 }
 
-qsizetype AnswerReader::countAhead(qsizetype enough)
-{
-    pollfd input{m_descriptor, POLLIN, 0};
-    while (!m_ended && m_pending.count('\n') < enough && m_pending.size() <= longestLine && ::poll(&input, 1, 0) > 0)
-        read();
-    return std::min(m_pending.count('\n'), enough);
-}
-
 bool AnswerReader::approves(const QString &id, const QString &digest)
 {
     if (std::exchange(m_approvesNext, false))
         return !m_cancelled;
     const std::optional<QByteArray> whole = line();
-    const QByteArray typed = whole.value_or(m_pending).trimmed().toLower();
+    const QByteArray typed = (whole ? *whole : std::exchange(m_pending, {})).trimmed().toLower();
     return (whole && saysYes(*whole, id, digest)) || (m_acceptsShort && !m_cancelled && (typed == "y" || typed == "yes"));
 }
 

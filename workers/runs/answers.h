@@ -23,10 +23,6 @@ public:
     bool approvesNext() const { return m_approvesNext; }
     /// Whether an answer has been typed ahead.
     bool hasInput() const;
-    /// How many answers can be read without waiting. It stops counting at `enough`.
-    qsizetype countAhead(qsizetype enough);
-    /// Whether countAhead() or a question has met the end of the input.
-    bool hasEnded() const { return m_ended; }
     /// Waits for the next line and returns whether it approves the question `id` about the plan `digest`.
     bool approves(const QString &id, const QString &digest);
 
