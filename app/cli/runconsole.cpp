@@ -17,11 +17,16 @@ QString eventsConflict(const QString &destination, const GlobalOptions &global)
                : QString();
 }
 
+QString yesNoPrompt(const QString &question)
+{
+    return question + QStringLiteral(" [y/N]");
+}
+
 bool confirm(const QString &question)
 {
     RunConsole console;
     console.answers.acceptShortAnswers();
-    complainRaw(question + QStringLiteral(" [y/N] "));
+    complainRaw(yesNoPrompt(question) + u' ');
     return console.answers.approves({}, {});
 }
 

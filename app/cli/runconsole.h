@@ -15,7 +15,9 @@ inline constexpr const char *eventsHelp =
 /// The usage error for --events - with --json; empty if there is none.
 QString eventsConflict(const QString &destination, const GlobalOptions &global);
 
-/// Asks a question that is answered with y or n.
+/// The prompt for a question that is answered with y or n. A run reads the answer itself.
+QString yesNoPrompt(const QString &question);
+/// Asks such a question outside a run. The end of the input is a no.
 bool confirm(const QString &question);
 
 /// Connects a run to this process: its events, its answers on standard input, and the stop signals.

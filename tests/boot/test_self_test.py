@@ -5,7 +5,6 @@
 import json
 import os
 import re
-import shutil
 
 from policies import NODE_TOOLS, denied_by
 from refusals import Refusal
@@ -116,16 +115,19 @@ class Older(SelfTest):
     def test_an_unfinished_test_of_version_0_5_is_removed(self):
         """That version wrote the progress file. The project is of the template that it used."""
         progress = json.loads((SOURCE / "tests/data/format5/self-test.json").read_text())
-        for commands in (["bootstrap"], ["bootstrap", "apply"]):
-            shutil.rmtree(self.home / progress["name"], ignore_errors=True)
-            self.init_project(progress["name"], "--from", "standard-aws-posix")
-            self.write("storages/storages.yaml", self.read("storages/storages.yaml").replace("protect: true", "protect: false"))
-            for command in commands:
-                self.cli(command, "--yes")
-            steps = progress["started"][: progress["started"].index(commands[-1]) + 1]
+        self.init_project(progress["name"], "--from", "standard-aws-posix")
+        self.write("storages/storages.yaml", self.read("storages/storages.yaml").replace("protect: true", "protect: false"))
+        self.cli("bootstrap", "--yes")
+        for steps in (["bootstrap"], ["bootstrap", "apply", "state"]):
             self.write("self-test.json", json.dumps(progress | {"started": steps, "completed": steps}))
-            self.assertIn("Everything that it created was removed.", self.cli("self-test", "--dir", ".", "--yes", code=1).stdout)
-            self.assert_account_is_empty()
+            self.assertIn("bootstrap --remove", self.cli("self-test", "--dir", ".", "--yes", code=1).stderr)
+        self.cli("bootstrap", "--remove", "--yes")
+        self.assert_account_is_empty()
+
+        self.cli("apply", "--yes")
+        self.write("self-test.json", json.dumps(progress))
+        self.assertIn("Everything that it created was removed.", self.cli("self-test", "--dir", ".", "--yes", code=1).stdout)
+        self.assert_account_is_empty()
 
 
 main(emulator=EMULATOR, tofu=TOFU, node=NODE_TOOLS, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

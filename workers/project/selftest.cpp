@@ -11,7 +11,6 @@
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/discovery.h"
 #include "workers/cloud/leftovers.h"
-#include "workers/cloud/resourceactions.h"
 #include "workers/cloud/sharednetwork.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
@@ -82,6 +81,13 @@ Result<void> SelfTest::prepare()
                 u"self-test.folder"_s,
                 tr("%1 is not empty and holds no unfinished self-test. Choose another directory with --dir.")
                     .arg(m_options.folder));
+        // Up to version 0.5, a test began with `bootstrap`, and ended by emptying the state bucket.
+        if (const QStringList &steps = saved->started;
+            steps.contains("bootstrap"_L1) && (!steps.contains("apply"_L1) || steps.contains("state"_L1)))
+            return failure(u"self-test.folder"_s,
+                           tr("%1 holds an unfinished test of version 0.5 or older. To remove what is left "
+                              "of it, run `cs-image-system bootstrap --remove` in that directory.")
+                               .arg(m_options.folder));
         m_progress = *saved;
     } else if (m_options.profile.isEmpty()) {
         return failure(u"self-test.profile"_s, tr("Name the AWS profile with --profile."));
@@ -231,16 +237,10 @@ void SelfTest::testInstance(const QString &instance, const QString &system)
 
 bool SelfTest::cleanUp()
 {
-    // Up to version 0.5, a test began with `bootstrap`, and ended by emptying the state bucket.
-    const bool isDeployed = m_progress.started.contains("apply"_L1);
-    const bool isOnlyPrepared = m_progress.started.contains("bootstrap"_L1) &&
-                                (!isDeployed || m_progress.started.contains("state"_L1));
     const bool isRemoved =
-        isOnlyPrepared
-            ? undoOlderPreparation()
-            : !isDeployed || (step(u"destroy"_s, u"Delete everything"_s, [this] { return destroy(); }) &&
-                              step(u"final snapshots"_s, u"Delete the snapshots"_s,
-                                   [this] { return deleteSnapshots(); }));
+        !m_progress.started.contains("apply"_L1) ||
+        (step(u"destroy"_s, u"Delete everything"_s, [this] { return destroy(); }) &&
+         step(u"final snapshots"_s, u"Delete the snapshots"_s, [this] { return deleteSnapshots(); }));
     return isRemoved &&
            step(lastSelfTestStep, u"Check that nothing is left"_s, [this] { return checkNothingIsLeft(); });
 }
@@ -256,22 +256,6 @@ Result<void> SelfTest::destroy()
     return !key && key.error().code == "NoSuchBucket"_L1
                ? command({u"bootstrap"_s, u"--remove"_s, u"--yes"_s})
                : command({u"destroy"_s, u"--yes"_s, u"--delete-state"_s});
-}
-
-// `destroy` would stop at the missing state.
-bool SelfTest::undoOlderPreparation()
-{
-    const auto emptyStateBucket = [this] {
-        return process::aside([this] {
-            return client().and_then([this](const cloud::AwsClient &aws) {
-                return cloud::emptyBucket(aws, m_project.stateBucket(), m_progress.values.account,
-                                          [](const QString &) {});
-            });
-        });
-    };
-    return step(u"state"_s, u"Empty the state bucket"_s, emptyStateBucket) &&
-           step(u"unbootstrap"_s, u"Remove what bootstrap created"_s,
-                [this] { return command({u"bootstrap"_s, u"--remove"_s, u"--yes"_s}); });
 }
 
 bool SelfTest::stepIf(bool isPossible, const QString &id, const QString &title, const Work &work)

@@ -53,7 +53,6 @@ private:
     void testInstance(const QString &instance, const QString &system);
     bool cleanUp();
     Result<void> destroy();
-    bool undoOlderPreparation();
     CommandAnswer finish(bool isClean);
 
     /// Skips a step that an earlier run completed. Returns false if it has failed or was not started.

@@ -26,7 +26,7 @@ public:
     }
     void take(const events::Ask &) const
     {
-        complainRaw(tr("Bake in %1?").arg(m_places.join(", "_L1)) + u" [y/N] "_s);
+        complainRaw(yesNoPrompt(tr("Bake in %1?").arg(m_places.join(", "_L1))) + u' ');
     }
 
 private:

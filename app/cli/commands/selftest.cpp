@@ -61,14 +61,10 @@ public:
         announce(test);
         if (global.dryRun)
             return 0;
+        if (!m_yes && !confirm(tr("Continue?")))
+            return tell(global, runs::refusal(
+                                    tr("Not approved; nothing was changed. Use --yes to skip the prompt.")));
         RunConsole console;
-        console.answers.acceptShortAnswers();
-        if (!m_yes) {
-            complainRaw(tr("Continue?") + u" [y/N] "_s);
-            if (!console.answers.approves({}, {}))
-                return tell(global, runs::refusal(tr(
-                                        "Not approved; nothing was changed. Use --yes to skip the prompt.")));
-        }
         console.onStop([&test] { test.stop(); });
         return tell(global, test.run());
     }
