@@ -185,9 +185,8 @@ struct Ask
     QString digest;
     Counts counts;
     QString fingerprint = {};
-    std::optional<QStringList> differences = {}; ///< only in run folders of 0.3 and older
-    QString prompt = {};                         ///< set if the answer is a typed name; `root` is then empty
-    QString name = {};                           ///< the one to type
+    QString prompt = {}; ///< set if the answer is a typed name; `root` is then empty
+    QString name = {};   ///< the one to type
 };
 
 struct Answer
@@ -197,7 +196,6 @@ struct Answer
     QString id;
     QString root;
     Choice answer = Choice::No;
-    bool carried = false; ///< only in run folders of 0.3 and older
 };
 
 struct RecordWritten

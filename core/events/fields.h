@@ -221,10 +221,9 @@ CSIS_FIELDS(SideEffect, always("step", &T::step), always("kind", &T::kind), alwa
 CSIS_FIELDS(Gate, always("root", &T::root), always("unchanged", &T::unchanged),
             always("sideEffects", &T::sideEffects), ifSet("report", &T::report));
 CSIS_FIELDS(Ask, always("id", &T::id), always("root", &T::root), always("digest", &T::digest),
-            always("counts", &T::counts), ifSet("fingerprint", &T::fingerprint),
-            ifSet("new", &T::differences), ifSet("prompt", &T::prompt), ifSet("name", &T::name));
-CSIS_FIELDS(Answer, always("id", &T::id), always("root", &T::root), always("answer", &T::answer),
-            ifSet("carried", &T::carried));
+            always("counts", &T::counts), ifSet("fingerprint", &T::fingerprint), ifSet("prompt", &T::prompt),
+            ifSet("name", &T::name));
+CSIS_FIELDS(Answer, always("id", &T::id), always("root", &T::root), always("answer", &T::answer));
 CSIS_FIELDS(RecordWritten, always("file", &T::file), always("old", &T::before), always("new", &T::after));
 CSIS_FIELDS(Resources::Resource, always("kind", &T::kind), always("name", &T::name), always("id", &T::id),
             always("address", &T::address));

@@ -181,7 +181,7 @@ private Q_SLOTS:
                        {{u"root"_s, u"disks"_s}}},
             events::Estate{.estate = u"e"_s, .changes = {{u"a.b"_s, u"i"_s, u"update"_s, {secret}}}},
             events::StepFinished{.step = u"s"_s, .skipped = u"why"_s},
-            events::Ask{u"i"_s, u"r"_s, u"d"_s, {1, 2, 3, 4, 5}, u"f"_s, QStringList()},
+            events::Ask{u"i"_s, u"r"_s, u"d"_s, {1, 2, 3, 4, 5}, u"f"_s},
             events::Forecast{{{.root = u"r"_s, .kind = u"instances"_s, .name = u"web"_s, .monthly = 7.59}}}};
         for (const events::Payload &payload : payloads) {
             const QByteArray line = events::encode({payload, u"r"_s, u"t"_s});
