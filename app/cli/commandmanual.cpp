@@ -30,8 +30,6 @@ constexpr auto variableEntries = std::to_array<ManualEntry>({
     {"CSIS_CONFIG_IDENTITY", "An age secret key, an identity file, or a directory of `*.age-identity` files"},
     {"CSIS_PROVIDER_MIRROR", "A filesystem mirror of providers"},
     {"CSIS_PROVIDER_REUSE", "Set to `off` to let OpenTofu start the AWS provider itself, which is slower"},
-    {"CSIS_PLAIN_MESSAGES", "If set, problems are worded as on a terminal. Otherwise a pipe gets the stable "
-                            "wording that scripts can match."},
     {"CSIS_LANGUAGE", "The language of the messages that have a translation, such as `de`"},
     {"CSIS_GITHUB_URL, CSIS_GITLAB_URL",
      "The address of your own GitHub or GitLab server, from which `add user` and Studio get keys"},

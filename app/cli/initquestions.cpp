@@ -181,7 +181,7 @@ QString firstUserFault(const QString &templateName, const QString &user)
     if (errors.isEmpty())
         return {};
     const QString fault = people::loginNameFault(user);
-    return fault.isEmpty() ? errors.first().forPeople() : fault;
+    return fault.isEmpty() ? errors.first().message : fault;
 }
 
 } // namespace csis::cli

@@ -16,13 +16,6 @@ struct Message
     Advice advice = {};
     /// Values that code needs, by name. The message is only for people, so never parse it.
     QMap<QString, QString> arguments = {};
-    /// Scripts match the wording of `message`, so pipes and JSON keep it. People get `advice.sentence`.
-    bool isReleased = false;
-
-    /// What a terminal shows.
-    QString forPeople() const { return isReleased ? advice.sentenceOr(message) : message; }
-    /// Replaces what people read. Scripts get it too, unless the wording is released.
-    void reword(const QString &text) { (isReleased ? advice.sentence : message) = text; }
 
     friend bool operator==(const Message &, const Message &) = default;
 };

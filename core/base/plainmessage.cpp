@@ -7,17 +7,6 @@
 using namespace Qt::StringLiterals;
 
 namespace csis {
-void setPlainMessage(Message &problem, const QString &sentence)
-{
-    problem.isReleased = true;
-    problem.reword(sentence);
-}
-
-Diagnostic withPlainMessage(Diagnostic problem)
-{
-    problem.message = problem.forPeople();
-    return problem;
-}
 
 QString plainList(const QStringList &names)
 {

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Settings and builders: everything that stands in cfg/.
-#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -108,8 +107,7 @@ const model::BuilderModel &modelOf(LoadState &state, const QString &file, const 
         return *known;
     } else if (key == "storage_builders"_L1 && type == "tf-aws"_L1) {
         state.error(u"builder.type"_s,
-                    u"TofuStorageBuilder must name its terraform module: "_s + Say::tr("tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3."), where);
-        setPlainMessage(state.diagnostics.last(), Say::tr("tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3."));
+                    Say::tr("TofuStorageBuilder must name its terraform module: tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3."), where);
     } else if (key == "image_builders"_L1 && model::isElsewhereType(type)) {
         return *model::builderModel(key, u"packer-ebs"_s);
     } else if (key == "mod_builders"_L1 && model::isElsewhereType(type)) {
@@ -120,9 +118,8 @@ const model::BuilderModel &modelOf(LoadState &state, const QString &file, const 
         if (!near.isEmpty())
             fixes.append(schema::replaceFix(Say::tr("Write '%1'").arg(near.first()), file, where.range, near.first()));
         state.report(u"builder.type"_s, Severity::Error,
-                     u"Unrecognized type/alias '%1' for %2_model"_s.arg(type, model::className(key)) + didYouMeanText(near), where, {},
+                     Say::tr("Unrecognized type/alias '%1' for %2_model").arg(type, model::className(key)) + didYouMeanText(near), where, {},
                      std::move(fixes));
-        setPlainMessage(state.diagnostics.last(), Say::tr("`%1` has no type '%2'").arg(key, type) + didYouMeanText(near));
     }
     return model::elsewhereModel();
 }
@@ -172,11 +169,9 @@ void checkDefaults(LoadState &state, const QString &key)
             return {b.file, entry ? SourceRange{entry->key.range().begin, entry->value.range().end} : namePlace(b.node)};
         };
         state.report(u"builder.two-defaults"_s, Severity::Error,
-                     u"Default value for type '%1_model' is already set to '%2'. Cannot override with '%3'."_s
+                     Say::tr("Default value for type '%1_model' is already set to '%2'. Cannot override with '%3'. Remove `is_default` from one.")
                          .arg(model::className(key), first->name, builder->name),
                      place(*builder), {{place(*first), Say::tr("the default so far")}});
-        setPlainMessage(state.diagnostics.last(), Say::tr("'%1' and '%2' are both the default of `%3`. Remove `is_default` from one.")
-                                                      .arg(first->name, builder->name, key));
     }
     if (!first)
         state.report(u"builder.no-default"_s, Severity::Error, Say::tr("No default builder found in %1 list.").arg(model::className(key)),

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // What must hold of a tree before anything else can be said of it.
-#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -59,10 +58,10 @@ template<class Items> void checkAliases(LoadState &state, const QString &key, It
                         at = candidate;
                 }
                 state.report(u"names.alias-taken"_s, Severity::Error,
-                             u"Instance Alias Collision: '%1' is already in use for %2_model!"_s.arg(alias, model::className(key)),
+                             Say::tr("Instance Alias Collision: '%1' is already in use for %2_model! Remove it here or from '%3'.")
+                                 .arg(alias, model::className(key), other->name),
                              at.isMissing() ? Location{item->file, namePlace(item->node)} : item->placeOf(at),
                              {{{other->file, namePlace(other->node)}, Say::tr("in use by '%1'").arg(other->name)}});
-                setPlainMessage(state.diagnostics.last(), Say::tr("The alias '%1' is already used by '%2'.").arg(alias, other->name));
                 continue;
             }
             taken.insert(name, item);
@@ -115,9 +114,9 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
         return entry ? Location{runtime.file, entry->key.range()} : where;
     };
     if (net.subnets.isEmpty()) {
-        state.error(u"runtime.no-subnets"_s, u"RuntimeNetworkingModel for network %1  has no subnets defined."_s.arg(net.network),
+        state.error(u"runtime.no-subnets"_s,
+                    Say::tr("RuntimeNetworkingModel for network %1  has no subnets defined. Add one under `subnets`.").arg(net.network),
                     placeOf(u"subnets"));
-        setPlainMessage(state.diagnostics.last(), Say::tr("Runtime '%1' has no subnets. Add one under `subnets`.").arg(runtime.name));
     } else if (!net.defaultSubnet()) {
         state.error(u"runtime.no-default-subnet"_s, Say::tr("No default subnet defined for network %1.").arg(net.network), placeOf(u"subnets"));
     }
@@ -131,7 +130,7 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
                                 "`network: default`, `is_default: true` and the default `availability_zone`.").arg(runtime.name),
                         runtime.placeOf(node.find(u"network").isMissing() ? node : node.find(u"network")));
             if (state.isSingleFile && !isReservedWord(net.network))
-                state.diagnostics.last().reword(Say::tr("`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`."));
+                state.diagnostics.last().message = Say::tr("`network` needs the `subnet_id` of a subnet in that VPC. Add it, or remove `network`.");
         }
     }
     if (net.additionalSecurityGroups.size() > 5) {
@@ -141,7 +140,7 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
                         .arg(net.additionalSecurityGroups.size()),
                     state.isSingleFile ? runtime.placeOf(node.find(u"addl_security_groups")) : placeOf(u"addl_security_groups"));
         if (state.isSingleFile)
-            state.diagnostics.last().reword(Say::tr("`security_groups` can have five entries at most."));
+            state.diagnostics.last().message = Say::tr("`security_groups` can have five entries at most.");
     }
     if (net.internalPorts.size() > model::mostInternalPorts) {
         state.error(u"schema.value"_s,

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Users, groups, storages, images and instances: everything that stands in the item folders.
-#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -56,10 +55,8 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
         // A name that is there but empty of meaning was reported with the reserved words.
         if (name.isMissing() || !name.isScalar()) {
             out.append({u"items.no-name"_s, Severity::Error,
-                        u"Item in %1 is missing 'name' field: "_s.arg(state.fullPath(entry.file))
-                            + Say::tr("every entry of `%1` needs one").arg(key),
+                        Say::tr("Item in %1 is missing 'name' field. Begin each entry of `%2` with `- name:`.").arg(entry.file, key),
                         {entry.file, namePlace(entry.node)}, {}, {}});
-            setPlainMessage(out.last(), Say::tr("Each entry needs a name. Begin it with `- name:`."));
             const schema::Kind &kind = *model::itemKind(key);
             for (const yaml::Entry &one : name.isMissing() ? entry.node.entries() : QList<yaml::Entry>()) {
                 if (!kind.field(one.key.text()) && kind.keysLike(one.key.text()).value(0) == "name"_L1)
@@ -80,9 +77,9 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
     binder.bind(*model::itemKind(key), &item, item.node);
     for (qsizetype i = known; state.isSingleFile && i < out.size(); ++i) {
         if (out[i].id == "schema.no-effect"_L1 && out[i].arguments.value(u"key"_s) != "mount_point"_L1) // its message points to a builder
-            out[i].reword( out[i].arguments.value(u"key"_s) == "min_size"_L1
+            out[i].message = out[i].arguments.value(u"key"_s) == "min_size"_L1
                                         ? Say::tr("`min_size` has no effect. Set the `size` of the storage instead.")
-                                        : Say::tr("This key is not needed in csis.yaml. Remove it."));
+                                        : Say::tr("This key is not needed in csis.yaml. Remove it.");
     }
     if constexpr (std::is_same_v<T, model::Instance>)
         model::addImpliedMounts(item);
@@ -113,11 +110,8 @@ template<class T> void claimNames(LoadState &state, const QString &key, QList<T>
         const T &first = items.at(*before);
         const Location where{items.at(i).file, namePlace(items.at(i).node)};
         state.report(u"names.duplicate"_s, Severity::Error,
-                     u"Duplicate key %1 found in image files."_s.arg(items.at(i).name)
-                         + Say::tr(" (%1: names are compared in lower case, with spaces as underscores)").arg(key),
+                     Say::tr("`%1` has two entries named '%2'. Names are compared in lowercase, with spaces as underscores.").arg(key, items.at(i).name),
                      where, {{{first.file, namePlace(first.node)}, Say::tr("first declared here")}});
-        setPlainMessage(state.diagnostics.last(), Say::tr("`%1` has two entries named '%2'. Names are compared in lowercase, with spaces as underscores.")
-                                                      .arg(key, items.at(i).name));
         twice.prepend(i);
     }
     for (const qsizetype position : std::as_const(twice))

@@ -3,7 +3,6 @@
 #include "core/config/loader.h"
 
 #include "core/base/names.h"
-#include "core/base/plainmessage.h"
 #include "core/config/emptyproject.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/inactiveoverlays.h"
@@ -96,18 +95,13 @@ void takeBuilders(LoadState &state)
 void reportNoSettings(LoadState &state)
 {
     const SourceTree &tree = state.tree;
-    const QString message = u"Failed to read configuration from %1/cfg"_s.arg(tree.root);
-    QString cause;
+    QString cause = Say::tr("Failed to read configuration from %1/cfg, and there is no %2. Create a project with `init-config`, or select one with --root-dir.")
+                        .arg(tree.root, model::singleFile);
     if (!tree.misnamedFile.isEmpty())
         cause = Say::tr("A project's file must be named %1. Rename %2.").arg(model::singleFile, tree.misnamedFile);
     else if (!tree.enclosingProject.isEmpty())
         cause = Say::tr("This directory is inside the project %1. Run the command there, or pass `--root-dir %1`.").arg(tree.enclosingProject);
-    state.error(u"tree.no-cfg"_s, cause.isEmpty() ? message : u"%1. %2"_s.arg(message, cause),
-                {tree.misnamedFile.isEmpty() ? u"cfg"_s : tree.misnamedFile, {}});
-    setPlainMessage(state.diagnostics.last(),
-                    cause.isEmpty() ? Say::tr("%1 has neither %2 nor files in cfg/. Create a project with `init-config`, or select one with --root-dir.")
-                                          .arg(tree.root, model::singleFile)
-                                    : cause);
+    state.error(u"tree.no-cfg"_s, cause, {tree.misnamedFile.isEmpty() ? u"cfg"_s : tree.misnamedFile, {}});
 }
 
 /// Everything between the documents and the configuration.

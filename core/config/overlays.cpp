@@ -22,14 +22,6 @@ QStringList overlayKeys()
     return QStringList{u"base_images"_s} + model::itemKeys();
 }
 
-QString pythonList(QStringList words)
-{
-    words.sort();
-    for (QString &word : words)
-        word = u"'%1'"_s.arg(word);
-    return u"[%1]"_s.arg(words.join(u", "_s));
-}
-
 void readOverlay(LoadState &state, const QString &overlay)
 {
     const QString path = state.fullPath(overlay);
@@ -77,11 +69,8 @@ void readOverlay(LoadState &state, const QString &overlay)
     }
     if (firstUnknown) {
         state.error(u"overlay.shape"_s,
-                    u"Overlay %1: unknown top-level key(s) %2; allowed: %3"_s.arg(path, pythonList(unknown),
-                                                                                  pythonList(overlayKeys() << u"config"_s)),
+                    Say::tr("An overlay cannot contain %1. It accepts %2.").arg(plainList(unknown), plainList(overlayKeys() << u"config"_s)),
                     {overlay, firstUnknown->range()});
-        setPlainMessage(state.diagnostics.last(), Say::tr("An overlay cannot contain %1. It accepts %2.")
-                                                      .arg(plainList(unknown), plainList(overlayKeys() << u"config"_s)));
         sound = false;
     }
     if (sound)
@@ -102,8 +91,9 @@ void readUndeclare(LoadState &state, const QString &spec)
             return;
         }
     }
-    state.error(u"undeclare.kind"_s, u"--undeclare '%1': unknown kind '%2'; allowed: %3"_s.arg(spec, word, pythonList(overlayKeys())), {});
-    setPlainMessage(state.diagnostics.last(), Say::tr("--undeclare does not know the kind '%1'. It accepts %2.").arg(word, plainList(overlayKeys())));
+    QStringList kinds = overlayKeys();
+    kinds.sort();
+    state.error(u"undeclare.kind"_s, Say::tr("--undeclare '%1': unknown kind '%2'; allowed: [%3]").arg(spec, word, plainList(kinds)), {});
 }
 
 /// The entry that a name means: as it is written, in its safe form, or an alias.

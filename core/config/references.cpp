@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Makes every reference canonical and reports the ones that name nothing.
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/loadstate.h"
 
@@ -131,13 +130,7 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
     }
     const auto &[declared, near] = *hint;
     QString message = sentence;
-    QString plain;
     if (message.isEmpty()) {
-        QString holder = item.kind.endsWith(u's') ? item.kind.chopped(1) : item.kind;
-        holder.replace(u'_', u' ');
-        holder = holder.startsWith("os "_L1) ? u"OS"_s + holder.sliced(2) : holder[0].toUpper() + holder.sliced(1);
-        QString target = kind == "source_images"_L1 ? u"image or OS builder"_s : model::className(kind).replace(u'_', u' ');
-        message = u"%1 '%2': field '%3' names '%4', which is no %5 (declared: %6)"_s.arg(holder, item.name, field, value, target, declared);
         QString advice;
         if (isNone(value))
             advice = Say::tr(" -- `none` names nothing and is not this field's default: leave the field out (or write `default`) for the "
@@ -146,27 +139,21 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
             advice = u". "_s + Say::tr("It can also be an AMI ID such as ami-0123456789abcdef0, or an SSM parameter such as /aws/service/debian/release/12/latest/amd64.");
         else if (kind == "images"_L1 && value.startsWith("ami-"_L1))
             advice += u". "_s + Say::tr("To use an AMI, declare an image with `stock_image: {ami_id: %1}`, and name that image here.").arg(value);
-        message += advice;
-        plain = Say::tr("'%1': `%2` names '%3', which is not declared (declared: %4)").arg(item.name, field, value, declared) + advice;
+        message = Say::tr("'%1': `%2` names '%3', which is not declared (declared: %4)").arg(item.name, field, value, declared) + advice;
     }
     QList<Fix> fixes;
     const Location where = at.isMissing() ? Location{item.file, namePlace(item.node)} : item.placeOf(at);
     if (!near.isEmpty() && at.isScalar()) {
-        const QString suggestion = message.endsWith(u'.') ? Say::tr(" Did you mean '%1'?").arg(near.first()) : didYouMeanText(near);
-        message += suggestion;
-        if (!plain.isEmpty())
-            plain += suggestion;
+        message += message.endsWith(u'.') ? Say::tr(" Did you mean '%1'?").arg(near.first()) : didYouMeanText(near);
         const QString name = writtenName(kind, near.first());
         if (!isOnlyImplied(m_c, kind))
             fixes.append(schema::replaceFix(Say::tr("Write '%1'").arg(name), where.file, at.range(), name));
     }
-    m_state.report(u"reference.unresolved"_s, severity, message, where, {}, std::move(fixes));
     if (isOnlyImplied(m_c, kind))
-        plain = Say::tr("`%1` is not needed here. Remove it.").arg(field);
+        message = Say::tr("`%1` is not needed here. Remove it.").arg(field);
     if (m_state.isSingleFile && kind == "storage_builders"_L1)
-        plain = Say::tr("`type` must be ebs, efs or s3.");
-    if (!plain.isEmpty())
-        setPlainMessage(m_state.diagnostics.last(), plain);
+        message = Say::tr("`type` must be ebs, efs or s3.");
+    m_state.report(u"reference.unresolved"_s, severity, message, where, {}, std::move(fixes));
 }
 
 QString Resolver::reference(const model::Item &item, const QString &field, const QString &kind, const QString &value,
@@ -189,11 +176,8 @@ QString Resolver::owner(const model::Item &item, const QString &value, const QSt
     if (byDefault && mayBeLost(kind, u"is_default"_s))
         return {};
     if (byDefault) {
-        m_state.error(u"reference.no-default"_s,
-                      u"%1 item '%2' has no builder type and no default is registered for %3_model"_s.arg(singular, item.name,
-                                                                                                           model::className(kind)),
+        m_state.error(u"reference.no-default"_s, Say::tr("'%1' has no `type`, and `%2` has no default.").arg(item.name, kind),
                       {item.file, namePlace(item.node)});
-        setPlainMessage(m_state.diagnostics.last(), Say::tr("'%1' has no `type`, and `%2` has no default.").arg(item.name, kind));
         return {};
     }
     if (std::optional<Diagnostic> misplaced = misplacedType(item, value)) {
@@ -416,13 +400,8 @@ void Resolver::attachments(model::Instance &instance)
             const QString advice = isHomeSize ? u". "_s + Say::tr("`home` names a storage. To set its size, add `{name: %1-home, size: %2}` to `storages`, "
                                                                   "and write `home: %1-home`.").arg(instance.name, mapping.storage)
                                               : QString();
-            const qsizetype known = m_state.diagnostics.size();
             unresolved(instance, u"storages.name"_s, u"storages"_s, mapping.storage, at,
-                       u"storage: instances [%1] attach unknown storage '%2'"_s.arg(claimants.join(u", "_s), safeName(mapping.storage)) + advice);
-            if (m_state.diagnostics.size() > known)
-                setPlainMessage(m_state.diagnostics.last(),
-                                Say::tr("Instance '%1' attaches storage '%2', which is not declared").arg(instance.name, mapping.storage)
-                                    + didYouMeanText(m_hints.value(u"storages\n"_s + mapping.storage).second) + advice);
+                       Say::tr("storage: instances [%1] attach unknown storage '%2'").arg(claimants.join(u", "_s), safeName(mapping.storage)) + advice);
         }
         const auto before = std::ranges::find(kept, mapping.storage, &model::StorageMapping::storage);
         if (before == kept.end()) {

@@ -3,7 +3,6 @@
 #include "core/config/structure.h"
 
 #include "core/base/names.h"
-#include "core/base/plainmessage.h"
 #include "core/model/singlefile.h"
 #include "core/template/syntax.h"
 #include "core/config/say.h"
@@ -138,23 +137,17 @@ private:
         }
     }
 
-    void reportReserved(const yaml::Node &name, const QString &form)
-    {
-        report(u"names.reserved"_s, name, form.arg(source(), here(), shown(name)));
-        setPlainMessage(result.diagnostics.last(), Say::tr("This name is empty or reserved. Write another."));
-    }
-
     void reportSlash(const yaml::Node &name)
     {
-        report(u"names.characters"_s, name, u"Name '%1' contains invalid characters"_s.arg(name.text()));
-        setPlainMessage(result.diagnostics.last(), Say::tr("A name cannot contain a slash or a backslash."));
+        report(u"names.characters"_s, name,
+               Say::tr("Name '%1' contains invalid characters. Remove the slash or backslash.").arg(name.text()));
     }
 
     void checkName(const yaml::Node &node)
     {
         const QString &text = node.text();
         if ((isReservedWord(text) || node.isNull()) && !isMarker(text)) {
-            reportReserved(node, u"%1: %2: a name may not be '%3'"_s);
+            report(u"names.reserved"_s, node, Say::tr("%1: a name may not be '%2'. Write another.").arg(here(), shown(node)));
         } else if (isItemName() && hasSlash(text)) {
             reportSlash(node);
         } else if (isItemName() && node.isScalar() && (templates::isTemplate(text) || text.contains("{{"_L1) || text.contains("}}"_L1))) {
@@ -168,7 +161,7 @@ private:
         if (!node.isScalar() && !node.isNull())
             return;
         if (node.isNull() || isReservedWord(node.text()))
-            reportReserved(node, u"%1: %2: an alias may not be '%3'"_s);
+            report(u"names.reserved"_s, node, Say::tr("%1: an alias may not be '%2'. Write another.").arg(here(), shown(node)));
         else if (hasSlash(node.text()))
             reportSlash(node);
     }

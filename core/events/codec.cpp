@@ -3,7 +3,6 @@
 #include "core/events/codec.h"
 
 #include "core/base/placeholders.h"
-#include "core/base/plainmessage.h"
 #include "core/events/fields.h"
 #include "core/events/olderformats.h"
 
@@ -114,22 +113,9 @@ void afterWrite(const Advice &advice, QJsonObject &object)
         object["sentence"_L1] = forStudio(advice.sentence);
 }
 
-// A released message has its sentence for people among the arguments.
-void afterWrite(const Diagnostic &problem, QJsonObject &object)
-{
-    if (problem.forPeople() == problem.message)
-        return;
-    QJsonObject arguments = object["arguments"_L1].toObject();
-    arguments["plain"_L1] = problem.forPeople();
-    object["arguments"_L1] = arguments;
-    if (problem.advice.remedies.isEmpty())
-        object.remove("advice"_L1);
-}
-
 void afterRead(const QJsonObject &, Diagnostic &problem)
 {
-    if (problem.advice.sentence.isEmpty() && problem.arguments.contains(u"plain"_s))
-        setPlainMessage(problem, problem.arguments.take(u"plain"_s));
+    upgrade(problem);
 }
 
 // A block has the fields of its advice as its own.

@@ -35,6 +35,12 @@ gate::Block storedBlock(const QString &message, const QString &rule, const QHash
 
 } // namespace
 
+void upgrade(Diagnostic &problem)
+{
+    if (problem.arguments.contains(u"plain"_s))
+        problem.message = problem.arguments.take(u"plain"_s);
+}
+
 void upgrade(const QJsonObject &stored, Step &step)
 {
     static const QRegularExpression unmount(uR"(^unmount (\S+) on (\S+)$)"_s);

@@ -15,5 +15,7 @@ void upgrade(const QJsonObject &stored, Gate &gate);
 void upgrade(const QJsonObject &stored, RunFinished &finished);
 /// Up to format 4, a side effect names its item without the kind.
 void upgrade(SideEffect &effect);
+/// Up to format 7, some problems have a second, better text among their arguments.
+void upgrade(Diagnostic &problem);
 
 } // namespace csis::events

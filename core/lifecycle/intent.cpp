@@ -201,10 +201,10 @@ private:
                      "entry and apply, then declare it under '%3'.")
                       .arg(describeItems({item}), record.root, builder));
             if (m_configuration.isSingleFile)
-                m_review.blocks.last().reword(
+                m_review.blocks.last().message =
                     tr("%1 cannot change its `type`, because it would be created again empty. Undo the edit, "
                        "or declare a new storage and copy the data.")
-                        .arg(item.name));
+                        .arg(item.name);
         }
         checkNameReuse(item, record);
     }

@@ -108,9 +108,9 @@ bool meetsVersion(const QString &version, const QString &specifiers)
     return true;
 }
 
-QString missingBinary(const QString &name, const QString &binary)
+QString missingBinary(const QString &binary)
 {
-    return tr("%1: binary '%2' not found (declared in cfg/executables.yml; an absolute path, or a name on PATH)").arg(name, binary);
+    return tr("The program '%1' was not found. Install it, so that it is on PATH.").arg(binary);
 }
 
 } // namespace csis::live

@@ -44,6 +44,6 @@ using ExecutableLook = QMap<QString, ExecutableAnswer>;
 bool meetsVersion(const QString &version, const QString &specifiers);
 
 /// The sentence for a binary that is not found.
-QString missingBinary(const QString &name, const QString &binary);
+QString missingBinary(const QString &binary);
 
 } // namespace csis::live

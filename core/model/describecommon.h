@@ -86,10 +86,9 @@ void describeBuilder(Describe<T> &d, BuilderKeys keys, const QStringList &types,
                .doc = Say::tr("State backend of this root module. Defaults to the runtime's, then to the default backend."),
                .form = {Say::tr("State backend")}});
     d.checked({.name = u"parameters"_s,
-               .retired = u"%1: `parameters` was retired (stage 26). Inputs to a storage module call are `variables:` (typed per "
+               .retired = Say::tr("%1: `parameters` was retired. Inputs to a storage module call are `variables:` (typed per "
                           "provider; see the module's variables.tf); a wrapped executable's command line is the plugin's own -- "
-                          "delete `parameters` from image builders."_s,
-               .governedBy = Say::tr("a storage builder's module inputs go under `variables`")});
+                          "delete `parameters` from image builders.")});
 }
 
 /// Providers that a root asks for.

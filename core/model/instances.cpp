@@ -5,6 +5,7 @@
 #include "core/model/describeremoval.h"
 #include "core/model/instancekeys.h"
 #include "core/model/shorthands.h"
+#include "core/model/singlefile.h"
 #include "core/model/wishes.h"
 
 using namespace Qt::StringLiterals;
@@ -71,17 +72,19 @@ void readStorages(Instance &instance, const yaml::Node &node, const Field &field
         StorageMapping &mapping = instance.storages.emplaceBack();
         mapping.node = entry;
         binder.bind(storageMappingKind(), &mapping, entry);
+        const bool isSingleFile = binder.file() == singleFile; // which has no StorageMapping
         if (mapping.mountPoint.trimmed().isEmpty()) {
+            const QString cause = isSingleFile ? Say::tr("`mount_point` is empty.")
+                                               : Say::tr("StorageMapping '%1' must have a mount_point specified.").arg(mapping.storage);
             binder.report(u"instance.mount-point-missing"_s, Severity::Error,
-                          u"StorageMapping '%1' must have a mount_point specified."_s.arg(mapping.storage), entry.find(u"mount_point"));
-            binder.reword(Say::tr("`mount_point` is empty. Write a path such as /data, or remove the key."));
+                          Say::tr("%1 Write a path such as /data, or remove the key.").arg(cause), entry.find(u"mount_point"));
         }
         if (mapping.minSize <= 0) {
+            const QString cause = isSingleFile ? Say::tr("`min_size` must be above 0.")
+                                               : Say::tr("StorageMapping '%1' must have a positive min_size specified. Got: %2.")
+                                                     .arg(mapping.storage).arg(mapping.minSize);
             binder.report(u"instance.min-size"_s, Severity::Error,
-                          u"StorageMapping '%1' must have a positive min_size specified. Got: %2"_s.arg(mapping.storage)
-                              .arg(mapping.minSize),
-                          entry.find(u"min_size"));
-            binder.reword(Say::tr("`min_size` must be above 0, and has no effect. Remove it, and set the `size` of the storage instead."));
+                          Say::tr("%1 The key has no effect. Remove it, and set the `size` of the storage instead.").arg(cause), entry.find(u"min_size"));
         }
     });
 }
@@ -130,6 +133,7 @@ const Kind &instanceKind()
                                         .effect = Effect::Gate,
                                         .doc = Say::tr("What happens to an ephemeral instance that fails its check. Defaults to the "
                                                        "runtime's setting, or keep."),
+                                        .refusal = Say::tr("instance '%1': on_failure '%2' is not one of (%3)"),
                                         .form = {Say::tr("After a failed check"), Section::Other, Traits::Ephemeral}})
             .add(&Instance::teardownAfter, {.name = u"teardown_after"_s, .effect = Effect::Gate,
                                             .doc = Say::tr("Time after which a failed ephemeral instance is destroyed, such as 2h or 1d."),
@@ -139,6 +143,7 @@ const Kind &instanceKind()
                                           .choices = {u"pinned"_s, u"follow"_s},
                                           .doc = Say::tr("pinned keeps the launched build; follow plans a replacement when a newer one "
                                                          "exists."),
+                                          .refusal = Say::tr("instance '%1': image_policy '%2' is not one of (%3)"),
                                           .form = {Say::tr("Newer images")}})
             .object(&Instance::schedule, {.name = u"schedule"_s, .type = FieldType::Object,
                                           .doc = Say::tr("When AWS starts and stops the instance."),
@@ -147,10 +152,7 @@ const Kind &instanceKind()
                                       .synonyms = {u"script"_s, u"startup_script"_s},
                                        .form = {.label = Say::tr("First-boot script"), .control = Control::Script}})
             .checked({.name = u"groups"_s, .type = FieldType::TextList,
-                      .retired = Say::tr("Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
-                                 "owning group lives on the instance image (DESIGN §3F2, rev 12). Set 'group:' on the image "
-                                 "instead."),
-                      .governedBy = Say::tr("an instance belongs to the `group` of its image")});
+                      .retired = Say::tr("Instance '%1' declares 'groups'; the owning group lives on the instance image. Set 'group:' on the image instead.")});
         describeRemovalPolicy(d);
         return d.done();
     }();

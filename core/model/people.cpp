@@ -148,10 +148,9 @@ const Kind &userKind()
                      if (aliases.isEmpty())
                          return;
                      binder.report(u"user.aliases"_s, Severity::Error,
-                                   Say::tr("Aliases are not allowed for User items. Found aliases: {%1} in %2.")
+                                   Say::tr("Aliases are not allowed for User items. Found aliases: {%1} in %2. Remove `aliases`.")
                                        .arg(aliases.join(u", "_s), binder.itemName()),
                                    node);
-                     binder.reword(Say::tr("User '%1' cannot have aliases. Remove `aliases`.").arg(binder.itemName()));
                  })
             .add(&User::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                .refersTo = u"user_builders"_s, .effect = Effect::Load, .doc = Say::tr("The user builder."),

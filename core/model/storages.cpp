@@ -98,10 +98,8 @@ void readGroups(Storage &storage, const yaml::Node &node, const Field &field, sc
             const auto at = std::ranges::find_if(node.items(), [](const yaml::Node &item) { return item.text().trimmed() == u"ALL"_s; });
             binder.report(u"storage.groups-all"_s, Severity::Error,
                           Say::tr("Storage '%1' uses the retired 'ALL' group value; declare the specific allowed groups, or 'public_read: "
-                          "true' for an open mount (DESIGN Q3/N3)").arg(binder.itemName()),
+                          "true' for an open mount").arg(binder.itemName()),
                           at != node.items().end() ? *at : node);
-            binder.reword(Say::tr("Storage '%1': the group ALL is no longer supported. List the groups, or set `public_read: true`.")
-                              .arg(binder.itemName()));
         } else {
             storage.groups.append(group.trimmed());
         }
@@ -190,13 +188,12 @@ const Kind &storageKind()
             .add(&Storage::shareMode, {.name = u"share_mode"_s, .type = FieldType::Choice, .defaultText = u"2770"_s,
                                        .choices = {u"2770"_s, u"2775"_s},
                                        .doc = Say::tr("Mode of a group's folder: 2770 keeps others out, 2775 lets them read."),
-                                       .refusal = u"Storage '%1' has share_mode '%2'; expected one of %3 (N15)"_s,
+                                       .refusal = Say::tr("Storage '%1' has share_mode '%2'; expected one of (%3)"),
                                        .form = {Say::tr("Folder permissions"), Section::Other, Traits::Ebs | Traits::Efs}})
             .add(&Storage::state, {.name = u"state"_s, .type = FieldType::Choice, .defaultText = u"active"_s,
                                    .choices = {u"active"_s, u"archived"_s, u"destroyed"_s}, .foldCase = true,
                                    .effect = Effect::Gate,
                                    .doc = Say::tr("The desired state. Archived and destroyed storages cannot be attached."),
-                                   .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s,
                                    .form = {Say::tr("Desired state")}})
             .add(&Storage::availabilityZone, {.name = u"availability_zone"_s,
                                               .doc = Say::tr("The zone of a volume. With separate files, the runtime sets the default."),

@@ -8,7 +8,7 @@
 #include "core/lifecycle/recording.h"
 #include "core/operations/releaseplan.h"
 #include "core/operations/say.h"
-#include "core/rules/findings.h"
+#include "core/terraform/declarations.h"
 
 #include <algorithm>
 
@@ -138,8 +138,8 @@ Result<DisposalPlan> named(const config::Configuration &configuration, const met
         plan.builds.append({id, build->series, build->runtime});
     }
     if (!used.isEmpty()) {
-        return notDisposed(u"instance(s) %1 are pinned to / launched from the build(s) %2; decommission them first"_s.arg(rules::listText(users),
-                                                                                                                         rules::listText(used)));
+        return notDisposed(u"instance(s) %1 are pinned to / launched from the build(s) %2; decommission them first"_s.arg(terraform::listOfNames(users),
+                                                                                                                         terraform::listOfNames(used)));
     }
     sortChildrenFirst(meta, plan.builds);
     return plan;
@@ -149,7 +149,7 @@ Result<DisposalPlan> named(const config::Configuration &configuration, const met
 QString reasonToKeep(const config::Configuration &configuration, const meta::MetaState &meta, const QString &build, const QStringList &deleted)
 {
     if (const QStringList users = usersOf(meta, build); !users.isEmpty())
-        return u"instance(s) %1 use it"_s.arg(rules::listText(users));
+        return u"instance(s) %1 use it"_s.arg(terraform::listOfNames(users));
     if (!releasedModels(meta, build).isEmpty())
         return u"it is released"_s;
     const QString child = pinnedChild(configuration, meta, build, deleted);

@@ -7,7 +7,7 @@
 #include "core/lifecycle/bakeplan.h"
 #include "core/meta/resources.h"
 #include "core/operations/say.h"
-#include "core/rules/findings.h"
+#include "core/terraform/declarations.h"
 
 #include <algorithm>
 
@@ -51,13 +51,13 @@ Result<QString> runtimeOf(const config::Configuration &configuration, const mode
     const QStringList baked = lifecycle::bakedRuntimes(configuration, image);
     if (asked.isEmpty()) {
         if (baked.size() > 1)
-            return refused(u"image '%1' is baked on runtimes %2; pass --runtime"_s.arg(image.name, rules::listText(baked)));
+            return refused(u"image '%1' is baked on runtimes %2; pass --runtime"_s.arg(image.name, terraform::listOfNames(baked)));
         return baked.value(0);
     }
     const model::Builder *runtime = configuration.builder(config::BuilderClass::Runtime, asked);
     const QString name = runtime ? runtime->name : asked;
     if (!baked.contains(name))
-        return refused(u"image '%1' is not baked on runtime '%2' (has %3)"_s.arg(image.name, name, rules::listText(baked)));
+        return refused(u"image '%1' is not baked on runtime '%2' (has %3)"_s.arg(image.name, name, terraform::listOfNames(baked)));
     return name;
 }
 

@@ -460,13 +460,13 @@ QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
                 continue;
             blocks.append({u"attached"_s, message, {}, {{aws::storagesKind, storage}}});
             if (isSingleFile)
-                blocks.last().reword(
+                blocks.last().message =
                     !appliesInstancesFirst
                         ? withoutInstances.arg(storage, instances)
                         : PlanChecks::tr("Storage '%1' is still mounted on %2, which can change only once %3 "
                                          "is applied. Keep the entry of '%1' active for one apply, without "
                                          "mounting it, and then remove or archive it.")
-                              .arg(storage, instances, needed.join(u", "_s)));
+                              .arg(storage, instances, needed.join(u", "_s));
         }
     }
     const auto isApplied = [&](const QString &name) {

@@ -5,7 +5,7 @@
 #include "core/aws/stockimage.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/operations/verification.h"
-#include "core/rules/findings.h"
+#include "core/terraform/declarations.h"
 
 #include <algorithm>
 
@@ -57,7 +57,7 @@ Result<RecordChange> release(const config::Configuration &configuration, const m
         runtime = named->name;
     if (runtime.isEmpty() && release.build.isEmpty()) {
         if (baked.size() > 1)
-            return notReleased(u"image '%1' is baked on runtimes %2; pass --runtime or --build"_s.arg(image->name, rules::listText(baked)));
+            return notReleased(u"image '%1' is baked on runtimes %2; pass --runtime or --build"_s.arg(image->name, terraform::listOfNames(baked)));
         runtime = baked.value(0);
     }
     const QString id = release.build.isEmpty() ? meta::seriesHead(meta, image->name, runtime) : release.build;

@@ -73,7 +73,7 @@ void compareSources(const Workspace &workspace, QList<Conflict> &conflicts)
     for (auto it = plugins.begin(); it != plugins.end(); ++it) {
         if (it->folded.size() > 1)
             conflicts.append({u"packer.sources"_s,
-                              tr("Packer plugin '%1' requested with different sources: %2 (requested by %3)").arg(
+                              tr("Packer plugin '%1' requested with different sources: %2 (requested by %3). Use the same `source` in all of them.").arg(
                                   it.key(), terraform::listOfNames(it->spellings), terraform::listOfNames(it->askers)),
                               it->sources});
     }

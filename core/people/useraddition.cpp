@@ -3,7 +3,6 @@
 #include "core/people/useraddition.h"
 
 #include "core/base/names.h"
-#include "core/base/plainmessage.h"
 #include "core/config/impliedentries.h"
 #include "core/config/itemedits.h"
 #include "core/config/resourceedits.h"
@@ -261,7 +260,7 @@ QStringList UserAddition::explain(const QList<Diagnostic> &errors, const config:
         const model::Item *item = edited.itemAt(error.where.file, error.where.range.begin.line);
         const auto user = std::ranges::find(
             m_users, item && item->kind == "users"_L1 ? item->name : QString(), &NewUser::name);
-        sentences.append(user == m_users.end() ? error.forPeople() : user->about(error.forPeople()));
+        sentences.append(user == m_users.end() ? error.message : user->about(error.message));
     }
     return sentences;
 }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Networks, subnets, groups and zones, by what the account answered. Nothing is judged unless it was asked; what could not be
 // answered is said to be not judged, never to be absent.
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
@@ -50,11 +49,6 @@ template<class Judge> void eachNetwork(const Subject &subject, Judge judge)
     });
 }
 
-QString builderText(const model::AwsRuntime &runtime)
-{
-    return u"specified in networking configuration for AWS cloud builder %1"_s.arg(runtime.name);
-}
-
 const live::Vpc *defaultVpc(const AccountFacts &facts)
 {
     if (!facts.vpcs)
@@ -93,9 +87,8 @@ void judgeVpc(const Subject &subject, Findings &findings)
 {
     eachNetwork(subject, [&](const model::AwsRuntime &runtime, const model::AwsNetworking &networking, const AccountFacts &facts) {
         if (!isReservedWord(networking.network) && live::presenceOf(facts.vpcs, networking.network) == Presence::Absent)
-            setPlainMessage(findings.add(runtime.ref(), u"networking.network"_s,
-                                         u"VPC ID %1 %2 not found in AWS account."_s.arg(networking.network, builderText(runtime))),
-                            RuleText::tr("The account has no VPC %1 in this region.").arg(networking.network));
+            findings.add(runtime.ref(), u"networking.network"_s,
+                         RuleText::tr("The account has no VPC %1 in this region.").arg(networking.network));
     });
 }
 
@@ -126,11 +119,8 @@ void judgeSubnets(const Subject &subject, Findings &findings)
             }
             const Presence there = live::presenceOf(facts.subnets, subnet.subnetId, &found);
             if (there == Presence::Absent || (found && found->vpc != vpc)) {
-                const QString name = subnet.name.isEmpty() ? subnet.subnetId : subnet.name;
-                setPlainMessage(findings.add(runtime.ref(), u"networking.subnets[%1].subnet_id"_s.arg(i),
-                                             u"Subnet %1 (%2) in networking configuration for AWS cloud builder %3 is not in VPC %4."_s.arg(subnet.subnetId, name,
-                                                                                                                                          runtime.name, vpc)),
-                                RuleText::tr("Subnet %1 is not in VPC %2.").arg(subnet.subnetId, vpc));
+                findings.add(runtime.ref(), u"networking.subnets[%1].subnet_id"_s.arg(i),
+                             RuleText::tr("Subnet %1 is not in VPC %2.").arg(subnet.subnetId, vpc));
             }
         }
     });
@@ -142,9 +132,8 @@ void judgeGroups(const Subject &subject, Findings &findings)
         const auto judge = [&](const QStringList &ids, const QString &key) {
             for (qsizetype i = 0; i < ids.size(); ++i) {
                 if (live::presenceOf(facts.groups, ids[i]) == Presence::Absent)
-                    setPlainMessage(findings.add(runtime.ref(), u"networking.%1[%2]"_s.arg(key).arg(i),
-                                                 u"Security group ID %1 %2 not found in AWS account."_s.arg(ids[i], builderText(runtime))),
-                                    RuleText::tr("The account has no security group %1 in this region.").arg(ids[i]));
+                    findings.add(runtime.ref(), u"networking.%1[%2]"_s.arg(key).arg(i),
+                                 RuleText::tr("The account has no security group %1 in this region.").arg(ids[i]));
             }
         };
         judge(networking.additionalSecurityGroups, u"addl_security_groups"_s);
@@ -158,9 +147,8 @@ void judgeGroups(const Subject &subject, Findings &findings)
             const live::SecurityGroup *found = nullptr;
             live::presenceOf(facts.groups, id, &found);
             if (found && !found->vpc.isEmpty() && found->vpc != vpc)
-                setPlainMessage(findings.add(runtime.ref(), u"networking.addl_security_groups[%1]"_s.arg(i),
-                                             u"Security group ID %1 %2 is in VPC %3, not in VPC %4."_s.arg(id, builderText(runtime), found->vpc, vpc)),
-                                RuleText::tr("Security group %1 is in VPC %2, not in VPC %3.").arg(id, found->vpc, vpc));
+                findings.add(runtime.ref(), u"networking.addl_security_groups[%1]"_s.arg(i),
+                             RuleText::tr("Security group %1 is in VPC %2, not in VPC %3.").arg(id, found->vpc, vpc));
         }
     });
 }
@@ -177,9 +165,8 @@ void judgeZoneStates(const Subject &subject, Findings &findings)
             if (zone == facts.zones->cend() || zone->available || said.contains(name))
                 return;
             said.append(name);
-            setPlainMessage(findings.add(runtime.ref(), key,
-                                         u"Availability zone %1 %2 is not available in AWS now (region %3)."_s.arg(name, builderText(runtime), runtime.region)),
-                            RuleText::tr("The zone %1 is not available in AWS now.").arg(name));
+            findings.add(runtime.ref(), key,
+                         RuleText::tr("The zone %1 is not available in AWS now.").arg(name));
         };
         for (qsizetype i = 0; i < networking.availabilityZones.size(); ++i)
             judge(networking.availabilityZones[i].name, u"networking.availability_zones[%1].name"_s.arg(i));
@@ -198,19 +185,16 @@ void judgeZonesOfAccount(const Subject &subject, Findings &findings)
         for (qsizetype i = 0; i < networking.availabilityZones.size() && facts.zones; ++i) {
             const QString &name = networking.availabilityZones[i].name;
             if (std::ranges::find(*facts.zones, name, &live::Zone::name) == facts.zones->cend())
-                setPlainMessage(findings.add(runtime.ref(), u"networking.availability_zones[%1].name"_s.arg(i),
-                                             u"Availability zone %1 %2 not found in AWS account (region %3)."_s.arg(name, builderText(runtime), runtime.region)),
-                                RuleText::tr("The account has no zone %1 in %2.").arg(name, runtime.region));
+                findings.add(runtime.ref(), u"networking.availability_zones[%1].name"_s.arg(i),
+                             RuleText::tr("The account has no zone %1 in %2.").arg(name, runtime.region));
         }
         for (qsizetype i = 0; i < networking.subnets.size(); ++i) {
             const model::AwsSubnet &subnet = networking.subnets[i];
             const live::Subnet *found = nullptr;
             live::presenceOf(facts.subnets, subnet.subnetId, &found);
             if (found && !subnet.availabilityZone.isEmpty() && found->zone != subnet.availabilityZone)
-                setPlainMessage(findings.add(runtime.ref(), u"networking.subnets[%1].availability_zone"_s.arg(i),
-                                             u"Subnet %1 in networking configuration for AWS cloud builder %2 is in availability zone %3, not in %4."_s.arg(
-                                                 subnet.subnetId, runtime.name, found->zone, subnet.availabilityZone)),
-                                RuleText::tr("Subnet %1 is in the zone %2, not in %3.").arg(subnet.subnetId, found->zone, subnet.availabilityZone));
+                findings.add(runtime.ref(), u"networking.subnets[%1].availability_zone"_s.arg(i),
+                             RuleText::tr("Subnet %1 is in the zone %2, not in %3.").arg(subnet.subnetId, found->zone, subnet.availabilityZone));
         }
     });
 }

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -54,8 +53,7 @@ void judgePool(const Subject &subject, Findings &findings)
             continue;
         Diagnostic &found = findings.add(RuleText::tr("alias pool aliases.txt: line %1: '%2' %3").arg(number).arg(name, fault));
         if (!hostnameFault(name).isEmpty())
-            setPlainMessage(found, RuleText::tr("The alias '%1' is not a valid host name. Use at most 63 letters, digits and hyphens, and no "
-                                   "hyphen at either end.").arg(name));
+            found.message += RuleText::tr(". Use at most 63 letters, digits and hyphens, and no hyphen at either end.");
         found.where = {u"meta-state/aliases.txt"_s,
                        {{line, 0, begin}, {line, int(QString::fromUtf8(bytes).size()), begin + bytes.size()}}};
     }

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/terraform/declarations.h"
 
 #include <algorithm>
 
@@ -19,10 +19,9 @@ struct Judge {
     const model::Storage &storage;
     Findings &findings;
 
-    void add(const yaml::Node &at, const QString &what, const QString &plain) const
+    void add(const yaml::Node &at, const QString &what) const
     {
-        Diagnostic &found = findings.add(storage, at, u"storage '%1': %2"_s.arg(storage.name, what));
-        setPlainMessage(found, RuleText::tr("Storage '%1': %2.").arg(storage.name, plain));
+        findings.add(storage, at, RuleText::tr("storage '%1': %2").arg(storage.name, what));
     }
     bool knownKeys(const QStringList &known, const QString &token) const
     {
@@ -34,8 +33,7 @@ struct Judge {
         unknown.sort();
         if (!unknown.isEmpty())
             add(storage.lifecycle.entry(unknown.first())->key,
-                u"unknown lifecycle keys %1 (%2: %3)"_s.arg(listText(unknown), token, known.join(u", "_s)),
-                RuleText::tr("`lifecycle` has no key %1. It accepts %2").arg(plainList(unknown), plainList(known)));
+                RuleText::tr("unknown lifecycle keys %1 (%2: %3)").arg(terraform::listOfNames(unknown), token, known.join(u", "_s)));
         return unknown.isEmpty();
     }
     void oneOf(const QString &key, std::initializer_list<int> allowed) const
@@ -50,8 +48,7 @@ struct Judge {
         QStringList texts;
         for (const int one : allowed)
             texts.append(QString::number(one));
-        add(value, u"lifecycle.%1 must be one of [%2], got %3"_s.arg(key, texts.join(u", "_s), shown(value)),
-            RuleText::tr("`lifecycle.%1` must be one of %2").arg(key, texts.join(u", "_s)));
+        add(value, RuleText::tr("lifecycle.%1 must be one of [%2], got %3").arg(key, texts.join(u", "_s), shown(value)));
     }
     void positive(const QString &key) const
     {
@@ -61,8 +58,7 @@ struct Judge {
         bool number = false;
         const int days = value.text().toInt(&number);
         if (!number || days <= 0)
-            add(value, u"lifecycle.%1 must be a positive int, got %2"_s.arg(key, shown(value)),
-                RuleText::tr("`lifecycle.%1` must be a number above 0").arg(key));
+            add(value, RuleText::tr("lifecycle.%1 must be a positive int, got %2").arg(key, shown(value)));
     }
     void later(const QString &key, const QString &earlierKey) const
     {
@@ -70,8 +66,7 @@ struct Judge {
         const int days = value.text().toInt();
         const int earlier = storage.lifecycle.find(earlierKey).text().toInt();
         if (days > 0 && days <= earlier)
-            add(value, u"lifecycle.%1 must be greater than %2 (%3)"_s.arg(key, earlierKey).arg(earlier),
-                RuleText::tr("`lifecycle.%1` must be greater than `%2`, which is %3").arg(key, earlierKey).arg(earlier));
+            add(value, RuleText::tr("lifecycle.%1 must be greater than %2 (%3)").arg(key, earlierKey).arg(earlier));
     }
 
     static QString shown(const yaml::Node &value)
@@ -94,12 +89,12 @@ void judgeLifecycles(const Subject &subject, Findings &findings)
         const Judge judge{storage, findings};
         const QString &token = known.traits->capability;
         if (token == "ebs"_L1) {
-            Diagnostic &found = findings.add(storage.ref(), u"lifecycle"_s,
-                         u"storage '%1' (%2) declares a data lifecycle, which its builder does not realize (no lifecycle on "
-                         "ebs storages)"_s.arg(storage.name, builder->name));
-            setPlainMessage(found, RuleText::tr("`lifecycle` applies only to EFS and S3. Remove it."));
+            findings.add(storage.ref(), u"lifecycle"_s,
+                         RuleText::tr("storage '%1' (%2) declares a data lifecycle, which its builder does not realize (no lifecycle on "
+                         "ebs storages). Remove `lifecycle`.").arg(storage.name, builder->name));
+            findings.rewordForSingleFile(RuleText::tr("`lifecycle` applies only to EFS and S3. Remove it."));
         } else if (!storage.lifecycle.isMapping()) {
-            judge.add(storage.lifecycle, u"lifecycle must be a map"_s, RuleText::tr("`lifecycle` must be a mapping"));
+            judge.add(storage.lifecycle, RuleText::tr("lifecycle must be a map"));
         } else if (token == "efs"_L1) {
             static const QStringList keys{u"ia_days"_s, u"archive_days"_s};
             judge.knownKeys(keys, token);
@@ -117,15 +112,13 @@ void judgeLifecycles(const Subject &subject, Findings &findings)
             static const QStringList classes{u"STANDARD_IA"_s, u"ONEZONE_IA"_s, u"INTELLIGENT_TIERING"_s,
                                              u"GLACIER_IR"_s,  u"GLACIER"_s,    u"DEEP_ARCHIVE"_s};
             if (classed && !classes.contains(storageClass.text()))
-                judge.add(storageClass, u"lifecycle.storage_class must be one of %1, got '%2'"_s
-                                            .arg(listText(classes), storageClass.text()),
-                          RuleText::tr("`lifecycle.storage_class` must be one of %1").arg(classes.join(u", "_s)));
+                judge.add(storageClass, RuleText::tr("lifecycle.storage_class must be one of %1, got '%2'")
+                                            .arg(terraform::listOfNames(classes), storageClass.text()));
             const bool transitions = !storage.lifecycle.find(u"transition_days").isMissing();
             if (classed && !transitions)
-                judge.add(storageClass, u"lifecycle.storage_class needs transition_days"_s, u"`lifecycle.storage_class` needs `transition_days`"_s);
+                judge.add(storageClass, RuleText::tr("lifecycle.storage_class needs transition_days"));
             if (!transitions && storage.lifecycle.find(u"expire_days").isMissing())
-                judge.add(storage.lifecycle, u"lifecycle declares neither transition_days nor expire_days"_s,
-                          RuleText::tr("`lifecycle` needs `transition_days` or `expire_days`"));
+                judge.add(storage.lifecycle, RuleText::tr("lifecycle declares neither transition_days nor expire_days"));
         }
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Declared executables, by what this computer answered about them.
-#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -29,8 +28,7 @@ void judgeMissing(const Subject &subject, Findings &findings)
 {
     eachExecutable(subject, [&](const model::Executable &executable, const live::ExecutableAnswer &answer) {
         if (!answer.found)
-            setPlainMessage(findings.add(executable.ref(), u"binary"_s, live::missingBinary(executable.name, answer.binary)),
-                            RuleText::tr("The program '%1' was not found. Install it, so that it is on PATH.").arg(answer.binary));
+            findings.add(executable.ref(), u"binary"_s, live::missingBinary(answer.binary));
     });
 }
 
@@ -46,9 +44,9 @@ void judgeVersion(const Subject &subject, Findings &findings)
 {
     eachExecutable(subject, [&](const model::Executable &executable, const live::ExecutableAnswer &answer) {
         if (answer.found && !answer.version.isEmpty() && !live::meetsVersion(answer.version, executable.version))
-            setPlainMessage(findings.add(executable.ref(), u"version"_s,
-                                         u"%1 %2 does not meet its requirement %3 (cfg/executables.yml)"_s.arg(executable.name, answer.version, executable.version)),
-                            RuleText::tr("%1 %2 does not meet its requirement %3.").arg(executable.name, answer.version, executable.version));
+            findings.add(executable.ref(), u"version"_s,
+                         RuleText::tr("%1 %2 does not meet its requirement %3").arg(executable.name, answer.version, executable.version)
+                             + (subject.configuration.isSingleFile ? u"."_s : u" (cfg/executables.yml)"_s));
     });
 }
 

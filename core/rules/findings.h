@@ -26,8 +26,6 @@ public:
     /// Gives the problem that was added last a plain message, if the project is a csis.yaml. Its author never
     /// sees the builders and runtimes that the problem's own message names.
     void rewordForSingleFile(const QString &sentence);
-    /// The same, but scripts keep the message, because a specification quotes it.
-    void explainForSingleFile(const QString &sentence);
 
     /// Another claimant of a finding.
     Related claimant(const model::ItemRef &item, const QString &key, const QString &message) const;
@@ -37,9 +35,6 @@ private:
     const Rule &m_rule;
     QList<Diagnostic> &m_out;
 };
-
-/// Names as a list in a message: ['a', 'b'].
-QString listText(const QStringList &names);
 
 /// What keeps a text from being a host name label; empty when nothing does.
 QString hostnameFault(const QString &hostname);

@@ -7,8 +7,6 @@
 
 #include "core/config/syntaxerrors.h"
 #include "core/model/singlefile.h"
-#include "core/rules/misspelledkeys.h"
-#include "core/rules/repeatedproblems.h"
 #include "core/rules/singlefilerules.h"
 #include "core/rules/unusablevalues.h"
 
@@ -31,11 +29,6 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
                         .opened = !opened || opened->unopened.isEmpty()};
     QList<Silenced> silenced = silence(found, texts, documents, looked);
     config::dropConsequences(found);
-    // A script may look for any rule in JSON.
-    if (isSingleFile && subject.isForStudio)
-        dropRepeatedProblems(found, written);
-    if (subject.isForStudio)
-        dropConsequencesOfUnknownKeys(found, documents);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {
         return std::tie(a.where.file, a.where.range.begin.offset) < std::tie(b.where.file, b.where.range.begin.offset);
     });

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/names.h"
-#include "core/base/plainmessage.h"
 #include "core/identity/identity.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
 #include "core/rules/publickeys.h"
+#include "core/terraform/declarations.h"
 #include "core/terraform/sources.h"
 
 #include <QHash>
@@ -93,9 +93,8 @@ void judgeOwners(const Subject &subject, Findings &findings)
         if (image && image->group.isEmpty()) {
             Diagnostic &found = findings.add(
                 instance.ref(), u"image"_s,
-                u"instance '%1' uses image '%2' which has no owning group; every instance image belongs to exactly one group (Q4)"_s
+                RuleText::tr("instance '%1' uses image '%2' which has no owning group; every instance image belongs to exactly one group. Add `group` to the image.")
                     .arg(instance.name, image->name));
-            setPlainMessage(found, RuleText::tr("Instance '%1' uses image '%2', which has no group. Add `group` to the image.").arg(instance.name, image->name));
             found.related.append(findings.claimant(image->ref(), u"name"_s, RuleText::tr("add `group:` to this image")));
         }
     }
@@ -114,13 +113,11 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
         if (!token.isEmpty() && !able.identityTypes.contains(token)) {
             Diagnostic &found = findings.add(
                 image.ref(), u"group"_s,
-                u"image '%1' (group '%2' -> identity type '%3') uses an identity type its base '%4' does not declare "
-                "(declared: %5, via %6); the cycle is broken"_s
-                    .arg(image.name, group->name, token, base->name, listText(able.identityTypes), able.source));
+                RuleText::tr("image '%1' (group '%2' -> identity type '%3') uses an identity type its base '%4' does not declare "
+                "(declared: %5, via %6); the cycle is broken. Use a base that supports '%3'.")
+                    .arg(image.name, group->name, token, base->name, terraform::listOfNames(able.identityTypes), able.source));
             found.related.append(findings.claimant(base->ref(), u"identity_types"_s, RuleText::tr("declared here")));
             found.arguments = {{u"base"_s, base->name}, {u"key"_s, u"identity_types"_s}, {u"type"_s, token}, {u"source"_s, able.source}};
-            setPlainMessage(found, RuleText::tr("Image '%1' belongs to a %2 group, but its base '%3' supports only these identity types: %4 (from %5).").arg(
-                                       image.name, token, base->name, plainList(able.identityTypes), able.source));
         }
     }
     QHash<std::pair<const model::Image *, QString>, Capabilities> known; // by image and runtime
@@ -145,14 +142,12 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
                 continue;
             Diagnostic &fault = findings.add(
                 instance, mapping.node,
-                u"instance '%1' (image '%2') attaches storage '%3' of type '%4' which base '%5' does not declare (declared: "
-                "%6, via %7); the cycle is broken"_s
-                    .arg(instance.name, image->name, storage->name, traits->capability, base->name, listText(able.storageTypes),
+                RuleText::tr("instance '%1' (image '%2') attaches storage '%3' of type '%4' which base '%5' does not declare (declared: "
+                "%6, via %7); the cycle is broken. Use a base that supports '%4', or another storage.")
+                    .arg(instance.name, image->name, storage->name, traits->capability, base->name, terraform::listOfNames(able.storageTypes),
                          able.source));
             fault.related.append(findings.claimant(base->ref(), u"storage_types"_s, RuleText::tr("declared here")));
             fault.arguments = {{u"base"_s, base->name}, {u"key"_s, u"storage_types"_s}, {u"type"_s, traits->capability}, {u"source"_s, able.source}};
-            setPlainMessage(fault, RuleText::tr("Instance '%1' attaches %2 storage '%3', but its base '%4' supports only these storage types: %5 (from %6).").arg(
-                                       instance.name, traits->capability, storage->name, base->name, plainList(able.storageTypes), able.source));
         }
     }
 }
@@ -185,21 +180,17 @@ void judgeBases(const Subject &subject, Findings &findings)
         for (const QString &token : base->storageTypes) {
             if (!storageTypes.contains(token) && !storageElsewhere) {
                 Diagnostic &found = findings.add(base->ref(), u"storage_types"_s,
-                             u"base image '%1' declares storage type '%2' but no storage plugin of that type is configured "
-                             "(known: %3)"_s.arg(base->name, token, listText(storageTypes)));
+                             RuleText::tr("base image '%1' declares storage type '%2' but no storage plugin of that type is configured "
+                             "(known: %3). Add a builder of that type, or remove it from the list.").arg(base->name, token, terraform::listOfNames(storageTypes)));
                 found.arguments = {{u"type"_s, token}};
-                setPlainMessage(found, RuleText::tr("OS builder '%1' lists the storage type '%2', but no builder provides it. Available: %3.").arg(
-                                           base->name, token, plainList(storageTypes)));
             }
         }
         for (const QString &token : base->identityTypes) {
             if (!identityTypes.contains(token) && !identityElsewhere) {
                 Diagnostic &found = findings.add(base->ref(), u"identity_types"_s,
-                             u"base image '%1' declares identity type '%2' but no identity plugin of that type is configured "
-                             "(known: %3)"_s.arg(base->name, token, listText(identityTypes)));
+                             RuleText::tr("base image '%1' declares identity type '%2' but no identity plugin of that type is configured "
+                             "(known: %3). Add a builder of that type, or remove it from the list.").arg(base->name, token, terraform::listOfNames(identityTypes)));
                 found.arguments = {{u"type"_s, token}};
-                setPlainMessage(found, RuleText::tr("OS builder '%1' lists the identity type '%2', but no builder provides it. Available: %3.").arg(
-                                           base->name, token, plainList(identityTypes)));
             }
         }
         if (base->adminUser.trimmed().isEmpty())
@@ -248,7 +239,7 @@ void judgeWaysIn(const Subject &subject, Findings &findings)
             told.append(runtime->name);
             findings.add(base->ref(), u"runtimes"_s,
                          RuleText::tr("base image '%1' on runtime '%2' has NO debug path: no admin public key (config.admin_public_keys / "
-                         "admin_public_keys) and no session mechanism on the runtime (N9 dead end)").arg(base->name, runtime->name))
+                         "admin_public_keys) and no session mechanism on the runtime").arg(base->name, runtime->name))
                 .arguments = {{u"runtime"_s, runtime->name}};
         }
     }

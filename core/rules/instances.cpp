@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/names.h"
-#include "core/base/plainmessage.h"
 #include "core/identity/serverregistry.h"
 #include "core/model/registry.h"
 #include "core/rules/areas.h"
@@ -9,6 +8,7 @@
 #include "core/rules/findings.h"
 #include "core/rules/namehints.h"
 #include "core/config/runtimes.h"
+#include "core/terraform/declarations.h"
 
 #include <QHash>
 
@@ -50,9 +50,9 @@ bool makesHostnames(const QString &name)
 QString hostnameFault(const QString &hostname)
 {
     if (hostname.isEmpty())
-        return u"is empty"_s;
+        return RuleText::tr("is empty");
     if (hostname.size() > 63)
-        return u"is %1 characters, over the 63 a hostname label allows"_s.arg(hostname.size());
+        return RuleText::tr("is %1 characters, over the 63 a hostname label allows").arg(hostname.size());
     QStringList bad;
     for (const char32_t code : hostname.toUcs4()) {
         const QString character = QString::fromUcs4(&code, 1);
@@ -61,9 +61,9 @@ QString hostnameFault(const QString &hostname)
     }
     std::ranges::sort(bad);
     if (!bad.isEmpty())
-        return u"contains %1, which a hostname may not"_s.arg(listText(bad));
+        return RuleText::tr("contains %1, which a hostname may not").arg(terraform::listOfNames(bad));
     if (hostname.startsWith(u'-') || hostname.endsWith(u'-'))
-        return u"starts or ends with a hyphen, which a hostname may not"_s;
+        return RuleText::tr("starts or ends with a hyphen, which a hostname may not");
     return {};
 }
 
@@ -75,12 +75,15 @@ void judgeHostnames(const Subject &subject, Findings &findings)
         if (makesHostnames(instance.name) && !subject.meta.launchParams.contains(instance.name))
             continue;
         const QString hostname = canonicalHostname(subject, instance);
-        if (const QString fault = hostnameFault(hostname); !fault.isEmpty())
-            setPlainMessage(findings.add(instance.ref(), u"name"_s,
-                                         u"instance '%1': canonical hostname '%2' %3 (RFC 1123 label, at most 63 characters of letters, digits "
-                                         "and hyphens; it becomes the OS hostname and the OPA canonical name)"_s
-                                             .arg(instance.name, hostname, fault)),
-                            invalidHostNameText(instance.name));
+        const QString fault = hostnameFault(hostname);
+        if (fault.isEmpty())
+            continue;
+        findings.add(instance.ref(), u"name"_s,
+                     RuleText::tr("instance '%1': canonical hostname '%2' %3 (RFC 1123 label, at most 63 characters of letters, digits "
+                     "and hyphens; it becomes the OS hostname and the OPA canonical name).").arg(instance.name, hostname, fault)
+                         + hostNameSuggestion(instance.name));
+        findings.rewordForSingleFile(RuleText::tr("'%1' cannot be a host name, which has up to 59 letters, digits and inner hyphens.").arg(instance.name)
+                                     + hostNameSuggestion(instance.name));
     }
 }
 
@@ -146,7 +149,7 @@ void judgeImages(const Subject &subject, Findings &findings)
         if (written.isScalar() && !written.isNull()) { // else the loader has said so
             findings.add(instance.ref(), u"image"_s,
                          RuleText::tr("Instance '%1' cannot be finalized without an image specified.").arg(instance.name));
-            findings.explainForSingleFile(RuleText::tr("`image` needs a name, such as linux."));
+            findings.rewordForSingleFile(RuleText::tr("`image` needs a name, such as linux."));
         }
     }
 }

@@ -3,7 +3,6 @@
 // Input that is valid, but does nothing or something other than it seems to. Unless it concerns a
 // safeguard, that is a warning.
 #include "core/aws/place.h"
-#include "core/base/plainmessage.h"
 #include "core/base/suggest.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/projectedit.h"
@@ -180,18 +179,14 @@ void checkEmptyKeys(const Subject &subject, Findings &findings)
             if (!isEmpty(entry) || !field || field->required || !implied.entry(field->name))
                 continue;
             const SourceRange range = implied.find(field->name).range();
-            const QString now = field->defaultText.isEmpty() ? u"unset"_s : field->defaultText;
             const QString usual =
                 QString::fromUtf8(text.sliced(range.begin.offset, range.end.offset - range.begin.offset));
-            Diagnostic &found = findings.add(
-                u"`%1` is empty, so it is %2, and not the implied %3. Write a value, or remove the key."_s
-                    .arg(field->name, now, usual));
+            Diagnostic &found = findings.add(RuleText::tr("`%1` is empty, so its default may not apply. "
+                                                          "Write a value, or remove the key to get %2.")
+                                                 .arg(field->name, usual));
             found.where = {model::singleFile, entry.key.range()};
             if (field->name == "home"_L1 || model::isSafeguard(field->name))
                 found.severity = Severity::Error;
-            found.reword(RuleText::tr("`%1` is empty, so its default may not apply. "
-                                      "Write a value, or remove the key to get %2.")
-                             .arg(field->name, usual));
         }
     };
     check(u"config"_s, written.find(u"config"), model::configMapKind());

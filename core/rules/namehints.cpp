@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/namehints.h"
 
-#include "core/base/plainmessage.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/live/awstables.h"
 #include "core/model/singlefile.h"
@@ -29,13 +28,10 @@ QString hostLabel(const QString &name)
         .remove(ends);
 }
 
-QString invalidHostNameText(const QString &instance)
+QString hostNameSuggestion(const QString &instance)
 {
     const QString label = hostLabel(instance);
-    const QString cause =
-        RuleText::tr("'%1' cannot be a host name, which has up to 59 letters, digits and inner hyphens.")
-            .arg(instance);
-    return label.isEmpty() || label == instance ? cause : RuleText::tr("%1 Write %2.").arg(cause, label);
+    return label.isEmpty() || label == instance ? QString() : u' ' + RuleText::tr("Write %1.").arg(label);
 }
 
 bool mayBeZoneOf(const QString &zone, const QString &region)
@@ -54,13 +50,11 @@ void explainZoneName(Diagnostic &problem, const config::Configuration &project, 
         !lifecycle::isPublicValue(project, zone.text()))
         return;
     const QString letter = lastLetter.match(zone.text().toLower()).captured(1);
-    problem.isReleased = false; // the name is the cause, whichever rule has noticed it
-    problem.advice.sentence.clear();
-    problem.reword(
+    problem.message =
         letter.isEmpty()
             ? RuleText::tr("'%1' is not a zone of %2. Write a name such as %2a or %2b.")
                   .arg(zone.text(), region)
-            : RuleText::tr("'%1' is not a zone of %2. Write %3.").arg(zone.text(), region, region + letter));
+            : RuleText::tr("'%1' is not a zone of %2. Write %3.").arg(zone.text(), region, region + letter);
     if (!letter.isEmpty() && project.isSingleFile)
         problem.fixes.append(schema::replaceFix(RuleText::tr("Write %1").arg(region + letter),
                                                 item.placeOf(zone).file, zone.range(), region + letter));

@@ -9,7 +9,7 @@ namespace csis::rules {
 
 /// The name in lowercase letters, digits and hyphens. Empty if nothing of it is left.
 QString hostLabel(const QString &name);
-QString invalidHostNameText(const QString &instance);
+QString hostNameSuggestion(const QString &instance);
 
 /// False only if `zone` cannot be the name of one of the region's zones.
 bool mayBeZoneOf(const QString &zone, const QString &region);

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The list of pending changes, as problems.
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/lifecycle/projectchanges.h"
 #include "core/model/singlefile.h"
@@ -50,21 +49,22 @@ void checkImmutable(const Subject &subject, Findings &findings)
                                         "again with live updates");
         const meta::LaunchParameters launch = subject.meta.launchParams.value(item.name);
         const QString edits = settingsText(item, std::bind_front(isImmutable, item));
-        Diagnostic &found = findings.add(
-            item.ref(), item.immutable.first(),
-            u"instance '%1' was launched (run %2) and its launch parameters changed (%3); launch "
-            u"parameters are "
-            "immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s
-                    .arg(item.name, launch.launchedRun.isEmpty() ? launch.run : launch.launchedRun,
-                         parameters) +
-                advice);
-        found.isReleased = true;
-        found.advice = {ChangeText::tr("Instance '%1' is already launched, so these settings cannot change: "
-                                       "%2. Undo the edit, or replace the instance with `%3`")
-                                .arg(item.name, edits.isEmpty() ? parameters : edits,
-                                     mention(Remedies::replace(item.name))) +
-                            advice + u'.',
-                        {Remedies::replace(item.name)}};
+        const QString cause =
+            subject.configuration.isSingleFile
+                ? ChangeText::tr("Instance '%1' is already launched, so these settings cannot change: %2.")
+                      .arg(item.name, edits.isEmpty() ? parameters : edits)
+                : RuleText::tr(
+                      "instance '%1' was launched (run %2) and its launch parameters changed (%3); launch "
+                      "parameters are immutable after launch -- replace the instance%4.%5")
+                      .arg(item.name, launch.launchedRun.isEmpty() ? launch.run : launch.launchedRun,
+                           parameters,
+                           byReader(RuleText::tr(" (upgrade instance, or decommission and redeclare)")),
+                           edits.isEmpty() ? QString() : u' ' + ChangeText::tr("Changes: %1.").arg(edits));
+        const Remedy replace = Remedies::replace(item.name);
+        const QString fix =
+            ChangeText::tr("Undo the edit, or replace the instance with `%1`").arg(mention(replace));
+        findings.add(item.ref(), item.immutable.first(), cause + u' ' + fix + advice + u'.')
+            .advice.remedies = {replace};
     }
 }
 
@@ -73,32 +73,11 @@ Advice adviceOnRow(const events::PendingItem &item)
     return {pending::RowText::describe(item, u" · "_s), pending::RowText::advice(item).remedies};
 }
 
-// The instances on which the next apply revokes the access of the same people.
-QStringList revokedAlike(const Subject &subject, const Pending &item)
-{
-    QStringList instances;
-    for (const Pending &one : subject.pending->items) {
-        if (one.inside.isLive && !one.waitsForStart() && one.inside.revoked == item.inside.revoked)
-            instances.append(one.name);
-    }
-    return instances;
-}
-
 void checkInside(const Subject &subject, Findings &findings)
 {
     for (const Pending &item : subject.pending->items) {
-        const bool isHarmless = item.inside.isLive && item.inside.revoked.isEmpty();
-        if (item.inside.isEmpty() || (isHarmless && subject.isForStudio))
+        if (item.inside.isEmpty())
             continue;
-        if (subject.isForStudio && item.inside.isLive && !item.waitsForStart()) {
-            if (const QStringList instances = revokedAlike(subject, item); instances.first() == item.name)
-                findings
-                    .add(item.ref(), u"name"_s,
-                         ChangeText::tr("Until you apply, access to %1 is not yet revoked for %2.")
-                             .arg(ChangeText::list(instances), ChangeText::list(item.inside.revoked)))
-                    .arguments = {{u"instance"_s, item.name}};
-            continue;
-        }
         QString message = lifecycle::InstanceUpdates::describe(item.inside);
         if (const QString edits = settingsText(item, std::mem_fn(&SettingChange::isInside)); !edits.isEmpty())
             message += u' ' + ChangeText::tr("Changes: %1.").arg(edits);
@@ -109,7 +88,7 @@ void checkInside(const Subject &subject, Findings &findings)
         // Otherwise the message names no command.
         if (!item.inside.isLive || item.waitsForStart())
             found.advice = adviceOnRow(item);
-        if (isHarmless)
+        if (item.inside.isLive && item.inside.revoked.isEmpty())
             found.severity = Severity::Info;
     }
 }
@@ -135,7 +114,7 @@ Location placeInEditor(const Subject &subject, const Pending &item)
 Location placeOfRemoval(const Subject &subject, const Pending &item)
 {
     const config::Configuration &project = subject.configuration;
-    if (subject.isForStudio && item.possibleNames.isEmpty()) {
+    if (item.possibleNames.isEmpty()) {
         if (Location where = placeInEditor(subject, item); !where.file.isEmpty())
             return where;
     }

@@ -94,7 +94,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
         } else if (!unread) { // else the loader has said what is wrong with it
             findings.add(person.ref(), subject.configuration.isSingleFile ? key : QString(),
                          RuleText::tr("%1 %2: no side supplies its id (the configuration); declare one (`%3:`)").arg(kind, person.name, key));
-            findings.explainForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
+            findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         }
     }
     for (auto it = byNumber.cbegin(); it != byNumber.cend(); ++it) {
@@ -108,7 +108,7 @@ template<class Person> void judgeNumbers(const Subject &subject, Findings &findi
                                          (key == "gid"_L1 ? RuleText::tr("groups %1 all have id %2 -- a machine could not tell them apart")
                                                           : RuleText::tr("users %1 all have id %2 -- a machine could not tell them apart"))
                                              .arg(names.join(u", "_s)).arg(it.key()));
-        findings.explainForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
+        findings.rewordForSingleFile(RuleText::tr("Each user needs a different `uid` of at least 1024. Write another, or remove the key."));
         for (const Person *person : *it) {
             if (person != it->last())
                 found.related.append(findings.claimant(person->ref(), key, RuleText::tr("%1 %2 has it too").arg(kind, person->name)));
@@ -143,10 +143,8 @@ void judgeAttributes(const Subject &subject, Findings &findings)
         for (const yaml::Entry &entry : group.attributes.entries())
             keys.append(entry.key.text());
         keys.sort();
-        setPlainMessage(findings.add(group.ref(), u"attributes"_s,
-                                     u"group '%1': a posix group declares its id as `gid:`, not as attributes (declared %2)"_s
-                                         .arg(group.name, listText(keys))),
-                        RuleText::tr("Group '%1' is a POSIX group, which has no attributes. Remove %2, and set its ID with `gid`.").arg(group.name, plainList(keys)));
+        findings.add(group.ref(), u"attributes"_s,
+                     RuleText::tr("Group '%1' is a POSIX group, which has no attributes. Remove %2, and set its ID with `gid`.").arg(group.name, plainList(keys)));
     }
 }
 

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/place.h"
-#include "core/base/plainmessage.h"
 #include "core/model/singlefile.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -62,11 +61,11 @@ void explainConflict(Diagnostic &problem, const config::Configuration &project, 
     const QString zone = own.isEmpty() ? usual : own;
     const auto other = std::ranges::find_if(claims, [&](const Claim &one) { return one.item.kind == "storages"_L1 && one.zone != zone; });
     if (other == claims.end())
-        setPlainMessage(problem, RuleText::tr("'%1' cannot be in %2, because the project's subnet is in %3. Remove its `availability_zone`.")
-                                     .arg(item.name, own, usual));
+        problem.message = RuleText::tr("'%1' cannot be in %2, because the project's subnet is in %3. Remove its `availability_zone`.")
+                                     .arg(item.name, own, usual);
     else if (!zone.isEmpty())
-        setPlainMessage(problem, RuleText::tr("'%1' is in %2, so it cannot attach '%3', which is in %4. Give both the same `availability_zone`.")
-                                     .arg(item.name, zone, other->item.name, other->zone));
+        problem.message = RuleText::tr("'%1' is in %2, so it cannot attach '%3', which is in %4. Give both the same `availability_zone`.")
+                                     .arg(item.name, zone, other->item.name, other->zone);
 }
 
 void judgeZones(const Subject &subject, Findings &findings)

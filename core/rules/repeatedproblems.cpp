@@ -23,7 +23,7 @@ int rankOf(const Diagnostic &problem)
 bool hides(const Diagnostic &cause, const Diagnostic &other)
 {
     // A missing key is reported at the first one that is there.
-    if (cause.id == "schema.missing-key"_L1 && !cause.isReleased)
+    if (cause.id == "schema.missing-key"_L1 && !cause.arguments.contains(u"empty"_s))
         return false;
     return cause.id == "placement.zones"_L1 ? other.id == "placement.zone-name"_L1
                                             : rankOf(cause) != 2 && rankOf(cause) < rankOf(other);
@@ -33,7 +33,7 @@ bool hides(const Diagnostic &cause, const Diagnostic &other)
 bool repeats(const Diagnostic &problem, const Diagnostic &earlier)
 {
     return problem.severity == earlier.severity && problem.where == earlier.where &&
-           (problem.forPeople() == earlier.forPeople() ||
+           (problem.message == earlier.message ||
             (problem.id == earlier.id && problem.id.startsWith("schema."_L1) &&
              problem.arguments == earlier.arguments));
 }

@@ -3,7 +3,6 @@
 #include "core/rules/rules.h"
 
 #include "core/base/placeholders.h"
-#include "core/base/plainmessage.h"
 #include "core/pending/pendingchanges.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -49,29 +48,15 @@ Diagnostic &Findings::advise(const model::ItemRef &item, const QString &key, con
     return found;
 }
 
-void Findings::explainForSingleFile(const QString &sentence)
-{
-    m_out.last().isReleased = true;
-    rewordForSingleFile(sentence);
-}
-
 void Findings::rewordForSingleFile(const QString &sentence)
 {
     if (m_subject.configuration.isSingleFile)
-        m_out.last().reword(sentence);
+        m_out.last().message = sentence;
 }
 
 Related Findings::claimant(const model::ItemRef &item, const QString &key, const QString &message) const
 {
     return {m_subject.configuration.locate(item, key), message};
-}
-
-QString listText(const QStringList &names)
-{
-    QStringList quoted;
-    for (const QString &name : names)
-        quoted.append(u"'%1'"_s.arg(name));
-    return u"[%1]"_s.arg(quoted.join(u", "_s));
 }
 
 const QList<Rule> &allRules()

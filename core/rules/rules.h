@@ -29,7 +29,6 @@ struct Subject {
     QMap<QString, QByteArray> moduleVariables = {}; ///< variables.tf of the project's modules, by module; absent if not read
     const pending::PendingChanges *pending = nullptr; ///< found by validate, unless the caller has them
     bool loads = true; ///< otherwise entries and values may be missing, which looks like a change
-    bool isForStudio = false; ///< which tints pending changes, and reports only those that lose something
     QHash<QString, yaml::Document> documents = {}; ///< as they are written
 };
 

@@ -6,7 +6,6 @@
 #include "core/rules/findings.h"
 #include "core/rules/missingitem.h"
 
-#include "core/base/plainmessage.h"
 #include "core/config/sourcetree.h"
 
 #include <QJsonArray>
@@ -65,7 +64,7 @@ void judgeReport(const Subject &subject, Findings &findings)
         }
         Diagnostic &problem = findings.add(item, u"name"_s, message);
         if (const QString plain = missingItemMessage({kind + u's', name}, entry[u"snapshot"_s].toString()); !plain.isEmpty()) {
-            setPlainMessage(problem, plain);
+            problem.message = plain;
             problem.advice.remedies = missingItemRemedies({kind + u's', name}, entry[u"snapshot"_s].toString());
         }
         problem.advice.remedies.append(Remedies::checkDrift());

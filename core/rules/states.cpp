@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where roots keep their states and what they ask of the tool.
 #include "core/base/names.h"
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
 #include "core/identity/identity.h"
@@ -91,8 +90,6 @@ void report(const Subject &subject, Findings &findings, const terraform::Conflic
 {
     const Diagnostic placed = terraform::diagnosticOf(conflict, subject.configuration);
     Diagnostic &found = findings.add(conflict.message);
-    found.isReleased = placed.isReleased;
-    found.advice = placed.advice;
     found.where = placed.where;
     found.related = placed.related;
 }
@@ -222,25 +219,21 @@ void judgeMoves(const Subject &subject, Findings &findings)
     QStringList roots = subject.migrating;
     for (const Move &move : std::as_const(moves))
         roots.append(move.workspace);
-    const QString all = roots.join(u" --migrate-state "_s); // a run rejects any move that it was not asked to make
-    QStringList options;
+    QStringList options; // a run rejects any move that it was not asked to make
     for (const QString &root : std::as_const(roots))
         options << u"--migrate-state"_s << root;
     for (const Move &move : std::as_const(moves)) {
         const bool stateless = !terraform::estateAt(move.from).isEmpty() || !terraform::estateAt(move.to).isEmpty();
-        Diagnostic &found = findings.add(move.builder, u"state_configuration"_s,
-                     u"workspace '%1' would move its state from %2 to %3 while %4 stand(s) in it: the new location is empty, so "
-                     "the next plan would create everything again and strand the old state. To MOVE the state: `run "
-                     "--no-dry-run ... --migrate-state %5` (backs the old state up, copies it, accepts only a clean plan at "
-                     "the new location and records the move). If those resources are gone or being given up, correct the "
-                     "records instead (the state query's import and forget paths); never rebind past this refusal."_s
-                         .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s), all));
-        found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
+        const QString standing = move.standing.join(u", "_s);
+        const QString places = subject.configuration.isSingleFile
+            ? RuleText::tr("The state of '%1' is at %2 and contains %3, but the backend is now %4.").arg(move.workspace, move.from, standing, move.to)
+            : RuleText::tr("workspace '%1' would move its state from %2 to %3 while %4 stand(s) in it: the new location is empty, so "
+              "the next plan would create everything again and strand the old state.").arg(move.workspace, move.from, move.to, standing);
         const Remedy migrate = Remedy::command(RuleText::tr("Migrate state"), QStringList{u"apply"_s} + options);
-        const QString places = RuleText::tr("The state of '%1' is at %2 and contains %3, but the backend is now %4.")
-                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to);
-        setPlainMessage(found, byReader(places + u' ') + offering({RuleText::tr("The project's state is not where it is now configured, so a plan would "
-                               "create everything again. Migrate the state, unless this is a copy of another project."), {migrate, Remedies::newProject()}}));
+        Diagnostic &found = findings.add(move.builder, u"state_configuration"_s,
+            byReader(places + u' ') + offering({RuleText::tr("The project's state is not where it is now configured, so a plan would "
+                "create everything again. Migrate the state, unless this is a copy of another project."), {migrate, Remedies::newProject()}}));
+        found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
         found.advice.remedies = {Remedies::newProject()};
     }
 }
@@ -356,7 +349,7 @@ void judgeBackendsOff(const Subject &subject, Findings &findings)
                 RuleText::tr("config.use_state_backends is false, but the root '%1' reads %2 through terraform remote state, which the flag "
                 "turns off; set use_state_backends: true (with a declared state backend) or remove what it reads")
                     .arg(builder->name, names.join(u", "_s)));
-            findings.explainForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
+            findings.rewordForSingleFile(RuleText::tr("The instances need `use_state_backends` to find their storages. Remove the key."));
             if (subject.configuration.isSingleFile)
                 continue;
             for (auto it = reads.producers.begin(); it != reads.producers.end(); ++it) {

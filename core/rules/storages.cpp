@@ -6,6 +6,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/terraform/declarations.h"
 
 #include <QHash>
 #include <QMap>
@@ -55,10 +56,8 @@ void judgeAttachRule(const Subject &subject, Findings &findings)
             } else if (!storage->groups.contains(group)) {
                 Diagnostic &found = findings.add(
                     instance, mapping.node,
-                    u"instance '%1' (image '%2', group '%3') may not attach storage '%4': allowed groups are %5 (N2)"_s
-                        .arg(instance.name, image->name, group, storage->name, listText(storage->groups)));
-                setPlainMessage(found, RuleText::tr("Instance '%1' cannot attach storage '%2', because its group '%3' is not allowed. Allowed: %4. "
-                                       "Add it to the storage's `groups`.").arg(instance.name, storage->name, group, plainList(storage->groups)));
+                    RuleText::tr("instance '%1' (image '%2', group '%3') may not attach storage '%4': allowed groups are %5. Add '%3' to the storage's `groups`.")
+                        .arg(instance.name, image->name, group, storage->name, terraform::listOfNames(storage->groups)));
                 findings.rewordForSingleFile(RuleText::tr("Instance '%1' cannot attach storage '%2', because its `groups` leave out the "
                                                           "project's users. Remove `groups` from the storage.").arg(instance.name, storage->name));
                 found.related.append(findings.claimant(storage->ref(), u"groups"_s, RuleText::tr("the storage's groups")));
@@ -87,12 +86,12 @@ void judgeSingleAttach(const Subject &subject, Findings &findings)
         shared.sort();
         Diagnostic &found = findings.add(
             storage.ref(), {},
-            u"storage '%1' (%2) is single-attach but instances %3 all attach it (N16); multi-host storage builders on %4: %5"_s
-                .arg(storage.name, builder->name, listText(names), builder->runtime,
-                     shared.isEmpty() ? u"none"_s : listText(shared)));
-        setPlainMessage(found, RuleText::tr("Storage '%1' can be attached to only one instance, but %2 attach it. Attach it to one of them, or use %3.").arg(
-                                   storage.name, plainList(names),
-                                   shared.isEmpty() ? RuleText::tr("an EFS or S3 storage") : RuleText::tr("a shared type: %1").arg(plainList(shared))));
+            RuleText::tr("storage '%1' (%2) is single-attach but instances %3 all attach it; multi-host storage builders on %4: %5. "
+            "Attach it to one instance, or use an EFS or S3 storage.")
+                .arg(storage.name, builder->name, terraform::listOfNames(names), builder->runtime,
+                     shared.isEmpty() ? u"none"_s : terraform::listOfNames(shared)));
+        findings.rewordForSingleFile(RuleText::tr("Storage '%1' can be attached to only one instance, but %2 attach it. Attach it to one of them, "
+                                                  "or use an EFS or S3 storage.").arg(storage.name, plainList(names)));
         for (const model::Instance *instance : known.users)
             found.related.append(findings.claimant(instance->ref(), u"storages"_s, RuleText::tr("instance '%1' attaches it").arg(instance->name)));
     }

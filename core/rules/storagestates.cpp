@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/plainmessage.h"
 #include "core/config/sandboxsources.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/terraform/declarations.h"
 
 using namespace Qt::StringLiterals;
 
@@ -32,15 +32,14 @@ void judgeStates(const Subject &subject, Findings &findings)
             continue; // a new one, as it must be
         const QStringList attached = subject.facts->userNames(storage);
         const model::StorageBuilder *builder = subject.facts->of(storage).builder;
-        const auto add = [&](const QString &text) -> Diagnostic & { return findings.add(storage.ref(), u"state"_s, RuleText::tr("storage: %1").arg(text)); };
+        const auto add = [&](const QString &text) { findings.add(storage.ref(), u"state"_s, RuleText::tr("storage: %1").arg(text)); };
 
         if (!attached.isEmpty() && storage.state != "active"_L1)
-            setPlainMessage(add(u"instances %1 attach storage '%2' which is %3"_s.arg(listText(attached), storage.name, storage.state)),
-                            RuleText::tr("Storage '%1' is %2, but it is attached to %3.").arg(storage.name, storage.state, plainList(attached)));
+            add(RuleText::tr("instances %1 attach storage '%2' which is %3. Detach it, or make it active.").arg(terraform::listOfNames(attached), storage.name, storage.state));
         if (storage.state == "archived"_L1 && builder && !builder->traits().archives) {
-            setPlainMessage(add(u"storage '%1' (%2) requests archived, which its builder does not realize (snapshot + restore); only "
-                                "builders that support archiving may (stage 11.6)"_s.arg(storage.name, builder->name)),
-                            RuleText::tr("Storage '%1' cannot be archived. Only EBS volumes can.").arg(storage.name));
+            add(RuleText::tr("storage '%1' (%2) requests archived, which its builder does not realize (snapshot + restore); only "
+                "builders that support archiving may. Only EBS volumes can be archived.").arg(storage.name, builder->name));
+            findings.rewordForSingleFile(RuleText::tr("Storage '%1' cannot be archived. Only EBS volumes can.").arg(storage.name));
             continue;
         }
         if (!applied) {
@@ -52,9 +51,8 @@ void judgeStates(const Subject &subject, Findings &findings)
             continue;
         }
         if (!attached.isEmpty() && storage.state != "active"_L1)
-            setPlainMessage(add(u"storage '%1' cannot move %2 -> %3 while attached by %4 (detach in one run, transition in the next; N21)"_s
-                                    .arg(storage.name, applied ? current : u"new"_s, storage.state, listText(attached))),
-                            RuleText::tr("Detach storage '%1' from %2 and apply, before you set its state to %3.").arg(storage.name, plainList(attached), storage.state));
+            add(RuleText::tr("storage '%1' cannot move %2 -> %3 while attached by %4 (detach in one run, transition in the next)")
+                    .arg(storage.name, applied ? current : u"new"_s, storage.state, terraform::listOfNames(attached)));
     }
 }
 

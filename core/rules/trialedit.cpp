@@ -82,7 +82,7 @@ Verdict validateEdited(config::SourceTree tree, const QList<FileEdit> &edits)
     lifecycle::RunOptions run;
     run.lifecycles = lifecycle::allLifecycles();
     run.runId = u"preview"_s;
-    return Judge().judge(tree, {}, run);
+    return withoutConsequences(Judge().judge(tree, {}, run));
 }
 
 Result<QList<FileEdit>> revertEdits(const config::SourceTree &tree, const model::ItemRef &item,

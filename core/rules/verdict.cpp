@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/verdict.h"
 
-#include "core/base/plainmessage.h"
 #include "core/config/inactiveoverlays.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/runscope.h"
+#include "core/model/singlefile.h"
 #include "core/rules/finish.h"
+#include "core/rules/misspelledkeys.h"
+#include "core/rules/repeatedproblems.h"
 
 #include <QCoreApplication>
 
@@ -101,7 +103,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
         };
         verdict.pending = pending::pendingChanges(configuration, moved, {.omitsUnseen = true});
         const Subject subject{configuration, moved, run.dryRun, tree.files.value(config::stateReportFile), {}, outside.executables.get(),
-                              outside.account.get(), nullptr, {}, &verdict.pending, std::ranges::none_of(verdict.diagnostics, stops), true,
+                              outside.account.get(), nullptr, {}, &verdict.pending, std::ranges::none_of(verdict.diagnostics, stops),
                               config::activeDocuments(verdict.loaded.documents, configuration)};
         verdict.diagnostics += validate(subject);
         if (!subject.loads)
@@ -119,12 +121,15 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
         }
         verdict.silenced = finish(verdict.diagnostics, subject, tree.files, subject.documents);
     }
-    if (!verdict.emitted) {
-        const auto first = std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity);
-        verdict.stopped = first == verdict.diagnostics.cend()
-                              ? QCoreApplication::translate("csis::rules", "The tree could not be read.")
-                              : QCoreApplication::translate("csis::rules", "Stopped by %1: %2").arg(first->id, first->forPeople());
-    }
+    return verdict;
+}
+
+Verdict withoutConsequences(Verdict verdict)
+{
+    const auto documents = config::activeDocuments(verdict.loaded.documents, *verdict.loaded.configuration);
+    if (documents.contains(model::impliedFile))
+        dropRepeatedProblems(verdict.diagnostics, documents.value(model::singleFile).root);
+    dropConsequencesOfUnknownKeys(verdict.diagnostics, documents);
     return verdict;
 }
 

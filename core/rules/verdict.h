@@ -26,7 +26,7 @@ struct Verdict {
     lifecycle::Emission emission;
     lifecycle::RunOptions run;     ///< the run that it is for; `emission` also has the root modules outside of that
     bool emitted = false;          ///< an emission was made; without one the preview keeps its last good state
-    QString stopped;               ///< why there is no emission, in words
+    QString stopped;               ///< why the emission is incomplete, in words; Studio adds why there is none
     meta::MetaState meta;
     pending::PendingChanges pending; ///< empty if the project does not load
     config::SourceTree tree;       ///< that was judged; what its documents were read from
@@ -53,6 +53,9 @@ using VerdictPtr = std::shared_ptr<const Verdict>;
 /// The same verdict with the account's answers as old as they are at `account.now`; null when they read as they did. Time
 /// alone is no reason to judge a tree again.
 VerdictPtr withAges(const VerdictPtr &verdict, const live::AccountLook &account);
+
+/// Without the problems that only repeat or follow from another one. Not for JSON, where a script may look for any rule.
+Verdict withoutConsequences(Verdict verdict);
 
 /// Judges a tree again and again: load, records, rules, emission. Pure; what a change does not touch is taken from
 /// memory, and never shows in a verdict. Not to be used by two threads at once.

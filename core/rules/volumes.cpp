@@ -5,7 +5,6 @@
 #include "core/aws/stockimage.h"
 #include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/meta/resources.h"
 #include "core/model/singlefile.h"
@@ -68,11 +67,9 @@ void checkTypeAndSize(Findings &findings, const model::Item &item, const QString
     const QString subject = (item.kind == aws::storagesKind ? ofStorage : ofBuilder).arg(item.name);
     const auto limit = volumeLimits().constFind(volume.effectiveType());
     if (limit == volumeLimits().cend())
-        setPlainMessage(findings.add(item.ref(), typeKey,
-                                     u"%1: volume_type must be one of %2"_s.arg(
-                                         subject, listText(volumeLimits().keys()))),
-                        RuleText::tr("%1: volume_type must be one of %2")
-                            .arg(subject, volumeLimits().keys().join(u", "_s)));
+        findings.add(item.ref(), typeKey,
+                     RuleText::tr("%1: volume_type must be one of %2")
+                         .arg(subject, volumeLimits().keys().join(u", "_s)));
     else if (volume.size < limit->leastSize || volume.size > limit->mostSize)
         findings.add(item.ref(), item.node.entry(u"size") ? u"size"_s : typeKey,
                      RuleText::tr("%1: %2 volumes must have %3 to %4 GiB, but `size` is %5")

@@ -4,7 +4,6 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/singlefileloader.h"
 #include "core/pending/changetext.h"
@@ -525,7 +524,7 @@ void ReviewBuilder::addErrors(Review &review) const
         for (const Diagnostic &error : m_validationErrors) {
             block.reasons.append(error.message);
             block.rules.append(error.id);
-            addAdvice(block, error.forPeople(), error.advice);
+            addAdvice(block, error.message, error.advice);
         }
     }
     if (review.status == Review::Status::Failed && review.blocks.isEmpty())

@@ -32,14 +32,6 @@ QString quoted(const QString &text)
     return u"'%1'"_s.arg(QString(text).replace(u"'"_s, u"''"_s));
 }
 
-QString pythonTuple(const QStringList &choices)
-{
-    QStringList quotedChoices;
-    for (const QString &choice : choices)
-        quotedChoices.append(u"'%1'"_s.arg(choice));
-    return u"(%1)"_s.arg(quotedChoices.join(u", "_s));
-}
-
 QString notAChoice(const QString &subject, const QString &path, const QString &value, const Field &field)
 {
     return Say::tr("%1: `%2` cannot be '%3'. Use one of %4.").arg(subject, path, value, plainList(field.choices));
@@ -116,8 +108,6 @@ void Binder::bind(const Kind &kind, void *target, const yaml::Node &node)
         if (!field->retired.isEmpty()) {
             before = true;
             report(u"schema.retired"_s, Severity::Error, field->retired.arg(safeName(m_name)), entry.key);
-            if (!field->governedBy.isEmpty())
-                reword(Say::tr("%1: `%2` is no longer supported: %3.").arg(subject(), field->name, field->governedBy));
             continue;
         }
         if (entry.value.isNull())
@@ -205,7 +195,8 @@ void Binder::missingKey(const Kind &kind, const Field &field, const yaml::Node &
     Diagnostic finding{u"schema.missing-key"_s, Severity::Error, message, {fileOf(node), node.range()}, {}, {}, {{u"key"_s, pathTo(field)}}};
     if (const yaml::Entry *empty = node.entry(field.name)) {
         finding.where = {fileOf(empty->value), empty->key.range()};
-        setPlainMessage(finding, Say::tr("%1: `%2` needs a value").arg(subject(), pathTo(field)));
+        finding.message = Say::tr("%1: `%2` needs a value").arg(subject(), pathTo(field));
+        finding.arguments.insert(u"empty"_s, u"true"_s);
     } else if (node.isMapping() && !node.entries().isEmpty()) {
         const yaml::Node &first = node.entries().first().key;
         finding.where.range = {node.range().begin, first.range().end};
@@ -245,7 +236,7 @@ std::optional<QString> Binder::textOf(const yaml::Node &node, const Field &field
                 if (field.type == FieldType::Choice && !field.choices.contains(node.text()))
                     ifQuoted = notAChoice(subject(), pathTo(field), node.text(), field);
                 if (!ifQuoted.isEmpty()) {
-                    m_out.last().reword(ifQuoted);
+                    m_out.last().message = ifQuoted;
                     m_out.last().fixes.clear();
                 }
                 return std::nullopt;
@@ -342,15 +333,12 @@ QString Binder::choiceOf(const yaml::Node &node, const Field &field, const QStri
     const QString folded = field.foldCase ? value.trimmed().toLower() : value;
     if (field.type != FieldType::Choice || field.choices.contains(folded) || isSealed(node))
         return folded;
-    const QString choices = pythonTuple(field.choices);
-    QString message = field.refusal.isEmpty()
-        ? u"%1: %2 '%3' is not one of %4"_s.arg(subject(), pathTo(field), folded, choices)
-        : field.refusal.arg(safeName(m_name), folded, choices);
+    const QString message = field.refusal.isEmpty() ? notAChoice(subject(), pathTo(field), folded, field)
+                                                    : field.refusal.arg(safeName(m_name), folded, plainList(field.choices));
     QList<Fix> fixes;
     if (const QStringList near = didYouMean(folded, field.choices); !near.isEmpty())
         fixes.append(replaceFix(Say::tr("Write '%1'").arg(near.first()), fileOf(node), node.range(), near.first()));
     report(u"schema.choice"_s, Severity::Error, message, node, std::move(fixes));
-    reword(notAChoice(subject(), pathTo(field), folded, field));
     return folded;
 }
 
@@ -519,11 +507,6 @@ void Binder::eachMapping(const yaml::Node &node, const Field &field, const std::
 void Binder::report(const QString &id, Severity severity, const QString &message, const yaml::Node &at, QList<Fix> fixes)
 {
     m_out.append({id, severity, message, {fileOf(at), at.range()}, {}, std::move(fixes)});
-}
-
-void Binder::reword(const QString &sentence)
-{
-    setPlainMessage(m_out.last(), sentence);
 }
 
 QString Binder::subject() const

@@ -40,8 +40,6 @@ public:
     bool isMapping(const yaml::Node &node, const Field &field);
 
     void report(const QString &id, Severity severity, const QString &message, const yaml::Node &at, QList<Fix> fixes = {});
-    /// Gives the last report a plain message.
-    void reword(const QString &sentence);
     /// "instance 'web'", or the file when the mapping has no name.
     QString subject() const;
     /// The name of the item that is being read.

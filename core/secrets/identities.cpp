@@ -100,10 +100,4 @@ bool isAboutIdentities(const QString &id)
     return id == "secrets.no-identity"_L1 || id == "secrets.identity"_L1 || id == "secrets.no-match"_L1;
 }
 
-QString identityHint()
-{
-    return u"(the shell never loaded `.envrc` (a new terminal, a directory direnv has not entered or allowed): `source .envrc`, or "
-           "`direnv allow`)"_s;
-}
-
 } // namespace csis::secrets

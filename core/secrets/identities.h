@@ -19,7 +19,4 @@ bool isAboutIdentities(const QString &id);
 /// "secrets.recipient".
 Result<std::vector<age::Recipient>> readRecipients(const QStringList &texts);
 
-/// A second line that helps when the variable is not set.
-QString identityHint();
-
 } // namespace csis::secrets

@@ -59,7 +59,7 @@ void Backends::add(BackendRegistration registration)
         }
         if (!defaults.isEmpty())
             m_conflicts.append({u"state.two-defaults"_s,
-                                Say::tr("Multiple default state backends registered: %1").arg(
+                                Say::tr("Multiple default state backends registered: %1. Keep `is_default` on one.").arg(
                                     listOfNames(defaults + QStringList{registration.name})),
                                 sources + SourceList{registration.source}});
     }

@@ -6,8 +6,6 @@
 
 #include <algorithm>
 
-#include "core/base/plainmessage.h"
-#include "core/terraform/say.h"
 
 using namespace Qt::StringLiterals;
 
@@ -24,14 +22,6 @@ Diagnostic diagnosticOf(const Conflict &conflict, const config::Configuration &c
             diagnostic.related.append({diagnostic.where, QCoreApplication::translate("csis::terraform", "has a part in it")});
         diagnostic.where = where;
     }
-    QStringList involved;
-    for (const Source &source : conflict.sources)
-        involved.append(source.item.name);
-    involved.removeDuplicates();
-    if (conflict.id == "provider.sources"_L1 || conflict.id == "packer.sources"_L1)
-        setPlainMessage(diagnostic, Say::tr("A plugin has different sources in %1. Use the same `source` in all of them.").arg(plainList(involved)));
-    else if (conflict.id == "state.two-defaults"_L1)
-        setPlainMessage(diagnostic, Say::tr("More than one state backend is the default: %1. Keep `is_default` on one.").arg(plainList(involved)));
     return diagnostic;
 }
 

@@ -100,7 +100,6 @@ class Commands(typed.TypedInput):
         self.env.pop("CSIS_CONFIG_IDENTITY", None)
         self.write(FILE, PROJECT + f"encryption: {{recipients: [{typed.RECIPIENT}]}}\n")
         self.edit(FILE, "size: 20", "description: " + self.cli("encrypt", "a secret text").stdout)
-        self.env["CSIS_PLAIN_MESSAGES"] = "1"
         text = self.cli("validate", code=2).text
         self.assertIn("CSIS_CONFIG_IDENTITY is not set", text)
         self.assertNotIn(".envrc", text)

@@ -106,7 +106,7 @@ class Pasted(ProjectTest):
         self.assertRegex(self.cli("--root-dir", self.NAME, "stop", "webb", code=1).text, "(?i)did you mean .web.")
 
     def test_replace_clears_the_error_of_a_terminated_instance(self):
-        self.project, self.env["CSIS_PLAIN_MESSAGES"] = self.lab, "1"
+        self.project = self.lab
         self.write("meta-state/lineage.yaml", json.dumps({"builds": [{"build_id": "ami-0c1", "series": "linux"}]}))
         self.write("meta-state/pins.yaml", json.dumps({"instances": {"web": "ami-0c1"}}))
         self.generate()

@@ -224,8 +224,7 @@ private Q_SLOTS:
         const QString tree = m_folder.filePath(u"toolless"_s);
         QCOMPARE(call({u"init-config"_s, tree}).exit, 0);
         QVERIFY(edit(tree + u"/cfg/tools.yml"_s, "binary: tofu", "binary: csis-no-such-tofu"));
-        const QString sentence =
-            u"tofu: binary 'csis-no-such-tofu' not found (declared in cfg/executables.yml; an absolute path, or a name on PATH)"_s;
+        const QString sentence = u"The program 'csis-no-such-tofu' was not found. Install it, so that it is on PATH."_s;
         const Printed validated = call({u"--root-dir"_s, tree, u"validate"_s});
         QVERIFY2(validated.exit == 0, qPrintable(validated.all()));
         QVERIFY(validated.err.contains(u"warning: "_s + sentence));

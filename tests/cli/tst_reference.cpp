@@ -3,6 +3,7 @@
 // Every tree with a mistake that the reference was run on, through the command line: the same exit code and the same
 // text at the line at fault, or what this product decided to say instead (tests/cli/reference-cases.txt).
 #include "tests/support/program.h"
+#include "tests/support/referencetext.h"
 
 #include <QDirIterator>
 #include <QJsonArray>
@@ -137,7 +138,7 @@ private Q_SLOTS:
             texts = {u"Validation successful."_s};
         const QStringList lines = printed.all().split(u'\n');
         for (qsizetype i = 0; i < texts.size(); ++i) {
-            QString text = texts.value(i);
+            QString text = test::keptWordsOf(texts.value(i));
             text.replace("$ROOT"_L1, tree);
             text.replace("<version>"_L1, "1.9.1"_L1);
             const QString place = expected.places.value(std::min(i, expected.places.size() - 1));

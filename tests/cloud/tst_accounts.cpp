@@ -82,7 +82,6 @@ private Q_SLOTS:
         QTest::addColumn<test::FakeAccount>("account");
         QTest::addColumn<QString>("network");
         QTest::addColumn<QStringList>("errors");
-        const QString where = u"specified in networking configuration for AWS cloud builder aws-main"_s;
         const auto row = [](const char *name, const test::FakeAccount &account, const QStringList &errors, const char *network = "vpc-1") {
             QTest::newRow(name) << account << QString::fromLatin1(network) << errors;
         };
@@ -95,7 +94,7 @@ private Q_SLOTS:
 
         test::FakeAccount other = good;
         other.vpcs = {{"vpc-default", true}};
-        row("no VPC", other, {u"account.vpc: VPC ID vpc-1 %1 not found in AWS account."_s.arg(where)});
+        row("no VPC", other, {u"account.vpc: The account has no VPC vpc-1 in this region."_s});
         other = own;
         other.vpcs = {{"vpc-1", false}};
         row("the VPC of the subnet", other, {}, "default");
@@ -106,28 +105,28 @@ private Q_SLOTS:
         other = good;
         other.subnets = {{"subnet-a", "vpc-1", "us-east-2a"}, {"subnet-b", "vpc-default", "us-east-2b"}};
         row("a subnet of another VPC", other,
-            {u"account.subnet: Subnet subnet-b (subnet-b) in networking configuration for AWS cloud builder aws-main is not in VPC vpc-1."_s});
+            {u"account.subnet: Subnet subnet-b is not in VPC vpc-1."_s});
         other.subnets = {{"subnet-b", "vpc-1", "us-east-2b"}};
-        row("no such subnet", other, {u"account.subnet: Subnet subnet-a (a) in networking configuration for AWS cloud builder aws-main is not in VPC vpc-1."_s});
+        row("no such subnet", other, {u"account.subnet: Subnet subnet-a is not in VPC vpc-1."_s});
         other.subnets = {};
         row("no subnets at all", other,
-            {u"account.subnet: Subnet subnet-a (a) in networking configuration for AWS cloud builder aws-main is not in VPC vpc-1."_s,
-             u"account.subnet: Subnet subnet-b (subnet-b) in networking configuration for AWS cloud builder aws-main is not in VPC vpc-1."_s});
+            {u"account.subnet: Subnet subnet-a is not in VPC vpc-1."_s,
+             u"account.subnet: Subnet subnet-b is not in VPC vpc-1."_s});
         other = good;
         other.groups = {"sg-3"};
         row("no such groups", other,
-            {u"account.security-group: Security group ID sg-1 %1 not found in AWS account."_s.arg(where),
-             u"account.security-group: Security group ID sg-2 %1 not found in AWS account."_s.arg(where)});
+            {u"account.security-group: The account has no security group sg-1 in this region."_s,
+             u"account.security-group: The account has no security group sg-2 in this region."_s});
         other = good;
         other.groupVpcs = {{"sg-1", "vpc-default"}, {"sg-2", "vpc-default"}}; // the second only connects
-        row("a group of another VPC", other, {u"account.security-group: Security group ID sg-1 %1 is in VPC vpc-default, not in VPC vpc-1."_s.arg(where)});
+        row("a group of another VPC", other, {u"account.security-group: Security group sg-1 is in VPC vpc-default, not in VPC vpc-1."_s});
         other = good;
         other.zones = {"us-east-2b"};
-        row("no such zone", other, {u"account.zone: Availability zone us-east-2a %1 not found in AWS account (region us-east-2)."_s.arg(where)});
+        row("no such zone", other, {u"account.zone: The account has no zone us-east-2a in us-east-2."_s});
         other = good;
         other.subnets = {{"subnet-a", "vpc-1", "us-east-2c"}, {"subnet-b", "vpc-1", "us-east-2b"}};
         row("another zone", other,
-            {u"account.zone: Subnet subnet-a in networking configuration for AWS cloud builder aws-main is in availability zone us-east-2c, not in us-east-2a."_s});
+            {u"account.zone: Subnet subnet-a is in the zone us-east-2c, not in us-east-2a."_s});
         other = good;
         other.account = "999999999999";
         row("another account", other,
@@ -280,8 +279,7 @@ private Q_SLOTS:
         const live::AccountLook look = cloud::lookAtAccounts(configuration, at(service.url()), options(folder.path()));
         const QList<Diagnostic> found = rules::judgeAccount(configuration, look);
         QCOMPARE(texts(found, Severity::Error), QStringList());
-        const QString text = u"account.zone-state: Availability zone %1 specified in networking configuration for AWS cloud builder aws-main is not available in "
-                             "AWS now (region us-east-2)."_s;
+        const QString text = u"account.zone-state: The zone %1 is not available in AWS now."_s;
         QCOMPARE(texts(found, Severity::Warning), (QStringList{text.arg(u"us-east-2a"_s), text.arg(u"us-east-2b"_s)}));
     }
 

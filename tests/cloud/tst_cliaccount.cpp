@@ -104,8 +104,7 @@ private Q_SLOTS:
         QCOMPARE(printed.exit, 1);
         const int line = int(fileBytes(m_tree + u"/cfg/aws.yml"_s).split('\n').indexOf("        - sg-0a1b2c3d4e5f60011")) + 1;
         QVERIFY2(printed.err.contains(u" - cfg/aws.yml:%1:"_s.arg(line)), qPrintable(printed.err));
-        QVERIFY(printed.err.contains(u"Security group ID sg-0a1b2c3d4e5f60011 specified in networking configuration for AWS cloud builder aws-ohio not found "
-                                     "in AWS account."_s));
+        QVERIFY(printed.err.contains(u"The account has no security group sg-0a1b2c3d4e5f60011 in this region."_s));
         QVERIFY(printed.err.contains(u"Validation failed with 1 error(s)."_s));
     }
 
@@ -130,7 +129,7 @@ private Q_SLOTS:
         QVERIFY2(printed.err.contains(u"this was not checked: identity, VPC, subnets, security groups, availability zones. Cause: "_s),
                  qPrintable(printed.err));
         QVERIFY2(printed.err.contains(reason), qPrintable(printed.err));
-        QVERIFY(!printed.all().contains(u"not found in AWS account"_s) && !printed.all().contains(u"quick-secret"_s));
+        QVERIFY(!printed.all().contains(u"The account has no"_s) && !printed.all().contains(u"quick-secret"_s));
     }
 
     void reportsHoldItToo()

@@ -75,14 +75,14 @@ private Q_SLOTS:
             QTest::newRow(name) << file << text << id << message << line;
         };
         row("reserved name", u"instances/web.yaml"_s, "instances:\n  - name: Default\n    image: webimg\n", u"names.reserved"_s,
-            u"/tree/instances/web.yaml: instances[0].name: a name may not be 'Default'"_s, 1);
+            u"instances[0].name: a name may not be 'Default'"_s, 1);
         row("reserved alias", u"storages/data.yaml"_s, "storages:\n  - name: data_vol\n    aliases: [none]\n", u"names.reserved"_s,
-            u"/tree/storages/data.yaml: storages[0].aliases[0]: an alias may not be 'none'"_s, 2);
+            u"storages[0].aliases[0]: an alias may not be 'none'"_s, 2);
         row("slash", u"storages/data.yaml"_s, "storages:\n  - name: a/b\n", u"names.characters"_s, u"Name 'a/b' contains invalid characters"_s, 1);
         row("no name", u"storages/more.yaml"_s, "storages:\n  - groups: [devs]\n", u"items.no-name"_s,
-            u"Item in /tree/storages/more.yaml is missing 'name' field: "_s, 1);
+            u"Item in storages/more.yaml is missing 'name' field. "_s, 1);
         row("same name", u"storages/more.yaml"_s, "storages:\n  - name: Data Vol\n  - name: data_vol\n", u"names.duplicate"_s,
-            u"Duplicate key data_vol found in image files."_s, 1);
+            u"`storages` has two entries named 'data_vol'."_s, 1);
         row("top is a list", u"storages/more.yaml"_s, "- a\n", u"items.shape"_s,
             u"YAML file /tree/storages/more.yaml does not contain a top-level dictionary to extract 'storages' from."_s, 0);
         row("stray key", u"storages/more.yaml"_s, "storage:\n  - name: x\n", u"items.stray-key"_s,
@@ -103,9 +103,9 @@ private Q_SLOTS:
         row("alias taken", u"cfg/more.yml"_s, "storage_builders:\n  - {name: e, type: tf-aws-efs, aliases: [aws-ebs]}\n", u"names.alias-taken"_s,
             u"Instance Alias Collision: 'aws-ebs' is already in use for storage_builder_model!"_s, 1);
         row("unknown image", u"instances/web.yaml"_s, "instances:\n  - name: web\n    image: webimage\n", u"reference.unresolved"_s,
-            u"Instance 'web': field 'image' names 'webimage', which is no image (declared: webimg); did you mean 'webimg'?"_s, 2);
+            u"'web': `image` names 'webimage', which is not declared (declared: webimg); did you mean 'webimg'?"_s, 2);
         row("reference none", u"instances/web.yaml"_s, "instances:\n  - name: web\n    image: webimg\n    runtime: none\n", u"reference.unresolved"_s,
-            u"Instance 'web': field 'runtime' names 'none', which is no runtime builder (declared: aws-main) -- `none` names nothing and is "
+            u"'web': `runtime` names 'none', which is not declared (declared: aws-main) -- `none` names nothing and is "
             "not this field's default: leave the field out (or write `default`) for the default"_s, 3);
         row("unknown builder", u"storages/data.yaml"_s, "storages:\n  - name: data_vol\n    type: nope\n", u"reference.unresolved"_s,
             u"storage builder 'nope' specified for 'data_vol' not configured"_s, 2);
@@ -169,7 +169,7 @@ private Q_SLOTS:
         const config::Loaded loaded = load({u"/tree"_s, {}, {}});
         QVERIFY(!loaded.loads);
         QCOMPARE(loaded.diagnostics.size(), 1);
-        QCOMPARE(loaded.diagnostics.first().message, u"Failed to read configuration from /tree/cfg"_s);
+        QVERIFY(loaded.diagnostics.first().message.startsWith(u"Failed to read configuration from /tree/cfg, and there is no csis.yaml."_s));
     }
     void brokenFileKeepsTheRest()
     {

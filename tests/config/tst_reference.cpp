@@ -3,6 +3,7 @@
 // Trees and mistakes that the reference system was run on.
 #include "core/base/memoryworld.h"
 #include "tests/config/trees.h"
+#include "tests/support/referencetext.h"
 #include "tests/support/testmain.h"
 
 #include <QDir>
@@ -101,7 +102,7 @@ private Q_SLOTS:
         const QString all = QString::fromUtf8(test::listed(loaded.diagnostics));
         QStringList missing;
         for (const QJsonValue &text : mistake[u"texts"].toArray()) {
-            const QString wanted = text.toString().replace(u"$ROOT"_s, u"/tree"_s).remove(u"the configuration cannot load: "_s);
+            const QString wanted = test::keptWordsOf(text.toString()).replace(u"$ROOT"_s, u"/tree"_s).remove(u"the configuration cannot load: "_s);
             if (!all.contains(wanted))
                 missing.append(wanted);
         }

@@ -152,7 +152,8 @@ private Q_SLOTS:
     {
         const Printed printed = call({u"state"_s, u"query"_s, u"--target"_s, u"sandbox"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
-        CHECK_TEXT(!printed.out.contains(u"unavailable"_s) && !printed.out.contains(u"storage "_s) && !printed.out.contains(u"instance "_s), qPrintable(printed.out));
+        CHECK_TEXT(!printed.out.contains(u"Not checked"_s) && !printed.out.contains(u"Drift of storage "_s) && !printed.out.contains(u"Drift of instance "_s)
+                       && !printed.out.contains(u"was not found"_s), qPrintable(printed.out));
     }
 
     void aBuildThatNothingStandsOnIsDisposed()

@@ -192,6 +192,17 @@ private Q_SLOTS:
             events::encode({payloads[2]}).contains(R"({"kind":"changed","path":"token","sensitive":true})"));
     }
 
+    void anOlderProblemShowsItsBetterText()
+    {
+        const QByteArray stored =
+            R"({"event":"diagnostic","id":"a.b","severity":"error","message":"bad (N16) value",)"
+            R"("arguments":{"plain":"Use EFS.","root":"disks"}})"
+            "\n";
+        const auto problem = std::get<Diagnostic>(events::Decoder().feed(stored).at(0).payload);
+        QCOMPARE(problem.message, u"Use EFS."_s);
+        QCOMPARE(problem.arguments.keys(), QStringList{u"root"_s});
+    }
+
     void everyReleasedFieldIsStillWritten()
     {
         const QDir runs(sourceDir() + u"/tests/data/format2/runs"_s);

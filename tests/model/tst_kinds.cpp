@@ -77,13 +77,13 @@ private Q_SLOTS:
             QTest::newRow(name) << kind << type << text << message;
         };
         row("share mode", u"storages"_s, {}, "name: data_vol\nshare_mode: '0777'\n",
-            u"Storage 'data_vol' has share_mode '0777'; expected one of ('2770', '2775') (N15)"_s);
+            u"Storage 'data_vol' has share_mode '0777'; expected one of ('2770', '2775')"_s);
         row("state", u"storages"_s, {}, "name: d\nstate: Gone\n",
-            u"Storage 'd' has unknown state 'gone'; expected one of ('active', 'archived', 'destroyed')"_s);
+            u"storage 'd': `state` cannot be 'gone'. Use one of 'active', 'archived', 'destroyed'."_s);
         row("groups ALL", u"storages"_s, {}, "name: d\ngroups: [devs, ALL]\n",
-            u"Storage 'd' uses the retired 'ALL' group value; declare the specific allowed groups, or 'public_read: true' for an open mount (DESIGN Q3/N3)"_s);
+            u"Storage 'd' uses the retired 'ALL' group value; declare the specific allowed groups, or 'public_read: true' for an open mount"_s);
         row("instance groups", u"instances"_s, {}, "name: web\nimage: i\ngroups: [devs]\n",
-            u"Instance 'web' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the owning group lives on the instance image (DESIGN §3F2, rev 12). Set 'group:' on the image instead."_s);
+            u"Instance 'web' declares 'groups'; the owning group lives on the instance image. Set 'group:' on the image instead."_s);
         row("mount point", u"instances"_s, {}, "name: web\nimage: i\nstorages:\n  - {name: d, mount_point: ''}\n",
             u"StorageMapping 'd' must have a mount_point specified."_s);
         row("min size", u"instances"_s, {}, "name: web\nimage: i\nstorages:\n  - {name: d, mount_point: /d, min_size: 0}\n",
@@ -96,13 +96,13 @@ private Q_SLOTS:
         row("image_policy", u"instances"_s, {}, "name: web\nimage: i\nimage_policy: newest\n",
             u"instance 'web': image_policy 'newest' is not one of ('pinned', 'follow')"_s);
         row("parent_policy", u"images"_s, {}, "name: w\nsource_image: b\nruntimes: []\nparent_policy: x\n",
-            u"image 'w': parent_policy 'x' is not one of ('pinned', 'follow')"_s);
+            u"image 'w': `parent_policy` cannot be 'x'. Use one of 'pinned', 'follow'."_s);
         row("runtime on_failure", u"runtime_builders"_s, u"aws"_s, "name: r\ntype: aws\nregion: x\ndefault_machine_type: t\non_failure: x\n",
-            u"runtime 'r': on_failure 'x' is not one of ('keep', 'teardown')"_s);
+            u"runtime 'r': `on_failure` cannot be 'x'. Use one of 'keep', 'teardown'."_s);
         row("retention", u"runtime_builders"_s, u"aws"_s, "name: r\ntype: aws\nregion: x\ndefault_machine_type: t\nretention_keep: -1\n",
             u"runtime 'r': retention_keep must be a non-negative int, got -1"_s);
         row("parameters", u"storage_builders"_s, u"tf-aws-ebs"_s, "name: aws-ebs\ntype: tf-aws-ebs\nparameters: {a: 1}\n",
-            u"aws-ebs: `parameters` was retired (stage 26). Inputs to a storage module call are `variables:` (typed per provider; see the module's variables.tf); a wrapped executable's command line is the plugin's own -- delete `parameters` from image builders."_s);
+            u"aws-ebs: `parameters` was retired. Inputs to a storage module call are `variables:` (typed per provider; see the module's variables.tf); a wrapped executable's command line is the plugin's own -- delete `parameters` from image builders."_s);
         row("unknown variable", u"storage_builders"_s, u"tf-aws-ebs"_s, "name: e\ntype: tf-aws-ebs\nvariables: {volume-type: gp3}\n",
             u"storage builder 'e': unknown key 'volume-type'; did you mean 'volume_type'?"_s);
         row("http without a host", u"state_backends"_s, u"http"_s, "name: s\ntype: http\naddress: state\n",

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/plainmessage.h"
 #include "core/overview/overviewtext.h"
 #include "widgets/effect/pendinglines.h"
 #include "widgets/overview/rowcells.h"
 #include "widgets/workspace/views.h"
+#include "workers/live/shownproblems.h"
 
 namespace csis::test {
 
@@ -17,8 +17,8 @@ inline QMap<QByteArray, QString> shownViews(const rules::Verdict &verdict,
     QMap<QByteArray, QString> shown{
         {"Problems", {}}, {"outline", {}}, {"Effect", {}}, {"Map", {}}, {"State", {}}};
     const shell::ViewsPtr views = shell::viewsOf(verdict, {}, nullptr);
-    for (const Diagnostic &problem : verdict.diagnostics)
-        shown["Problems"] += formatDiagnostic(withPlainMessage(problem)) + u'\n';
+    for (const Diagnostic &problem : live::withShownProblems(verdict).diagnostics)
+        shown["Problems"] += formatDiagnostic(problem) + u'\n';
     for (const auto &group : views->outline->groups) {
         for (const outline::OutlineRowPtr &row : group)
             shown["outline"] += row->badges.testFlag(outline::Pending) ? row->note + u'\n' : QString();

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/plainmessage.h"
 #include "core/config/projectedit.h"
 #include "core/rules/fixes.h"
 #include "tests/pending/texts.h"
@@ -17,7 +16,7 @@ QString problemsOf(const SimulatedProject &project)
     QStringList lines;
     for (const Diagnostic &problem : project.validate().diagnostics) {
         if (problem.severity != Severity::Info)
-            lines.append(formatDiagnostic(withPlainMessage(problem)));
+            lines.append(formatDiagnostic(problem));
     }
     return lines.join(u'\n');
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/placeholders.h"
 #include "core/base/memoryworld.h"
 #include "core/config/loader.h"
 #include "core/lifecycle/moves.h"
@@ -39,7 +40,7 @@ public:
             QStringList texts;
             for (const Diagnostic &one : diagnostics) {
                 if (one.severity == severity)
-                    texts.append(one.message);
+                    texts.append(forTerminal(one.message));
             }
             return texts;
         }

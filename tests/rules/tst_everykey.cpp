@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Writes empty, half-typed and contradictory values at every key of csis.yaml that the model describes.
-#include "core/base/plainmessage.h"
 #include "core/model/singlefile.h"
 #include "core/rules/fixes.h"
 #include "core/schema/shorthand.h"
@@ -59,9 +58,10 @@ QList<Diagnostic> problemsOfTyped(const QString &text)
     lifecycle::RunOptions run;
     run.lifecycles = lifecycle::allLifecycles();
     QList<Diagnostic> problems =
-        judge.judge({u"/lab"_s, {{model::singleFile, text.toUtf8()}}, {}}, {}, run).diagnostics;
+        rules::withoutConsequences(
+            judge.judge({u"/lab"_s, {{model::singleFile, text.toUtf8()}}, {}}, {}, run))
+            .diagnostics;
     problems.removeIf([](const Diagnostic &one) { return one.severity == Severity::Info; });
-    std::ranges::transform(problems, problems.begin(), withPlainMessage);
     return problems;
 }
 

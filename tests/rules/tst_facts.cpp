@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of facts: each mistake alone and several together, with all that is said of them; and every cure that is
 // offered for them mends what it says and breaks nothing.
-#include "core/base/plainmessage.h"
 #include "core/rules/mending.h"
 #include "core/yaml/edits.h"
 #include "tests/rules/factsfile.h"
@@ -182,11 +181,10 @@ private Q_SLOTS:
         QStringList expected = one.expected;
         expected.sort();
         QCOMPARE(listed(judged).join(u'\n'), expected.join(u'\n'));
-        static const QRegularExpression jargon(uR"([\[({]'[^']*'[,\])}]|\b[NQ]\d+\)|[a-z](Error|Model)\b|_model\b|stage \d)"_s);
+        static const QRegularExpression label(uR"(\b[NQ]\d+\b|stage \d|DESIGN|\bV2\b)"_s);
         for (const Diagnostic &finding : judged.diagnostics) {
             QVERIFY2(rules::rule(finding.id), qPrintable(u"no page for "_s + finding.id));
-            const QString shown = withPlainMessage(finding).message;
-            QVERIFY2(!shown.contains(jargon), qPrintable(u"needs a plain message: "_s + shown));
+            QVERIFY2(!finding.message.contains(label), qPrintable(u"has a label of a design document: "_s + finding.message));
         }
     }
 

@@ -69,8 +69,8 @@ private Q_SLOTS:
                 "  - name: notebook\n    image: workbench\n    machine_type: t3.medium\n    updates: security\n    storages:\n      - name: results\n        mount_point: /mnt/r\n");
         const auto judged = fixture.judge();
         QCOMPARE(judged.messages(Severity::Error),
-                 QStringList{u"storage 'results' (disks) is single-attach but instances ['analysis', 'notebook'] all attach it "
-                             "(N16); multi-host storage builders on aws-ohio: ['buckets', 'shares']"_s});
+                 QStringList{u"storage 'results' (disks) is single-attach but instances ['analysis', 'notebook'] all attach it; "
+                             "multi-host storage builders on aws-ohio: ['buckets', 'shares']. Attach it to one instance, or use an EFS or S3 storage."_s});
     }
     void labelsCollide()
     {

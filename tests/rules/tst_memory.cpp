@@ -253,7 +253,7 @@ private Q_SLOTS:
             return;
         }
         QCOMPARE(errors.size(), 1);
-        QCOMPARE(errors.first().section(u". To keep"_s, 0, 0), u"instance 'analysis' was launched (run run1) and its launch parameters changed (%1); launch parameters are immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s.arg(changed));
+        QCOMPARE(errors.first().section(u". "_s, 0, 0), u"instance 'analysis' was launched (run run1) and its launch parameters changed (%1); launch parameters are immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare)"_s.arg(changed));
         // A replacement may differ.
         fixture.tree.files[u"meta-state/pins.yaml"_s] = "instances: {analysis: ami-2}\npending_replacements: {analysis: ami-2}\n";
         QCOMPARE(fixture.judge().messages(Severity::Error), QStringList{});

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/rules/treefixture.h"
+#include "tests/support/referencetext.h"
 #include "tests/support/testmain.h"
 
 #include <QJsonArray>
@@ -105,7 +106,7 @@ private Q_SLOTS:
         if (fails)
             QVERIFY2(!all.isEmpty(), "the mistake went unnoticed");
         for (QString text : texts) {
-            text.replace("$ROOT"_L1, "/tree"_L1);
+            text = test::keptWordsOf(text).replace("$ROOT"_L1, "/tree"_L1);
             QVERIFY2(all.contains(text), qPrintable(u"missing: %1\namong:\n%2"_s.arg(text, all)));
         }
         // Every error names a file of the tree, unless what is at fault is an option or an absent file.

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The problems as Studio shows them: translated, without a terminal's commands, and in the terms of
 // csis.yaml.
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/model/singlefile.h"
 #include "core/rules/fixes.h"
@@ -46,7 +45,7 @@ bool hasEnglishWords(QString text)
 
 QStringList shownTextsOf(const rules::Verdict &verdict, const Diagnostic &problem)
 {
-    QStringList texts{problem.advice.sentenceOr(withPlainMessage(problem).message)};
+    QStringList texts{problem.advice.sentenceOr(problem.message)};
     for (const Related &other : problem.related)
         texts.append(other.message);
     for (const Fix &fix : rules::fixesOf(verdict, problem))
@@ -77,7 +76,7 @@ rules::Verdict validated(const QMap<QString, QByteArray> &files, const rules::Ou
 {
     lifecycle::RunOptions run;
     run.lifecycles = lifecycle::allLifecycles();
-    return rules::Judge().judge({u"/tree"_s, files, {}}, options, run, outside);
+    return rules::withoutConsequences(rules::Judge().judge({u"/tree"_s, files, {}}, options, run, outside));
 }
 
 QMap<QString, QByteArray> singleFileWith(const QByteArray &lines)

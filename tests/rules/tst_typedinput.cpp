@@ -49,7 +49,8 @@ QList<Diagnostic> typedProblems(const QByteArray &text)
                                         QString::fromLatin1(typedKey))},
          {u"/home/.ssh/two.pub"_s, "# laptop\n" + typedKey + "\n# desk\n" + secondTypedKey},
          {u"/home/.ssh/cut.pub"_s, typedKey.chopped(8)}});
-    const rules::Verdict verdict = rules::Judge().judge({u"/home/demo"_s, {{typedFile, text}}, {}}, {}, {});
+    const rules::Verdict verdict =
+        rules::withoutConsequences(rules::Judge().judge({u"/home/demo"_s, {{typedFile, text}}, {}}, {}, {}));
     QList<Diagnostic> problems = verdict.diagnostics;
     problems.removeIf([](const Diagnostic &one) { return one.severity == Severity::Info; });
     rules::addKeyFileFixes(problems, {verdict.loaded, verdict.tree.files, verdict.meta}, files,

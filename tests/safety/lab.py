@@ -33,7 +33,7 @@ class Lab(StrictAccount):
 
     def setUp(self):
         super().setUp()
-        self.env |= GIT | {"AWS_PROFILE": "expiring", "CSIS_PLAIN_MESSAGES": "1", "CSIS_REPORT_WAIT": "5"}
+        self.env |= GIT | {"AWS_PROFILE": "expiring", "CSIS_REPORT_WAIT": "5"}
         self.project = self.home / "lab"
         self.project.mkdir()
         self.git("init -q -b main")

@@ -160,9 +160,7 @@ class User:
     def cli(self, line):
         print(" ", line, file=sys.stderr)
         command = [PROGRAM, "--root-dir", str(self.root), "--target", "sandbox", *shlex.split(line)]
-        return subprocess.run(
-            command, input="yes\n" * 8, capture_output=True, text=True, env=os.environ | {"CSIS_PLAIN_MESSAGES": "1"}, check=False
-        )
+        return subprocess.run(command, input="yes\n" * 8, capture_output=True, text=True, check=False)
 
     def read(self):
         return yaml.safe_load((self.root / "csis.yaml").read_text())

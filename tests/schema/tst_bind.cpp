@@ -166,7 +166,7 @@ private Q_SLOTS:
         row("text for a list", "name: a\nwords: one, two\n", u"schema.type"_s, u"thing 'a': `words` must be a list, not 'one, two'"_s,
             "name: a\nwords: [one, two]\n");
         row("list for a text", "name: [a]\n", u"schema.type"_s, u"thing: `name` must be a text, not a list"_s);
-        row("choice", "name: a\ncolour: gren\n", u"schema.choice"_s, u"thing 'a': colour 'gren' is not one of ('red', 'green')"_s,
+        row("choice", "name: a\ncolour: gren\n", u"schema.choice"_s, u"thing 'a': `colour` cannot be 'gren'. Use one of 'red', 'green'."_s,
             "name: a\ncolour: green\n");
         row("retired", "name: a\nold: 1\n", u"schema.retired"_s, u"'a' uses old"_s);
     }

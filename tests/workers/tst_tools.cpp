@@ -138,7 +138,7 @@ private Q_SLOTS:
         std::ranges::sort(found, {}, &Diagnostic::message);
         QCOMPARE(found.size(), 3);
         QCOMPARE(found[0].message,
-                 u"gone: binary '/nowhere/gone' not found (declared in cfg/executables.yml; an absolute path, or a name on PATH)"_s);
+                 u"The program '/nowhere/gone' was not found. Install it, so that it is on PATH."_s);
         QCOMPARE(found[0].severity, Severity::Warning);
         QCOMPARE(found[1].message, u"odd: could not read its version (`odd --version`): it printed 'nothing to see'"_s);
         QCOMPARE(found[1].severity, Severity::Error);

@@ -7,7 +7,6 @@
 #include "core/aws/place.h"
 #include "core/aws/stockimage.h"
 #include "core/base/names.h"
-#include "core/base/plainmessage.h"
 #include "core/config/impliedentries.h"
 #include "core/config/projectedit.h"
 #include "core/cost/instancetypes.h"
@@ -99,12 +98,11 @@ QList<rules::KeyAccount> AddForm::accounts() const
 Result<people::UserAddition> AddForm::userAddition() const
 {
     people::NewUser user{.name = m_values.value(u"name"_s),
-                             .accounts = accounts(),
-                             .isAdmin =
-                                 !(m_values.value(u"admin"_s) + m_values.value(groupAdminRow)).isEmpty(),
-                             .firstName = m_values.value(u"first_name"_s),
-                             .lastName = m_values.value(u"last_name"_s),
-                             .uid = m_values.value(u"uid"_s)};
+                         .accounts = accounts(),
+                         .isAdmin = !(m_values.value(u"admin"_s) + m_values.value(groupAdminRow)).isEmpty(),
+                         .firstName = m_values.value(u"first_name"_s),
+                         .lastName = m_values.value(u"last_name"_s),
+                         .uid = m_values.value(u"uid"_s)};
     const QString keys = m_values.value(u"public_keys"_s);
     return (keys.isEmpty() ? Result<void>() : user.addKeys(keys)).transform([&] {
         return people::UserAddition(
@@ -401,7 +399,7 @@ QMultiMap<QString, Diagnostic> AddForm::problems(const rules::Verdict &after) co
         if (!caused.contains(found) &&
             (!isOwn || found.severity != Severity::Warning || found.id == "user.no-key"_L1))
             continue;
-        Diagnostic problem = withPlainMessage(found);
+        Diagnostic problem = found;
         QString path =
             isOwn ? yaml::pathAt(after.loaded.documents.value(found.where.file).root, at.line, at.column)
                         .value(2)

@@ -10,7 +10,7 @@
 
 #include <QCoreApplication>
 
-namespace csis::operations {
+namespace csis::people {
 class UserAddition;
 }
 

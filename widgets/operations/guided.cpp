@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/guided.h"
 
-#include "core/base/plainmessage.h"
 #include "core/config/projectedit.h"
 #include "core/rules/trialedit.h"
 #include "core/yaml/textmap.h"
@@ -114,7 +113,7 @@ QStringList effectNotes(const rules::Verdict &verdict, const QList<FileEdit> &ed
     const rules::Verdict now = rules::validateEdited(verdict.tree, edits);
     QStringList notes;
     for (const Diagnostic &error : config::newErrors(before.diagnostics, now.diagnostics))
-        notes.append(GuidedWords::tr("Validation would fail: %1").arg(forStudio(error.forPeople())));
+        notes.append(GuidedWords::tr("Validation would fail: %1").arg(forStudio(error.message)));
     const QList<EffectLine> old = effectsOf(before, everySentence).lines;
     for (const EffectLine &line : effectsOf(now, everySentence).lines) {
         const bool isOfItem = !line.item.name.isEmpty() && line.role != look::Role::Destroy;

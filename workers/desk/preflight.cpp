@@ -77,7 +77,7 @@ void tellExecutables(const config::Configuration &tree, const QProcessEnvironmen
         const bool meets = answer.found && (executable.version.isEmpty() || (!answer.version.isEmpty() && live::meetsVersion(answer.version, executable.version)));
         QString text = executable.name;
         if (!answer.found)
-            text = live::missingBinary(executable.name, answer.binary);
+            text = live::missingBinary(answer.binary);
         else if (executable.version.isEmpty())
             text += tr(" (no version required)");
         else if (answer.version.isEmpty())

@@ -339,8 +339,8 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
     addAccountDrift(*report, *tree, *environment); // a run has its own check of that
-    answer.out = wantsPlainMessages() ? operations::DriftText::whole(*report, !process::hints().isForStudio) : report->lines();
-    if (wantsPlainMessages() && lasting)
+    answer.out = operations::DriftText::whole(*report, !process::hints().isForStudio);
+    if (lasting)
         answer.err.clear();
     const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
     answer.err += scripts.problems + pending::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();

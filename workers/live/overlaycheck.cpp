@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/live/overlaycheck.h"
 
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/inactiveoverlays.h"
 #include "core/config/syntaxerrors.h"

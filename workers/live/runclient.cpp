@@ -45,7 +45,7 @@ void RunClient::start(const QString &program, const QStringList &arguments, cons
     m_process->setArguments(arguments);
     m_process->setWorkingDirectory(folder);
     QProcessEnvironment forStudio = environment;
-    forStudio.insert(QLatin1StringView(plainMessagesVariable), startedByStudio);
+    forStudio.insert(QLatin1StringView(studioVariable), QStringLiteral("1"));
     m_process->setProcessEnvironment(forStudio);
     QProcess::UnixProcessParameters parameters;
     parameters.flags = QProcess::UnixProcessFlag::CreateNewSession;

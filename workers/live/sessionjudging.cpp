@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The judging side of a session: jobs, their outcomes, and what the computer is asked for them.
-#include "core/base/plainmessage.h"
 #include "core/base/remedies.h"
 #include "core/config/syntaxerrors.h"
 #include "core/rules/publickeys.h"
 #include "workers/live/sessionjob.h"
+#include "workers/live/shownproblems.h"
 
 using namespace Qt::StringLiterals;
 
@@ -37,7 +37,7 @@ Session::Outcome Session::Job::judge()
     for (const QString &overlay : std::as_const(overlays))
         run.overlays.append(QDir(tree.root).absoluteFilePath(overlay));
     run.dryRun = true;
-    auto verdict = std::make_shared<rules::Verdict>(memory->judge(tree, load, run, outside));
+    auto verdict = std::make_shared<rules::Verdict>(withShownProblems(memory->judge(tree, load, run, outside)));
     verdict->number = number;
     verdict->run.lifecycles = scope.lifecycles;
     if (delivered)

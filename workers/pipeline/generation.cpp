@@ -33,15 +33,6 @@ bool holdsMarkers(const lifecycle::Emission &emission, const lifecycle::Root &ro
     });
 }
 
-QString executableName(const config::Configuration &configuration, const QString &binary)
-{
-    for (const model::Executable &executable : configuration.executables) {
-        if (executable.binary == binary || (executable.binary.isEmpty() && executable.name == binary))
-            return executable.name;
-    }
-    return binary;
-}
-
 } // namespace
 
 StageResult Generation::prepare()
@@ -58,7 +49,7 @@ StageResult Generation::prepare()
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, options);
     for (const Diagnostic &diagnostic : std::as_const(m_run.emission.diagnostics)) {
         m_run.events.send(diagnostic);
-        const QString text = formatDiagnostic(forConsole(diagnostic));
+        const QString text = formatDiagnostic(diagnostic);
         diagnostic.severity == Severity::Error ? m_run.console.detail(text) : m_run.console.say(text);
     }
     for (const QString &note : std::as_const(m_run.emission.notes))
@@ -228,8 +219,7 @@ StageResult Generation::checkTools()
         if (binary.isEmpty() || missing.contains(binary) ||
             process::resolveProgram(binary, m_run.target.environment))
             continue;
-        const QString sentence =
-            live::missingBinary(executableName(*m_run.tree.configuration, binary), binary);
+        const QString sentence = live::missingBinary(binary);
         m_run.console.say(sentence);
         m_run.fail(sentence);
         missing.insert(binary);

@@ -90,7 +90,7 @@ CommandHints hints()
     const QCoreApplication *program = QCoreApplication::instance();
     const QJsonObject exported = QJsonDocument::fromJson(qgetenv(hintsVariable)).object();
     CommandHints found{.isForStudio = (program && program->inherits("QGuiApplication")) ||
-                                      qEnvironmentVariable(plainMessagesVariable) == startedByStudio,
+                                      qEnvironmentVariableIsSet(studioVariable),
                        .hasProject = exported[u"hasProject"].toBool(),
                        .target = exported[u"target"].toString(),
                        .shellTarget = exported[u"shellTarget"].toString(),

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/events.h"
 
-#include "core/base/plainmessage.h"
 #include "core/events/codec.h"
 #include "workers/process/hints.h"
 
@@ -52,29 +51,6 @@ void Events::send(events::Payload payload) const
     const events::Event event{std::move(payload), m_run, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs)};
     for (const EventSink &sink : m_sinks)
         sink(event);
-}
-
-bool wantsPlainMessages()
-{
-    return (::isatty(STDOUT_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0) || qEnvironmentVariableIsSet(plainMessagesVariable);
-}
-
-Diagnostic forConsole(const Diagnostic &diagnostic)
-{
-    return wantsPlainMessages() ? withPlainMessage(diagnostic) : diagnostic;
-}
-
-QString diagnosticLine(const Diagnostic &diagnostic)
-{
-    QString line = u" - "_s;
-    if (!diagnostic.where.file.isEmpty()) {
-        line += u"%1:%2:%3: "_s.arg(diagnostic.where.file)
-                    .arg(diagnostic.where.range.begin.line + 1)
-                    .arg(diagnostic.where.range.begin.column + 1);
-    }
-    if (diagnostic.severity != Severity::Error || wantsPlainMessages())
-        line += severityName(diagnostic.severity) + u": "_s;
-    return line + forConsole(diagnostic).message;
 }
 
 } // namespace csis::runs

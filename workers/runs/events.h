@@ -31,11 +31,4 @@ private:
     QString m_run;
 };
 
-/// A finding as the command line prints it.
-QString diagnosticLine(const Diagnostic &diagnostic);
-/// True if a person reads this program's output, on a terminal or in Studio.
-bool wantsPlainMessages();
-/// With its plain message for a person, and unchanged in a pipe.
-Diagnostic forConsole(const Diagnostic &diagnostic);
-
 } // namespace csis::runs

@@ -39,7 +39,7 @@ std::optional<CommandAnswer> loadFailure(const Result<LoadedTree> &tree)
     CommandAnswer answer{1, {}, {}};
     for (const Diagnostic &one : tree->diagnostics) {
         if (one.severity == Severity::Error)
-            answer.err.append(diagnosticLine(one));
+            answer.err.append(formatDiagnostic(one));
     }
     return answer;
 }

@@ -34,12 +34,10 @@ int tell(const GlobalOptions &global, const runs::CommandAnswer &answer)
 
 bool lacksIdentity(const QList<Diagnostic> &found)
 {
-    bool unset = false;
     bool lacks = false;
     for (const Diagnostic &one : found) {
         if (one.severity != Severity::Error)
             continue;
-        unset = unset || one.id == "secrets.no-identity"_L1;
         lacks = true;
         if (!secrets::isAboutIdentities(one.id))
             return false;
@@ -50,8 +48,6 @@ bool lacksIdentity(const QList<Diagnostic> &found)
         if (one.severity == Severity::Error)
             complain(u"the configuration cannot load: "_s + one.message);
     }
-    if (unset && !runs::wantsPlainMessages()) // only a guess, which scripts may match
-        complain(secrets::identityHint());
     return true;
 }
 

@@ -23,7 +23,7 @@ runs::MigrationAnswer migrate(const GlobalOptions &global, const QString &action
     if (!tree->loads) {
         runs::MigrationAnswer answer{1, {}};
         for (const Diagnostic &one : tree->diagnostics)
-            answer.lines.append(runs::diagnosticLine(one));
+            answer.lines.append(formatDiagnostic(one));
         return answer;
     }
     return action == "begin"_L1 ? runs::beginMigration(request, *tree) : runs::finishMigration(request);
