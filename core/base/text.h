@@ -12,9 +12,6 @@ namespace csis {
 /// SHA-256 as 64 lower-case hexadecimal digits.
 QString sha256Hex(QByteArrayView bytes);
 
-/// True when the bytes are valid UTF-8; otherwise the offset of the first bad byte is stored in `at`.
-bool isValidUtf8(QByteArrayView bytes, qsizetype *at = nullptr);
-
 /// The fewest digits that give a finite number back.
 QString shortestText(double value, std::chars_format format);
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/plan.h"
 
+#include "core/base/encoding.h"
 #include "core/gate/drift.h"
 #include "core/gate/fingerprint.h"
 #include "core/gate/jsonparts.h"
@@ -394,8 +395,9 @@ bool isRefusal(const Error &error)
 
 Result<Plan> readPlan(QByteArray json, ReadOptions options)
 {
-    if (json.startsWith("\xff\xfe") || json.startsWith("\xfe\xff") || json.left(2).contains('\0'))
-        return std::unexpected(unreadablePlan(u"the file is UTF-16, as `>` writes it in Windows PowerShell, and must be UTF-8"_s));
+    json = asUtf8(json); // `>` writes UTF-16 in Windows PowerShell
+    if (json.startsWith("\xEF\xBB\xBF"))
+        json.remove(0, 3);
     if (json.startsWith("{\"@level\""))
         return std::unexpected(unreadablePlan(u"the file is the log of `plan -json`, not a plan"_s));
     const qsizetype size = json.size();

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/hcl/parser.h"
 
-#include "core/base/text.h"
+#include "core/base/encoding.h"
 
+#include <QStringDecoder>
+
+#include <algorithm>
 #include <cstring>
 
 using namespace Qt::StringLiterals;
@@ -30,20 +33,12 @@ std::vector<quint32> lineStarts(const QByteArray &text)
     return lines;
 }
 
-// Valid UTF-8 text is nearly always ASCII: eight bytes at a time until it is not.
-bool isUtf8(QByteArrayView text, qsizetype *at)
+qsizetype firstInvalidByte(QByteArrayView text)
 {
-    qsizetype plain = 0;
-    for (; plain + 8 <= text.size(); plain += 8) {
-        quint64 word = 0;
-        std::memcpy(&word, text.data() + plain, 8);
-        if (word & 0x8080808080808080u)
-            break;
-    }
-    if (isValidUtf8(text.sliced(plain), at))
-        return true;
-    *at += plain;
-    return false;
+    using enum QStringDecoder::Flag;
+    const QString decoded = QStringDecoder(QStringDecoder::Utf8, Stateless | ConvertInvalidToNull | ConvertInitialBom)(text);
+    const QByteArray again = decoded.toUtf8();
+    return std::ranges::mismatch(text, again).in1 - text.begin();
 }
 
 } // namespace
@@ -62,8 +57,10 @@ Parser::Parser(const QString &file, const QByteArray &text)
 
 void Parser::readText()
 {
-    if (qsizetype bad = 0; !isUtf8(m_bytes, &bad))
-        report("hcl.utf8"_L1, u"the file is not UTF-8 here; save it as UTF-8"_s, quint32(bad), quint32(bad) + 1);
+    if (!m_bytes.isValidUtf8()) {
+        const auto bad = quint32(firstInvalidByte(m_bytes));
+        report("hcl.utf8"_L1, notUtf8Message(), bad, bad + 1);
+    }
     m_nodes.reserve(m_size / 8 + 16);
     add(NodeKind::Body, 0, m_size);
     const bool mark = m_bytes.startsWith("\xef\xbb\xbf");

@@ -171,7 +171,7 @@ private:
                 add(modification.node, tr("cannot read %1; give the path of a file inside the project, "
                                           "without templates or hidden folders")
                                            .arg(written));
-            else if (file->contains('\0') || !isValidUtf8(*file))
+            else if (file->contains('\0') || !file->isValidUtf8())
                 add(modification.node, tr("%1 is not UTF-8 text").arg(written));
         }
         for (const auto &[path, bytes] : modification.files.asKeyValueRange()) {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/csv.h"
+#include "core/people/csvreader.h"
 
 #include <QCoreApplication>
 #include <QMap>

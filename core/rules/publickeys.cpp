@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/publickeys.h"
 
-#include "core/base/csv.h"
+#include "core/base/encoding.h"
 #include "core/meta/resources.h"
 #include "core/rules/findings.h"
 #include "core/rules/keyreader.h"
@@ -104,7 +104,7 @@ QStringList keysInFile(QString path, const QString &project, const Files &files,
     if (const QRegularExpressionMatch match = home.match(path); match.hasMatch())
         path = environment.value(u"HOME"_s).value_or(QString()) + u'/' + path.sliced(match.capturedLength());
     return files.read(QDir::cleanPath(path.startsWith(u'/') ? path : project + u'/' + path))
-        .and_then([](const QByteArray &bytes) { return csv::decode(bytes); })
+        .and_then(decodeText)
         .and_then(readPublicKeys)
         .value_or(QStringList());
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/yaml/bytechecks.h"
 
-#include "core/base/text.h"
+#include "core/base/encoding.h"
 
 #include <QCoreApplication>
 
@@ -21,7 +21,7 @@ struct Checks {
 constexpr qsizetype mostOfAKind = 20; // a file of garbage has thousands of the same finding
 
 struct Finds {
-    std::vector<qsizetype> invalid;
+    std::optional<qsizetype> invalid; // the first byte that is not UTF-8
     std::vector<qsizetype> controls;
     std::vector<qsizetype> marks;
     std::vector<qsizetype> oddSpaces;
@@ -99,8 +99,8 @@ void scan(QByteArray &bytes, Finds &finds)
         } else {
             const qsizetype length = c >= 0xF0 ? 4 : c >= 0xE0 ? 3 : 2;
             const QByteArrayView piece = QByteArrayView(data, size).sliced(i).first(std::min(length, size - i));
-            if (piece.size() < length || !isValidUtf8(piece)) {
-                finds.invalid.push_back(i);
+            if (!piece.isValidUtf8()) {
+                finds.invalid = finds.invalid.value_or(i);
                 put(i, 1);
                 ++i;
                 continue;
@@ -183,13 +183,8 @@ void reportCharacters(const Source &source, const CheckedText &text, const Finds
         diagnostic.fixes.append(fixOf(source, Checks::tr("Remove the control character"), {{text.map->range(at, at + length), {}}}));
         diagnostics.append(diagnostic);
     }
-    for (qsizetype i = 0; i < firstOf(finds.invalid); ++i) {
-        const qsizetype at = finds.invalid[i];
-        diagnostics.append(finding(source, text, u"yaml.encoding"_s,
-            Checks::tr("byte 0x%1 is not valid UTF-8: save the file as UTF-8")
-                .arg(uint(static_cast<unsigned char>(source.bytes[at])), 2, 16, QChar(u'0')),
-            at, at + 1));
-    }
+    if (finds.invalid)
+        diagnostics.append(finding(source, text, u"yaml.encoding"_s, notUtf8Message(), *finds.invalid, *finds.invalid + 1));
 }
 
 } // namespace
@@ -198,22 +193,12 @@ CheckedText checkBytes(const Source &source, QList<Diagnostic> &diagnostics)
 {
     CheckedText text;
     text.bytes = source.bytes;
-    const QByteArray &raw = source.bytes;
-    if (raw.startsWith("\xFF\xFE") || raw.startsWith("\xFE\xFF")) {
-        text.isText = false;
-        text.bytes = {};
-        text.map = std::make_unique<TextMap>(text.bytes);
-        diagnostics.append(finding(source, text, u"yaml.encoding"_s,
-            Checks::tr("the file is written in UTF-16: save it as UTF-8"), 0, 0));
-        return text;
-    }
     Finds finds;
     scan(text.bytes, finds);
     text.map = std::make_unique<TextMap>(text.bytes);
     if (finds.zeros > 0) {
         text.isText = false;
-        diagnostics.append(finding(source, text, u"yaml.encoding"_s,
-            Checks::tr("the file holds binary data, not text: a YAML file is expected here"), 0, 0));
+        diagnostics.append(finding(source, text, u"yaml.encoding"_s, notUtf8Message(), 0, 0));
         return text;
     }
     reportLineEnds(source, text, finds, diagnostics);

@@ -59,16 +59,6 @@ private Q_SLOTS:
         QCOMPARE(csis::shellQuote(u"it's"), u"'it'\\''s'"_s);
         QCOMPARE(csis::shellQuote(u""), u"''"_s);
     }
-    void utf8()
-    {
-        qsizetype at = -1;
-        QVERIFY(csis::isValidUtf8("gr\xc3\xbc\xc3\x9f \xf0\x9f\x98\x80"));
-        QVERIFY(!csis::isValidUtf8("ab\xc0\xaf", &at));
-        QCOMPARE(at, 2);
-        QVERIFY(!csis::isValidUtf8("\xed\xa0\x80", &at));
-        QVERIFY(!csis::isValidUtf8("a\xe2\x82", &at));
-        QCOMPARE(at, 1);
-    }
     void memoryFiles()
     {
         csis::MemoryFiles files;

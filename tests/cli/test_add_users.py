@@ -107,7 +107,7 @@ class AddUsers(ClassProject):
         expected["s01"]["admin"] = True
         for separator, end, encoding in (
             (",", "\r\n", "utf-8-sig"),
-            (";", "\r\n", "cp1252"),
+            (";", "\r\n", "utf-32"),
             ("\t", "\r\n", "utf-16"),
             (",", "\r", "utf-8"),
         ):

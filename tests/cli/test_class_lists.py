@@ -134,9 +134,23 @@ class ClassLists(ClassProject):
             self.assert_rejected(f'login,{title},key\nstud1,"One,{K1}\nstud2,Two",{K2}\n', "stray quotation mark")
         self.assert_rejected('login,last name,github\nstud1,"One,hub-one\nstud2,Two",hub-two\n', "stray quotation mark")
 
-    def test_windows_1252(self):
-        self.assertIn("Windows-1252", self.add_list("login,last name\r\nstud1,D’Šample\r\n".encode("cp1252")))
+    def test_no_encoding_is_guessed(self):
+        text = "login,last name\r\nstud1,D’Šample\r\n"
+        for encoding in ("cp1252", "utf-16-le"):
+            self.assert_rejected(text.encode(encoding), "CSV UTF-8")
+        self.add_list(("\ufeff" + text).encode("utf-16-be"))
         self.assertEqual(self.added(), {"stud1": {"last_name": "D’Šample"}})
+
+    def test_a_project_keeps_its_encoding(self):
+        project = self.project / FILE
+        original = "# Grüße\n" + self.original
+        project.write_bytes(original.encode("cp1252"))
+        self.assertEqual(self.cli("validate", code=2).count("is not UTF-8 text"), 1)
+        project.write_bytes(("\ufeff" + original).encode("utf-16-be"))
+        self.add_list("login,last name\nstud1,Šample\n")
+        saved = project.read_bytes().decode("utf-16-be")
+        self.assertTrue(saved.startswith("\ufeff# Grüße\n"), saved)
+        self.assertIn("Šample", saved)
 
     def test_admin_after_a_key(self):
         self.assertIn("write it before the key", self.add_list(f"stud1 {K1} admin\nstud2 admin {K2}\n"))

@@ -67,7 +67,7 @@ class Gate(Scenario):
         (self.root / "log.json").write_text(self.call("tofu", "plan", "-out=tfplan", "-json"))
         (self.root / "wide.json").write_text(self.call("tofu", "show", "-json", "tfplan"), encoding="utf-16")
         self.assertIn("log of `plan -json`", self.gate("log.json", code=2))
-        self.assertIn("UTF-16", self.gate("wide.json", code=2))
+        self.assertIn("passes", self.gate("wide.json", code=0))
 
     def test_newer_actions_are_evaluated(self):
         for mode, actions, code, text in (("ephemeral", ["open"], 0, "passes"), ("managed", ["forget", "create"], 3, "rule forget")):

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/csv.h"
+#include "core/people/csvreader.h"
 #include "tests/shell/userinput.h"
 #include "tests/simulation/setups.h"
 #include "tests/support/testmain.h"

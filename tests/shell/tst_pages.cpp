@@ -148,12 +148,30 @@ private Q_SLOTS:
         openActive(studio);
         typeAtTop(studio, storagesFile, u"#"_s);
         QVERIFY(studio.session().modifiedFiles().isEmpty());
+        CSIS_SHOWS(studio.window(), u"This file is not UTF-8 text."_s);
         click(studio.window(), u"Convert from Latin-1"_s);
         QVERIFY(studio.settle());
         press(studio.window(), Qt::Key_Z, Qt::ControlModifier);
         typeAtTop(studio, storagesFile, u"#"_s);
         press(studio.window(), Qt::Key_S, Qt::ControlModifier);
         QTRY_COMPARE(studio.read(storagesFile), "## caf\xc3\xa9\n" + rest);
+    }
+
+    void utf16IsEditedAndKept()
+    {
+        Studio studio;
+        const QString rest = QString::fromUtf8(studio.read(storagesFile));
+        const auto wide = [&](const QString &comment) -> QByteArray {
+            return QStringEncoder(QStringEncoder::Utf16LE)(u'\uFEFF' + comment + rest);
+        };
+        studio.write(storagesFile, wide(u"# caf\u00e9\n"_s));
+        openActive(studio);
+        for (const QString &comment : {u"## caf\u00e9\n"_s, u"### caf\u00e9\n"_s}) {
+            typeAtTop(studio, storagesFile, u"#"_s);
+            press(studio.window(), Qt::Key_S, Qt::ControlModifier);
+            QTRY_COMPARE(studio.read(storagesFile), wide(comment));
+            QTRY_VERIFY(studio.session().modifiedFiles().isEmpty());
+        }
     }
 
     void aHugeFileShowsAnExcerpt()

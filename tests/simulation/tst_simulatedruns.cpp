@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whole runs with a simulated OpenTofu and AWS. shell_tour takes the quickstart through the same with the
 // real OpenTofu.
-#include "core/base/csv.h"
 #include "core/overview/summary.h"
 #include "core/pending/historytext.h"
+#include "core/people/csvreader.h"
 #include "core/runreview/reviewtext.h"
 #include "tests/simulation/lab.h"
 

@@ -129,7 +129,7 @@ void EditorDocument::takeFormat(const QByteArray &bytes)
     m_lineEnd = crlf >= lf && crlf >= cr && crlf > 0 ? yaml::LineEnd::CrLf
         : cr > lf                                    ? yaml::LineEnd::Cr
                                                      : yaml::LineEnd::Lf;
-    m_regular = kinds <= 1 && others == 0 && isValidUtf8(rest);
+    m_regular = kinds <= 1 && others == 0 && rest.isValidUtf8();
     m_loaded = bytes;
     m_diskBytes = bytes;
     m_disk.reset();

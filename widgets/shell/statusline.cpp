@@ -114,7 +114,7 @@ void StatusLine::refreshPlace()
                             : document->lineEnd() == yaml::LineEnd::Cr    ? u"CR"_s
                             : document->lineEnd() == yaml::LineEnd::Mixed ? tr("mixed line endings")
                                                                           : u"LF"_s;
-        m_text->setText(document->hasByteOrderMark() ? u"UTF-8 BOM · "_s + end : u"UTF-8 · "_s + end);
+        m_text->setText(document->hasByteOrderMark() ? u"Unicode BOM · "_s + end : u"UTF-8 · "_s + end);
         if (!document->readOnlyReason().isEmpty())
             m_text->setText(tr("read-only"));
         m_saved->setText(m_workspace->unsaved().contains(file) ? tr("not saved") : tr("saved"));

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/workspace/editortabs.h"
 
-#include "core/base/text.h"
+#include "core/base/encoding.h"
 #include "core/model/singlefile.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
@@ -32,7 +32,7 @@ QByteArray latin1ToUtf8(const QByteArray &bytes)
 {
     QByteArrayList lines = bytes.split('\n');
     for (QByteArray &line : lines) {
-        if (!isValidUtf8(line))
+        if (!line.isValidUtf8())
             line = QString::fromLatin1(line).toUtf8();
     }
     return lines.join('\n');
@@ -76,7 +76,7 @@ QString EditorTabs::readOnlyReason(const QByteArray &bytes)
 {
     if (bytes.size() > largestEditable)
         return tr("This file is larger than 4 MB, so only its beginning is shown. Split it, or edit it in another program.");
-    return isValidUtf8(bytes) ? QString() : tr("This file is not valid UTF-8. It is read-only, because saving it would lose characters.");
+    return bytes.isValidUtf8() ? QString() : notUtf8Message() + u' ' + tr("Until then it is read-only, so that no character is lost.");
 }
 
 void EditorTabs::load(editor::EditorDocument *document) const

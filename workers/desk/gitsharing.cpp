@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/gitsharing.h"
 
+#include "core/base/encoding.h"
+#include "core/config/sourcetree.h"
 #include "core/lifecycle/publicrules.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
@@ -262,7 +264,8 @@ Result<void> GitSharing::resolve(const QList<MergeConflict> &resolved, bool shar
             .value_or(QByteArray()));
     for (const QString &file : files) {
         const auto stage = [&](int number) {
-            return m_git.call({u"show"_s, u":%1:./%2"_s.arg(number).arg(file)});
+            const Result<QByteArray> bytes = m_git.call({u"show"_s, u":%1:./%2"_s.arg(number).arg(file)});
+            return config::isYaml(file) ? bytes.transform(asUtf8) : bytes;
         };
         const Result<QByteArray> mine = stage(2);
         const Result<QByteArray> theirs = stage(3);

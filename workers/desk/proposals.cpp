@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/proposals.h"
 
-#include "core/base/csv.h"
+#include "core/base/encoding.h"
 #include "core/rules/keyreader.h"
 #include "workers/cloud/credentials.h"
 #include "workers/files/diskfiles.h"
@@ -36,7 +36,7 @@ QStringList ownPublicKeys()
         const QByteArray text = file.size() <= largestKeyFile
                                     ? files::DiskFiles().read(file.filePath()).value_or(QByteArray())
                                     : QByteArray();
-        keys += csv::decode(text).and_then(rules::readPublicKeys).value_or(QStringList());
+        keys += decodeText(text).and_then(rules::readPublicKeys).value_or(QStringList());
     }
     return keys;
 }

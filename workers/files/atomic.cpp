@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/atomic.h"
 
+#include "core/base/encoding.h"
 #include "core/base/text.h"
+#include "core/config/sourcetree.h"
+#include "workers/files/diskfiles.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -168,9 +171,11 @@ Result<void> replaceFile(const QString &path, const QByteArray &bytes, const Rep
         return failure(u"files.read-only"_s, Atomic::tr("%1 was not saved: the file is read-only").arg(path));
     if (!exists && !QDir().mkpath(QFileInfo(*target).path()))
         return unwritable(path, errno);
+    QFile before(*target);
+    const QByteArray mark = config::isYaml(path) && S_ISREG(old.st_mode) && before.open(QIODevice::ReadOnly) ? before.read(4) : QByteArray();
     Draft draft(*target);
     const int mode = options.mode >= 0 ? options.mode : exists ? int(old.st_mode & 07777) : newFileMode;
-    if (const int error = draft.write(bytes, mode, exists ? &old : nullptr))
+    if (const int error = draft.write(encodedLike(mark, bytes), mode, exists ? &old : nullptr))
         return unwritable(path, error);
     if (const int error = draft.takePlaceOf(*target))
         return unwritable(path, error);
@@ -179,18 +184,17 @@ Result<void> replaceFile(const QString &path, const QByteArray &bytes, const Rep
 
 Result<QString> saveDocument(const QString &path, const QByteArray &bytes, const QString &known, const QString &root)
 {
-    QFile file(path);
-    const bool exists = file.exists();
+    const bool exists = QFile::exists(path);
     const auto changed = [&](const QString &what) { return failure(u"files.changed-on-disk"_s, what.arg(path)); };
     if (!exists && !known.isEmpty() && !QFileInfo(path).isSymLink())
         return changed(Atomic::tr("%1 was removed by another program since it was read"));
-    if (exists && !file.open(QIODevice::ReadOnly))
-        return failure(u"files.unreadable"_s, Atomic::tr("%1 cannot be read: %2").arg(path, file.errorString()));
-    if (exists && sha256Hex(file.readAll()) != known) {
+    const Result<QByteArray> now = exists ? DiskFiles().read(path) : QByteArray();
+    if (!now)
+        return std::unexpected(now.error());
+    if (exists && sha256Hex(*now) != known) {
         return changed(known.isEmpty() ? Atomic::tr("%1 was created by another program in the meantime")
                                        : Atomic::tr("%1 was changed by another program since it was read"));
     }
-    file.close();
     ReplaceOptions options;
     options.root = root;
     if (const auto done = replaceFile(path, bytes, options); !done)

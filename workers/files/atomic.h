@@ -19,7 +19,7 @@ struct ReplaceOptions {
 };
 
 /// Puts `bytes` in the place of a file, whole or not at all: written beside the target, flushed to the disk, renamed.
-/// Missing folders are made. On an error the old file stands as it was and nothing is left beside it.
+/// YAML keeps its encoding (see DiskFiles::read). Missing folders are made. On an error the old file stands as it was and nothing is left beside it.
 /// Errors: those of linkTarget, "files.folder", "files.read-only", "files.full", "files.unwritable".
 Result<void> replaceFile(const QString &path, const QByteArray &bytes, const ReplaceOptions &options = {});
 

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/diskfiles.h"
+
+#include "core/base/encoding.h"
+#include "core/config/sourcetree.h"
 #include "workers/files/say.h"
 
 #include <QCoreApplication>
@@ -46,6 +49,11 @@ Result<void> gather(const QString &folder, bool recursive, QStringList &paths)
 } // namespace
 
 Result<QByteArray> DiskFiles::read(const QString &path) const
+{
+    return config::isYaml(path) ? readBytes(path).transform(asUtf8) : readBytes(path);
+}
+
+Result<QByteArray> DiskFiles::readBytes(const QString &path)
 {
     const QFileInfo info(path);
     if (info.isSymLink() && !info.exists())

@@ -10,7 +10,9 @@ namespace csis::files {
 class DiskFiles : public Files
 {
 public:
+    /// YAML in UTF-16 or UTF-32 is returned as UTF-8, and replaceFile() converts it back.
     Result<QByteArray> read(const QString &path) const override;
+    static Result<QByteArray> readBytes(const QString &path);
     bool isFile(const QString &path) const override;
     bool isFolder(const QString &path) const override;
     Result<QStringList> list(const QString &folder, bool recursive) const override;

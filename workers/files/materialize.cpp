@@ -75,7 +75,7 @@ public:
         if (made && source.st_size == target.st_size && (target.st_mode & 07777) == mode && source.st_mtim.tv_sec == target.st_mtim.tv_sec
             && source.st_mtim.tv_nsec == target.st_mtim.tv_nsec)
             return {};
-        const auto bytes = m_disk.read(from);
+        const auto bytes = DiskFiles::readBytes(from);
         if (!bytes)
             return failure(u"materialize.unreadable"_s, bytes.error().message);
         auto clear = secrets::isBinaryFile(from, *bytes) || QFileInfo(from).fileName() == secrets::referencesFile

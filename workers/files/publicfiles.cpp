@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/publicfiles.h"
 
+#include "core/base/encoding.h"
 #include "core/secrets/guard.h"
 #include "core/yaml/reader.h"
 #include "workers/files/diskfiles.h"
@@ -22,7 +23,7 @@ Result<PublicSearch> searchFiles(const QStringList &names, const std::function<R
         const auto bytes = read(name);
         if (!bytes)
             return std::unexpected(bytes.error());
-        search.leaks += rules.judge(name, *bytes);
+        search.leaks += rules.judge(name, asUtf8(*bytes));
         ++search.files;
     }
     return search;

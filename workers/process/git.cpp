@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/process/git.h"
 
+#include "core/base/encoding.h"
+
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
@@ -31,6 +33,28 @@ Result<QByteArray> Git::call(const QStringList &arguments, const QByteArray &inp
 Result<QByteArray> Git::callOn(const QStringList &arguments, const QStringList &paths) const
 {
     return call(QStringList{u"--literal-pathspecs"_s} + arguments + QStringList{u"--"_s} + paths);
+}
+
+// Each answer is a line that ends with the size, and then the contents and a line end.
+Result<QMap<QString, QByteArray>> Git::readBlobs(const QMap<QString, QString> &objects) const
+{
+    const QByteArray names = objects.values().join(u'\n').toUtf8() + '\n';
+    return call({u"cat-file"_s, u"--batch"_s}, names).transform([&](const QByteArray &output) {
+        QMap<QString, QByteArray> files;
+        qsizetype position = 0;
+        for (const QString &path : objects.keys()) {
+            const qsizetype end = output.indexOf('\n', position);
+            if (end < 0)
+                break;
+            bool exists = false;
+            const qsizetype size =
+                output.sliced(position, end - position).split(' ').last().toLongLong(&exists);
+            if (exists)
+                files.insert(path, asUtf8(output.mid(end + 1, size)));
+            position = end + 1 + (exists ? size + 1 : 0);
+        }
+        return files;
+    });
 }
 
 } // namespace csis::process

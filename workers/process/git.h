@@ -21,6 +21,9 @@ struct Git
     Result<QByteArray> call(const QStringList &arguments, const QByteArray &input = {}) const;
     /// The same for paths, which are never taken for options or patterns.
     Result<QByteArray> callOn(const QStringList &arguments, const QStringList &paths) const;
+    /// The contents of objects, which are given by path. Missing ones are left out, and the others pass
+    /// through asUtf8().
+    Result<QMap<QString, QByteArray>> readBlobs(const QMap<QString, QString> &objects) const;
 };
 
 } // namespace csis::process

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/project/keysources.h"
 
-#include "core/base/csv.h"
+#include "core/base/encoding.h"
+#include "core/people/csvreader.h"
 #include "core/people/userlist.h"
 #include "core/rules/keyreader.h"
 #include "core/rules/publickeys.h"
@@ -117,6 +118,24 @@ private:
     QString m_address;
 };
 
+Result<QString> readTextFile(const QString &path, decltype(decodeText) &decode)
+{
+    const auto rejected = [&path](const QString &cause) {
+        return failure(u"file.unreadable"_s, u"%1: %2"_s.arg(path, cause));
+    };
+    QFile file(path);
+    if (!(path == u'-' ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
+        return rejected(file.errorString());
+    const QByteArray bytes = file.read(people::largestUserList + 1);
+    if (file.error() != QFile::NoError)
+        return rejected(file.errorString());
+    const Result<QString> text = decode(bytes);
+    // The limit may have cut a character in two.
+    if (bytes.size() > people::largestUserList && (text || text.error().id == "text.encoding"_L1))
+        return rejected(KeySite::tr("It is larger than 1 MiB. Split the list."));
+    return text ? text : rejected(text.error().message);
+}
+
 } // namespace
 
 void fetchPublishedKeys(const QList<KeyAccount> &accounts, const QProcessEnvironment &environment,
@@ -135,26 +154,14 @@ void fetchPublishedKeys(const QList<KeyAccount> &accounts, const QProcessEnviron
     }
 }
 
-Result<QString> readListFile(const QString &path, bool *isWindows1252)
+Result<QString> readListFile(const QString &path)
 {
-    const auto rejected = [&path](const QString &cause) {
-        return failure(u"file.unreadable"_s, u"%1: %2"_s.arg(path, cause));
-    };
-    QFile file(path);
-    if (!(path == u'-' ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
-        return rejected(file.errorString());
-    const QByteArray bytes = file.read(people::largestUserList + 1);
-    if (file.error() != QFile::NoError)
-        return rejected(file.errorString());
-    const Result<QString> text = csv::decode(bytes, isWindows1252);
-    if (text && bytes.size() > people::largestUserList)
-        return rejected(KeySite::tr("It is larger than 1 MiB. Split the list."));
-    return text ? text : rejected(text.error().message);
+    return readTextFile(path, csv::decode);
 }
 
 Result<QStringList> readKeyFile(const QString &path)
 {
-    return readListFile(path).and_then([&path](const QString &text) {
+    return readTextFile(path, decodeText).and_then([&path](const QString &text) {
         return rules::readPublicKeys(text).transform_error([&path](Error error) {
             error.message.prepend(path + u": "_s);
             return error;

@@ -17,9 +17,9 @@ namespace csis::runs {
 void fetchPublishedKeys(const QList<rules::KeyAccount> &accounts, const QProcessEnvironment &environment,
                         const rules::KeysFetched &report, const std::stop_token &stop = {});
 
-/// The text of a list of people or of a file of keys. "-" is standard input. Errors name the file.
-Result<QString> readListFile(const QString &path, bool *isWindows1252 = nullptr);
-/// The public keys in such a file.
+/// The text of a list of people. "-" is standard input. Errors name the file.
+Result<QString> readListFile(const QString &path);
+/// The public keys in a file, which is read in the same way.
 Result<QStringList> readKeyFile(const QString &path);
 
 } // namespace csis::runs

@@ -172,27 +172,6 @@ QStringList GitLineOfWork::parentsOf(const QString &version)
     return version.isEmpty() ? m_heads : commits().value(version).parents;
 }
 
-// Each answer is a line that ends with the size, and then the contents and a line end.
-QMap<QString, QByteArray> GitLineOfWork::readBlobs(const QMap<QString, QString> &objects) const
-{
-    const QByteArray output =
-        m_git.call({u"cat-file"_s, u"--batch"_s}, objects.values().join(u'\n').toUtf8() + '\n')
-            .value_or(QByteArray());
-    QMap<QString, QByteArray> files;
-    qsizetype position = 0;
-    for (const QString &path : objects.keys()) {
-        const qsizetype end = output.indexOf('\n', position);
-        if (end < 0)
-            break;
-        bool exists = false;
-        const qsizetype size = output.sliced(position, end - position).split(' ').last().toLongLong(&exists);
-        if (exists)
-            files.insert(path, output.mid(end + 1, size));
-        position = end + 1 + (exists ? size + 1 : 0);
-    }
-    return files;
-}
-
 QMap<QString, QByteArray> GitLineOfWork::filesOf(const Commit &commit) const
 {
     QMap<QString, QString> blobs;
@@ -211,7 +190,7 @@ QMap<QString, QByteArray> GitLineOfWork::filesOf(const Commit &commit) const
                              entry.section(u'\t', 0, 0).section(u' ', -1));
         }
     }
-    return readBlobs(blobs);
+    return m_git.readBlobs(blobs).value_or(QMap<QString, QByteArray>());
 }
 
 lifecycle::Declarations GitLineOfWork::declarationsOf(const QString &version)
@@ -233,7 +212,8 @@ QString GitLineOfWork::recordedId(const QString &commit, const model::ItemRef &i
         QMap<QString, QString> blobs;
         for (const QString name : {resources, storageState, launchParams, instanceState, applied})
             blobs.insert(u"meta-state/"_s + name, tree + u':' + name);
-        m_metaStates.insert(tree, meta::read(readBlobs(blobs)).state);
+        m_metaStates.insert(tree,
+                            meta::read(m_git.readBlobs(blobs).value_or(QMap<QString, QByteArray>())).state);
     }
     const meta::MetaState state = m_metaStates.value(tree);
     for (const meta::Revocation &revocation : lifecycle::recordedRevocations(state)) {

@@ -54,7 +54,6 @@ private:
     QStringList lines(const QStringList &arguments, const QString &input = {}) const;
     void readIndex();
     const QHash<QString, Commit> &commits();
-    QMap<QString, QByteArray> readBlobs(const QMap<QString, QString> &objects) const;
     QMap<QString, QByteArray> filesOf(const Commit &commit) const;
 
     process::Git m_git;

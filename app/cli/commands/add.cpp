@@ -77,15 +77,8 @@ public:
 private:
     Result<people::UserList> readList() const
     {
-        bool isWindows1252 = false;
-        return runs::readListFile(m_listFile, &isWindows1252).transform([&](const QString &text) {
-            people::UserList list =
-                people::readUserListAs(text, *people::ListColumns::parseChoices(m_columns));
-            if (isWindows1252)
-                list.notes.append(
-                    tr("The list is not UTF-8, and was read as Windows-1252. If a name looks wrong, "
-                       "save it as CSV UTF-8."));
-            return list;
+        return runs::readListFile(m_listFile).transform([&](const QString &text) {
+            return people::readUserListAs(text, *people::ListColumns::parseChoices(m_columns));
         });
     }
 
