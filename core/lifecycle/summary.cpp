@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/emit.h"
 
-#include "core/base/jsontext.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -66,7 +66,7 @@ QByteArray encodeSummary(const Summary &summary)
                        {u"bake_plan"_s, bakes}};
     if (!summary.waiting.isEmpty())
         object.insert(u"waiting"_s, QJsonArray::fromStringList(summary.waiting));
-    return prettyJson(object);
+    return QJsonDocument(object).toJson();
 }
 
 } // namespace csis::lifecycle

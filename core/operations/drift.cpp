@@ -5,7 +5,6 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
 #include "core/aws/storagetype.h"
-#include "core/base/jsontext.h"
 #include "core/base/placeholders.h"
 #include "core/meta/resources.h"
 #include "core/operations/say.h"
@@ -360,22 +359,20 @@ QJsonObject StateReport::counts() const
 
 QByteArray StateReport::encode() const
 {
-    QJsonArray reasons;
-    for (const QString &reason : unavailable)
-        reasons.append(reason);
     QJsonArray list;
     for (const Drift &one : drift)
         list.append(driftObject(one));
     QJsonObject summary;
     for (const QString &one : classes)
         summary.insert(one, count(one));
-    return prettyJson({{u"run"_s, run},
-                       {u"reality"_s, reality},
-                       {u"drift"_s, list},
-                       {u"unavailable"_s, reasons},
-                       {u"notes"_s, QJsonArray::fromStringList(notes)},
-                       {u"not_compared"_s, QJsonArray::fromStringList(notCompared)},
-                       {u"summary"_s, summary}});
+    const QJsonObject report{{u"run"_s, run},
+                             {u"reality"_s, reality},
+                             {u"drift"_s, list},
+                             {u"unavailable"_s, QJsonArray::fromStringList(unavailable)},
+                             {u"notes"_s, QJsonArray::fromStringList(notes)},
+                             {u"not_compared"_s, QJsonArray::fromStringList(notCompared)},
+                             {u"summary"_s, summary}};
+    return QJsonDocument(report).toJson();
 }
 
 QStringList StateReport::lines() const

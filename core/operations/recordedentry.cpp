@@ -30,7 +30,7 @@ yaml::Record mountRecord(const meta::LaunchMount &mount)
 
 QString withNameFirst(yaml::Record entry)
 {
-    const QByteArray name = yaml::writeField(u"name"_s, entry[u"name"_s], 0);
+    const QByteArray name = yaml::writeRecord(yaml::Record::Map{{u"name"_s, entry[u"name"_s]}});
     entry.remove(u"name"_s);
     return QString::fromUtf8(name + (entry.map().empty() ? QByteArray() : yaml::writeRecord(entry)))
         .chopped(1);

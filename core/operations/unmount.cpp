@@ -4,7 +4,6 @@
 
 #include "core/aws/reconciler.h"
 #include "core/aws/scriptpart.h"
-#include "core/base/jsontext.h"
 #include "core/base/text.h"
 
 #include <QJsonDocument>
@@ -43,7 +42,7 @@ QByteArray UnmountReceipt::encode() const
         object.insert(u"exit_status"_s, exitStatus);
         object.insert(u"output"_s, output.right(keptOutput));
     }
-    return prettyJson(object);
+    return QJsonDocument(object).toJson();
 }
 
 std::optional<UnmountReceipt> UnmountReceipt::decode(const QByteArray &json)

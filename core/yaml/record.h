@@ -76,7 +76,5 @@ private:
 Result<Record> readRecord(QByteArrayView bytes);
 /// Block style, sorted keys, UTF-8, one final newline.
 QByteArray writeRecord(const Record &record);
-/// The lines of one `key: value` as they stand in a mapping that is indented by so many columns.
-QByteArray writeField(const QString &key, const Record &value, int indent);
 
 } // namespace csis::yaml

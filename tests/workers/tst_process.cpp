@@ -3,7 +3,6 @@
 #include "tests/support/testmain.h"
 #include "workers/process/command.h"
 #include "workers/process/process.h"
-#include "workers/process/text.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -267,16 +266,6 @@ private Q_SLOTS:
             QVERIFY(run.wait());
             QCOMPARE(run.outcome.exitCode, i);
         }
-    }
-
-    void badBytesBecomeAReplacement()
-    {
-        TextStream text;
-        QCOMPARE(text.feed("a\xff"
-                           "b"),
-                 u"a\uFFFDb"_s);
-        QCOMPARE(text.feed("\xe2\x82"), QString());
-        QVERIFY(text.finish().startsWith(u'\uFFFD'));
     }
 };
 

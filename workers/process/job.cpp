@@ -110,21 +110,17 @@ void Job::stopFurther()
 
 void Job::read(Stream stream)
 {
-    TextStream &text = stream == Stream::Out ? m_out : m_err;
+    QStringDecoder &decoder = stream == Stream::Out ? m_out : m_err;
     const QByteArray bytes = stream == Stream::Out ? m_process->readAllStandardOutput() : m_process->readAllStandardError();
-    const QString whole = text.feed(bytes);
+    const QString whole = decoder(bytes);
     if (!whole.isEmpty())
         Q_EMIT output(stream, whole);
 }
 
 void Job::leaderEnded(int code, QProcess::ExitStatus status)
 {
-    for (const Stream stream : {Stream::Out, Stream::Err}) {
-        read(stream);
-        const QString rest = (stream == Stream::Out ? m_out : m_err).finish();
-        if (!rest.isEmpty())
-            Q_EMIT output(stream, rest);
-    }
+    read(Stream::Out);
+    read(Stream::Err);
     m_leaderEnded = true;
     m_outcome.kind = status == QProcess::NormalExit ? Outcome::Kind::Exited : Outcome::Kind::Crashed;
     (status == QProcess::NormalExit ? m_outcome.exitCode : m_outcome.signal) = code;

@@ -4,10 +4,10 @@
 
 #include "workers/process/guardian.h"
 #include "workers/process/process.h"
-#include "workers/process/text.h"
 
 #include <QElapsedTimer>
 #include <QProcess>
+#include <QStringDecoder>
 #include <QTimer>
 
 #include <memory>
@@ -48,8 +48,8 @@ private:
 
     QProcess *m_process;
     std::unique_ptr<Guardian> m_guardian;
-    TextStream m_out;
-    TextStream m_err;
+    QStringDecoder m_out{QStringDecoder::Utf8, QStringDecoder::Flag::ConvertInitialBom};
+    QStringDecoder m_err{QStringDecoder::Utf8, QStringDecoder::Flag::ConvertInitialBom};
     QElapsedTimer m_clock;
     QElapsedTimer m_sinceEnd;
     QTimer m_patience; // to the next step of a stop

@@ -4,9 +4,9 @@
 
 #include "workers/files/atomic.h"
 #include "workers/files/privatefiles.h"
+#include "workers/net/transfer.h"
 #include "workers/process/bundle.h"
 #include "workers/process/command.h"
-#include "workers/sandbox/control.h"
 #include "workers/process/processid.h"
 #include "workers/sandbox/seed.h"
 #include "workers/tools/installer.h"
@@ -50,6 +50,21 @@ Result<void> writeFile(const QString &path, const QByteArray &bytes)
         return {};
     const auto written = files::replaceFile(path, bytes, {.root = {}, .mode = 0600});
     return written ? written : failure(u"sandbox.unwritable"_s, written.error().message);
+}
+
+Result<void> post(const Running &running, const QString &path, const std::stop_token &stop)
+{
+    constexpr int timeoutMs = 15000;
+    const Result<net::Response> response = net::transfer({.method = "POST",
+                                                          .url = running.endpoint.resolved(QUrl(path)).toString(),
+                                                          .headers = {"Authorization: Bearer " + running.key.toUtf8()},
+                                                          .noProxy = u"*"_s,
+                                                          .timeoutMs = timeoutMs},
+                                                         stop);
+    if (response && response->status == 200)
+        return {};
+    const QString cause = response ? QString::fromUtf8(response->body) : response.error().message;
+    return failure(u"sandbox.control"_s, tr("the sandbox at %1 did not respond: %2").arg(running.endpoint.toString(), cause));
 }
 
 // Without any key, the tools would look for real credentials.

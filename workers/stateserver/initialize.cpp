@@ -28,7 +28,7 @@ namespace {
 QByteArray initialConfiguration(const InitOptions &options)
 {
     return "# See csis-state-server(1). Relative paths start at this file's directory.\n" +
-           yaml::writeField(u"data"_s, options.data, 0) +
+           yaml::writeRecord(yaml::Record::Map{{u"data"_s, options.data}}) +
            uR"(passwords: passwords
 listen:
   # To serve other hosts, change the address and add `certificate` and `key`.
