@@ -3,7 +3,6 @@
 #include "core/hcl/value.h"
 
 #include "core/hcl/escape.h"
-#include "core/hcl/heredoc.h"
 #include "core/hcl/number.h"
 
 #include <algorithm>
@@ -103,26 +102,8 @@ Value Value::decimal(const QByteArray &number)
     return value;
 }
 
-Value Value::lines(const QString &text)
-{
-    Value value(text);
-    value.m_multiLine = fitsHeredoc(value.m_bytes);
-    return value;
-}
-
-// A heredoc ends with its line, so where others follow on the line a text is quoted.
-void Value::onOneLine(QList<Value> &items)
-{
-    for (Value &item : items) {
-        if (item.m_kind == Kind::Text)
-            item.m_multiLine = false;
-    }
-}
-
 Value Value::list(QList<Value> items, Layout layout)
 {
-    if (std::ranges::any_of(std::as_const(items), &Value::isMultiLine))
-        onOneLine(items);
     Value value;
     value.m_kind = Kind::List;
     value.m_layout = layout;
@@ -143,12 +124,6 @@ Value Value::texts(const QStringList &items)
 
 Value Value::map(QList<MapEntry> entries, Layout layout)
 {
-    if (layout == Layout::OneLine) {
-        for (MapEntry &entry : entries) {
-            if (entry.value.m_kind == Kind::Text)
-                entry.value.m_multiLine = false;
-        }
-    }
     Value value;
     value.m_kind = Kind::Map;
     value.m_layout = layout;
@@ -163,7 +138,6 @@ Value Value::map(QList<MapEntry> entries, Layout layout)
 
 Value Value::call(QByteArray function, QList<Value> arguments)
 {
-    onOneLine(arguments);
     Value value;
     value.m_kind = Kind::Call;
     value.m_bytes = std::move(function);

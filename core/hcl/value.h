@@ -56,9 +56,6 @@ public:
 
     /// A number exactly as written, of any size: digits with a sign, a fraction or an exponent. Other text stays a text.
     static Value decimal(const QByteArray &number);
-    /// A text of several lines. It is written as a heredoc where that says the same: right of a `=`, when it ends with
-    /// a line's end and holds no control characters; else quoted as any text.
-    static Value lines(const QString &text);
     static Value list(QList<Value> items, Layout layout = Layout::Auto);
     static Value texts(const QStringList &items);
     static Value map(QList<MapEntry> entries, Layout layout = Layout::Auto);
@@ -79,7 +76,6 @@ public:
 
 private:
     struct Children;
-    static void onOneLine(QList<Value> &items);
     Kind m_kind = Kind::Null;
     Layout m_layout = Layout::Auto;
     bool m_multiLine = false;

@@ -4,7 +4,7 @@
 
 #include "core/secrets/agekeys.h"
 
-/// Files of age-encryption.org/v1: read with X25519 and scrypt, written with X25519.
+/// Files of age-encryption.org/v1: read and written with X25519.
 namespace csis::secrets::age {
 
 /// Opens a file and hands on its plaintext chunk by chunk, each authenticated; the last error tells whether the whole

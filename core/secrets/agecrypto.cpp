@@ -91,18 +91,6 @@ std::optional<SecretBytes> authenticate(Bytes key, QByteArrayView message)
     return code;
 }
 
-std::optional<SecretBytes> stretch(Bytes passphrase, Bytes salt, int logN)
-{
-    constexpr quint64 blockSize = 8;
-    const quint64 rounds = quint64(1) << logN;
-    SecretBytes key(keySize);
-    if (EVP_PBE_scrypt(reinterpret_cast<const char *>(passphrase.data()), passphrase.size(), salt.data(), salt.size(), rounds, blockSize, 1,
-                       128 * blockSize * (rounds + 64), key.data(), key.size())
-        != 1)
-        return std::nullopt;
-    return key;
-}
-
 std::optional<SecretBytes> seal(Bytes key, const Nonce &nonce, Bytes plain)
 {
     const CipherPtr cipher(EVP_CIPHER_CTX_new());

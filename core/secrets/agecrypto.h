@@ -24,8 +24,6 @@ std::optional<SecretBytes> agree(Bytes secretKey, Bytes publicKey);
 std::optional<SecretBytes> derive(Bytes key, Bytes salt, std::string_view info);
 /// HMAC-SHA-256.
 std::optional<SecretBytes> authenticate(Bytes key, QByteArrayView message);
-/// scrypt with r = 8, p = 1 and N = 2^logN, 32 bytes.
-std::optional<SecretBytes> stretch(Bytes passphrase, Bytes salt, int logN);
 /// ChaCha20-Poly1305; the tag stands behind the sealed bytes. Empty when it does not fit.
 std::optional<SecretBytes> seal(Bytes key, const Nonce &nonce, Bytes plain);
 std::optional<SecretBytes> open(Bytes key, const Nonce &nonce, Bytes sealed);

@@ -16,10 +16,6 @@ namespace {
 constexpr QByteArrayView recipientPrefix("age");
 constexpr QByteArrayView secretPrefix("age-secret-key-");
 constexpr std::string_view keyInfo("age-encryption.org/v1/X25519");
-constexpr QByteArrayView scryptLabel("age-encryption.org/v1/scrypt");
-constexpr qsizetype saltSize = 16;
-/// 4 GiB of memory and a minute: more than anybody would wait for.
-constexpr int mostWork = 22;
 
 std::unexpected<Error> badStanza()
 {
@@ -37,14 +33,6 @@ std::optional<SecretBytes> wrapKey(Bytes shared, Bytes share, Bytes point)
     SecretBytes salt(share.begin(), share.end());
     salt.insert(salt.end(), point.begin(), point.end());
     return derive(shared, salt, keyInfo);
-}
-
-std::optional<int> workFactor(QByteArrayView text)
-{
-    const bool digits = !text.isEmpty() && text.size() <= 2 && text.front() != '0'
-        && std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
-    const int work = digits ? text.toInt() : 0;
-    return work >= 1 && work <= mostWork ? std::optional(work) : std::nullopt;
 }
 
 std::optional<SecretBytes> unwrapped(const std::optional<SecretBytes> &key, const Stanza &stanza)
@@ -97,14 +85,6 @@ Result<Identity> Identity::parse(QByteArrayView text)
     return identity;
 }
 
-Identity Identity::fromPassphrase(SecretBytes passphrase)
-{
-    Identity identity;
-    identity.m_kind = Kind::Passphrase;
-    identity.m_secret = std::move(passphrase);
-    return identity;
-}
-
 Result<Identity> Identity::generate(Random &random)
 {
     Identity identity;
@@ -116,8 +96,6 @@ Result<Identity> Identity::generate(Random &random)
 
 SecretBytes Identity::text() const
 {
-    if (m_kind == Kind::Passphrase)
-        return {};
     SecretBytes text = encodeBech32(secretPrefix, m_secret);
     for (unsigned char &c : text) {
         if (c >= 'a' && c <= 'z')
@@ -128,7 +106,7 @@ SecretBytes Identity::text() const
 
 Result<Recipient> Identity::recipient() const
 {
-    auto point = m_kind == Kind::Key ? publicKey(m_secret) : std::nullopt;
+    auto point = publicKey(m_secret);
     if (!point)
         return noCrypto();
     Recipient recipient;
@@ -139,14 +117,12 @@ Result<Recipient> Identity::recipient() const
 Result<std::optional<SecretBytes>> Identity::unwrap(const QList<Stanza> &stanzas) const
 {
     for (const Stanza &stanza : stanzas) {
-        const bool isScrypt = stanza.type() == "scrypt";
         // A passphrase that others can share the file with would let them forge it.
-        if (isScrypt && stanzas.size() > 1)
+        if (stanza.type() == "scrypt" && stanzas.size() > 1)
             return badStanza();
-        const bool mine = m_kind == Kind::Passphrase ? isScrypt : stanza.type() == "X25519";
-        if (!mine)
+        if (stanza.type() != "X25519")
             continue;
-        auto key = m_kind == Kind::Key ? unwrapWithKey(stanza) : unwrapWithPassphrase(stanza);
+        auto key = unwrapWithKey(stanza);
         if (!key || *key)
             return key;
     }
@@ -167,21 +143,6 @@ Result<std::optional<SecretBytes>> Identity::unwrapWithKey(const Stanza &stanza)
     if (!shared)
         return badStanza();
     return unwrapped(wrapKey(*shared, bytesOf(*share), *point), stanza);
-}
-
-Result<std::optional<SecretBytes>> Identity::unwrapWithPassphrase(const Stanza &stanza) const
-{
-    if (stanza.arguments.size() != 3 || stanza.body.size() != qsizetype(fileKeySize + tagSize))
-        return badStanza();
-    const auto salt = decodeBase64(stanza.arguments.at(1), false);
-    const auto work = workFactor(stanza.arguments.at(2));
-    if (!salt || salt->size() != saltSize || !work)
-        return badStanza();
-    const QByteArray labelled = scryptLabel.toByteArray() + *salt;
-    const auto key = stretch(m_secret, bytesOf(labelled), *work);
-    if (!key)
-        return noCrypto();
-    return unwrapped(key, stanza);
 }
 
 } // namespace csis::secrets::age

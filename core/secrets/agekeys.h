@@ -23,17 +23,16 @@ private:
     SecretBytes m_point;
 };
 
-/// What opens a file: a secret key, `AGE-SECRET-KEY-1…`, or a passphrase. Wiped when it goes.
+/// What opens a file: a secret key, `AGE-SECRET-KEY-1…`. Wiped when it goes.
 class Identity
 {
 public:
     /// Error: "age.key".
     static Result<Identity> parse(QByteArrayView text);
-    static Identity fromPassphrase(SecretBytes passphrase);
     /// A new key. Error: "age.crypto".
     static Result<Identity> generate(Random &random);
 
-    /// As it stands in an identity file; empty for a passphrase.
+    /// As it stands in an identity file.
     SecretBytes text() const;
     Result<Recipient> recipient() const;
 
@@ -41,12 +40,8 @@ public:
     Result<std::optional<SecretBytes>> unwrap(const QList<Stanza> &stanzas) const;
 
 private:
-    enum class Kind { Key, Passphrase };
-
     Result<std::optional<SecretBytes>> unwrapWithKey(const Stanza &stanza) const;
-    Result<std::optional<SecretBytes>> unwrapWithPassphrase(const Stanza &stanza) const;
 
-    Kind m_kind = Kind::Key;
     SecretBytes m_secret;
 };
 

@@ -45,7 +45,7 @@ void compareProviders(const QList<Workspace> &workspaces, QList<Conflict> &confl
     for (auto it = providers.begin(); it != providers.end(); ++it) {
         if (it->folded.size() > 1)
             conflicts.append({u"provider.sources"_s,
-                              Say::tr("Provider '%1' requested with different sources: %2 (requested by %3)").arg(
+                              Say::tr("Provider '%1' requested with different sources: %2 (requested by %3). Use the same `source` in all of them.").arg(
                                   it.key(), listOfNames(it->spellings), listOfNames(it->askers)),
                               it->sources});
         if (const auto merged = mergeRequests(it.key(), it->versions); !merged) {
@@ -123,16 +123,6 @@ RemoteState Collector::stateOf(const QString &producer, const QString &backendNa
         state.binding.treeId = m_treeId;
     }
     return state;
-}
-
-QStringList Collector::evidence() const
-{
-    QStringList lines;
-    for (const Workspace &workspace : m_workspaces) {
-        if (const QString location = workspace.location(); !location.isEmpty())
-            lines.append(evidenceLine(workspace.name(), location));
-    }
-    return lines;
 }
 
 QList<Conflict> Collector::conflicts() const

@@ -27,9 +27,6 @@ public:
     RemoteState stateOf(const QString &producer, const QString &backendName = {}, const QString &label = {},
                         const SourceList &sources = {}) const;
 
-    /// One line a workspace for the head of a runner script: `# state: workspace <ws> -> <location>`.
-    QStringList evidence() const;
-
     /// Everything that contradicts something: within a workspace, between workspaces, between backends. All of it, in
     /// the order of the workspaces.
     QList<Conflict> conflicts() const;

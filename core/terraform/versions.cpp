@@ -180,12 +180,6 @@ struct Range {
 
 } // namespace
 
-QString Version::text() const
-{
-    const QString text = u"%1.%2.%3"_s.arg(numbers[0]).arg(numbers[1]).arg(numbers[2]);
-    return isRelease() ? text : text + u'-' + preRelease.join(u'.');
-}
-
 std::strong_ordering operator<=>(const Version &a, const Version &b)
 {
     if (const auto order = a.numbers <=> b.numbers; order != 0)

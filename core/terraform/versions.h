@@ -19,7 +19,6 @@ struct Version {
     QStringList preRelease;
 
     bool isRelease() const { return preRelease.isEmpty(); }
-    QString text() const;
 
     /// Precedence as semantic versioning orders: a pre-release stands before its release.
     friend std::strong_ordering operator<=>(const Version &a, const Version &b);

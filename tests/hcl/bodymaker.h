@@ -43,10 +43,6 @@ public:
                     fill(body.block("resource", {label(), label()}), depth + 1);
                 break;
             case 3: body.block("backend", {u"s3"_s}); break;
-            case 4:
-                if (depth < 3)
-                    fill(body.commentedOut("locals"), depth + 2);
-                break;
             default: body.attribute(name(), value(0)); break;
             }
         }
@@ -70,7 +66,7 @@ private:
             QString lines;
             for (int n = below(4); n >= 0; --n)
                 lines += QString(below(3) * 2, u' ') + text() + u'\n';
-            return Value::lines(below(5) == 0 ? lines.chopped(1) : lines);
+            return lines;
         }
         case 6: return Value::decimal(QByteArray::number(below(1000)) + (below(2) ? ".5" : "") + (below(2) ? "e+12" : ""));
         case 0: return Value();

@@ -81,7 +81,6 @@ private Q_SLOTS:
         QTest::newRow("list") << Value::texts({u"a"_s, u"var.b"_s}) << "[\"a\", var.b]"_ba;
         QTest::newRow("map") << Value::map({{u"var.a"_s, u"var.b"_s}, {u"c"_s, u"d"_s, true}}) << "{ \"var.a\" = var.b, c = \"d\" }"_ba;
         QTest::newRow("nested") << Value::list({Value::map({{u"a"_s, Value::texts({u"local.x"_s})}}, Layout::OneLine)}) << "[{ \"a\" = [local.x] }]"_ba;
-        QTest::newRow("lines") << Value::lines(u"a\nb\n"_s) << "<<-EOT\n  a\n  b\nEOT"_ba;
     }
     void otherValues()
     {
@@ -104,58 +103,10 @@ private Q_SLOTS:
         QTEST(written(Value::decimal(text)), "out");
     }
 
-    void heredocs_data()
-    {
-        QTest::addColumn<QString>("text");
-        QTest::addColumn<QByteArray>("out");
-        const auto row = [](const char *name, const QString &text, const char *out) { QTest::newRow(name) << text << QByteArray(out); };
-        row("two lines", u"a\n  b\n"_s, "<<-EOT\n  a\n    b\nEOT");
-        row("empty line", u"a\n\nb\n"_s, "<<-EOT\n  a\n\n  b\nEOT");
-        row("templates", u"${a} $${b} %{c}\n5% $ $$\n"_s, "<<-EOT\n  $${a} $$${b} %%{c}\n  5% $ $$\nEOT");
-        row("quotes", u"\"a\" \\n\nb\n"_s, "<<-EOT\n  \"a\" \\n\n  b\nEOT");
-        row("indented throughout", u"  a\n  b\n"_s, "<<EOT\n  a\n  b\nEOT");
-        row("line of blanks", u"a\n  \nb\n"_s, "<<EOT\na\n  \nb\nEOT");
-        row("its own marker", u"a\n EOT\n"_s, "<<-EOT2\n  a\n   EOT\nEOT2");
-        row("one line", u"a\n"_s, "\"a\\n\"");
-        row("open end", u"a\nb"_s, "\"a\\nb\"");
-        row("carriage returns", u"a\r\nb\r\n"_s, "\"a\\r\\nb\\r\\n\"");
-        row("control", u"a\n\x1b\n"_s, "\"a\\n\\u001b\\n\"");
-    }
-    void heredocs()
-    {
-        QFETCH(QString, text);
-        QTEST(written(Value::lines(text)), "out");
-    }
-
-    void heredocsStandRightOfASign()
-    {
-        const Value lines = Value::lines(u"a\nb\n"_s);
-        QCOMPARE(written(Value::list({lines})), "[\"a\\nb\\n\"]"_ba);
-        QCOMPARE(written(Value::call("f", {lines})), "f(\"a\\nb\\n\")"_ba);
-        QCOMPARE(written(Value::map({{u"k"_s, lines, true}}, Layout::OneLine)), "{ k = \"a\\nb\\n\" }"_ba);
-        QCOMPARE(written(Value::map({{u"k"_s, lines, true}})), "{\n  k = <<-EOT\n    a\n    b\n  EOT\n}"_ba);
-    }
-
     void keysAreBareWhereTheyMayBe()
     {
         QCOMPARE(written(Value::map({{u"a"_s, 1, true}, {u"b c"_s, 2, true}, {u"for"_s, 3, true}, {u"1"_s, 4, true}})),
                  "{ a = 1, \"b c\" = 2, \"for\" = 3, \"1\" = 4 }"_ba);
-    }
-
-    void blocksCanBeCommentedOut()
-    {
-        Body body;
-        Body &outer = body.block("resource", {u"a"_s, u"b \"c\""_s}, {1});
-        Body &inner = outer.commentedOut("lifecycle", {}, {2});
-        inner.attribute("x", 1, {3});
-        inner.blankLine();
-        inner.attribute("long", u"2"_s);
-        outer.attribute("y", 3);
-        const Written out = write(body);
-        const QByteArrayList lines{"resource \"a\" \"b \\\"c\\\"\" {", "  # lifecycle {", "  #   x = 1", "  #", "  #   long = \"2\"", "  # }", "  y = 3", "}", ""};
-        QCOMPARE(out.text.split('\n'), lines);
-        QCOMPARE(out.lines, 8);
-        QCOMPARE(out.spans, (std::vector<Span>{{0, 7, 1}, {1, 5, 2}, {2, 2, 3}}));
     }
 };
 

@@ -66,15 +66,13 @@ private Q_SLOTS:
         if (head.value("compressed") == "zlib")
             bytes = inflated(bytes);
         std::vector<age::Identity> identities;
-        bool known = true;
+        bool known = !head.contains("passphrase");
         for (const QByteArray &text : head.values("identity")) {
             auto identity = age::Identity::parse(text);
             known = known && identity;
             if (identity)
                 identities.push_back(std::move(*identity));
         }
-        for (const QByteArray &text : head.values("passphrase"))
-            identities.push_back(age::Identity::fromPassphrase(secretOf(text)));
 
         QCryptographicHash released(QCryptographicHash::Sha256);
         const age::Read plainFile = age::readFrom(bytes);

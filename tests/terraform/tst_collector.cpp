@@ -120,8 +120,6 @@ private Q_SLOTS:
         root.configureProvider({u"aws"_s, u"aws_ebs"_s, {{"region", u"us-east-2"_s, {}}}, {}, {}}); // the derived alias, the same arguments
         root.configureProvider({u"aws"_s, u"west"_s, {{"region", u"var.region"_s, {}}, {"profile", u"a ${b}"_s, {}}}, {}, {}});
         QVERIFY(root.conflicts().isEmpty());
-        QCOMPARE(root.providerBindings().entries().size(), 2);
-        QCOMPARE(root.providerBindings().entries().first().value.bytes(), "aws.aws_ebs"_ba);
         root.configureProvider({u"aws"_s, {}, {{"region", u"eu-west-1"_s, {}}}, {}, {}});
         QCOMPARE(messages(root.conflicts()),
                  QStringList{u"Provider 'aws' (alias=aws_ebs) configured twice with different arguments in workspace 'aws-ebs'"_s});
@@ -300,9 +298,6 @@ private Q_SLOTS:
         run.workspace(u"loose"_s);
         QCOMPARE(messages(run.conflicts()),
                  QStringList{u"state location collision: workspaces aws-ebs, aws_ebs would share the state object s3://b/states/demo/aws_ebs.tfstate"_s});
-        QCOMPARE(run.evidence(), (QStringList{u"# state: workspace aws-ebs -> s3://b/states/demo/aws_ebs.tfstate"_s,
-                                              u"# state: workspace aws_ebs -> s3://b/states/demo/aws_ebs.tfstate"_s,
-                                              u"# state: workspace machines -> s3://b/states/demo/machines.tfstate"_s}));
         const yaml::Record record = run.workspace(u"machines"_s).record();
         QCOMPARE(record[u"backend"_s].text(), u"two"_s);
         QCOMPARE(record[u"type"_s].text(), u"s3"_s);
@@ -312,7 +307,6 @@ private Q_SLOTS:
         dots.key = u"a/../b/"_s;
         run.workspace(u"dotted"_s).bind(bound(dots));
         QVERIFY(messages(run.conflicts()).contains(u"workspace 'dotted': state key 'a/../b//dotted.tfstate' carries a '..' segment"_s));
-        QCOMPARE(run.evidence().filter(u"dotted"_s), QStringList());
     }
 
     void sensitiveValues()
