@@ -292,19 +292,7 @@ QList<terraform::SourcedStep> ephemeralSteps(const Scope &scope, const InstanceR
 
 QList<InstanceOwner> instanceOwners(const config::Configuration &configuration)
 {
-    QList<InstanceOwner> owners;
-    QHash<QString, qsizetype> places;
-    for (const config::BuilderPtr &builder : configuration.builders.value(config::BuilderClass::Instance)) {
-        if (const auto *tofu = dynamic_cast<const model::TofuInstanceBuilder *>(builder.get())) {
-            places.insert(tofu->name, owners.size());
-            owners.append(InstanceOwner{tofu, {}});
-        }
-    }
-    for (const model::Instance &instance : configuration.instances) {
-        if (const auto place = places.constFind(instance.type); place != places.constEnd())
-            owners[*place].instances.append(&instance);
-    }
-    return owners;
+    return ownersOf(configuration.builders.value(config::BuilderClass::Instance), configuration.instances, &InstanceOwner::instances);
 }
 
 QStringList leftInstances(const Scope &scope)

@@ -81,19 +81,7 @@ terraform::EmittedFile rootFile(const StorageRootView &view, const terraform::Wo
 
 QList<StorageOwner> storageOwners(const config::Configuration &configuration)
 {
-    QList<StorageOwner> owners;
-    QHash<QString, qsizetype> places;
-    for (const config::BuilderPtr &builder : configuration.builders.value(config::BuilderClass::Storage)) {
-        if (const auto *aws = dynamic_cast<const model::AwsStorageBuilder *>(builder.get())) {
-            places.insert(aws->name, owners.size());
-            owners.append(StorageOwner{aws, {}});
-        }
-    }
-    for (const model::Storage &storage : configuration.storages) {
-        if (const auto place = places.constFind(storage.type); place != places.constEnd())
-            owners[*place].storages.append(&storage);
-    }
-    return owners;
+    return ownersOf(configuration.builders.value(config::BuilderClass::Storage), configuration.storages, &StorageOwner::storages);
 }
 
 QHash<QString, QStringList> attachments(const config::Configuration &configuration)

@@ -24,6 +24,25 @@ struct StorageOwner {
     QList<const model::Storage *> storages;
 };
 
+/// An owner for each builder of its type, in declaration order, with the items whose `type` names that builder.
+template<class Owner, class Item>
+QList<Owner> ownersOf(const QList<config::BuilderPtr> &builders, const QList<Item> &items, QList<const Item *> Owner::*owned)
+{
+    QList<Owner> owners;
+    QHash<QString, qsizetype> places;
+    for (const config::BuilderPtr &builder : builders) {
+        if (const auto *own = dynamic_cast<decltype(Owner::builder)>(builder.get())) {
+            places.insert(own->name, owners.size());
+            owners.append(Owner{own, {}});
+        }
+    }
+    for (const Item &item : items) {
+        if (const auto place = places.constFind(item.type); place != places.constEnd())
+            (owners[*place].*owned).append(&item);
+    }
+    return owners;
+}
+
 /// The AWS storage builders in declaration order with their storages.
 QList<StorageOwner> storageOwners(const config::Configuration &configuration);
 /// Storage name to the instances that mount it, in declaration order.

@@ -4,6 +4,7 @@
 
 #include "core/packer/say.h"
 #include "core/terraform/versions.h"
+#include "core/terraform/workspace.h"
 
 #include <algorithm>
 
@@ -101,30 +102,9 @@ void Workspace::declareVariable(VariableDeclaration variable)
                             known->sources + variable.sources});
 }
 
-QList<PluginRequirement> Workspace::mergedPlugins() const
-{
-    QList<PluginRequirement> merged;
-    QList<QStringList> constraints;
-    for (const PluginRequirement &plugin : m_plugins) {
-        const auto same = std::ranges::find(merged, plugin.name, &PluginRequirement::name);
-        if (same == merged.end()) {
-            merged.append(plugin);
-            constraints.append(QStringList{plugin.version});
-            continue;
-        }
-        if (same->source.isEmpty())
-            same->source = plugin.source;
-        constraints[same - merged.begin()].append(plugin.version);
-        same->sources += plugin.sources;
-    }
-    for (qsizetype i = 0; i < merged.size(); ++i)
-        merged[i].version = terraform::mergedConstraint(constraints[i]);
-    return merged;
-}
-
 void Workspace::writePacker(hcl::Body &file, Sources &sources) const
 {
-    const QList<PluginRequirement> plugins = mergedPlugins();
+    const QList<PluginRequirement> plugins = terraform::mergedRequirements(m_plugins);
     if (plugins.isEmpty())
         return;
     hcl::Body &required = file.block("packer").block("required_plugins");

@@ -13,13 +13,7 @@ using terraform::EmittedFile;
 using terraform::SourceList;
 using terraform::Sources;
 
-struct PluginRequirement {
-    QString name;
-    QString source;
-    QString version;
-    SourceList sources;
-    QString requestedBy; ///< what a conflict names; empty: the workspace
-};
+using PluginRequirement = terraform::ProviderRequirement;
 
 /// A condition on a variable's value, an expression, and the sentence that is said when it does not hold.
 struct Validation {
@@ -48,9 +42,6 @@ public:
 
     void requirePlugin(PluginRequirement requirement);
     void declareVariable(VariableDeclaration variable);
-
-    /// One entry a plugin, constraints merged, the first spelling of a source kept.
-    QList<PluginRequirement> mergedPlugins() const;
 
     /// Appends `packer { required_plugins { … } }`; nothing when nothing is required.
     void writePacker(hcl::Body &file, Sources &sources) const;

@@ -6,6 +6,7 @@
 #include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/problemstyle.h"
 
 #include <QHelpEvent>
 #include <QMouseEvent>
@@ -90,13 +91,7 @@ void Gutter::paintEvent(QPaintEvent *event)
         const auto marks = m_editor->notes()->problemsOn(block);
         if (!marks.isEmpty()) {
             const Severity worst = marks.first()->diagnostic.severity;
-            const QString name = worst == Severity::Error ? u"error"_s
-                : worst == Severity::Warning              ? u"warning"_s
-                                                          : u"info"_s;
-            const Role role = worst == Severity::Error ? Role::Error
-                : worst == Severity::Warning           ? Role::Warning
-                                                       : Role::Info;
-            look::icon(name, role).paint(&painter, c.icon, row.top() + (firstRow - iconSide) / 2, iconSide, iconSide);
+            look::icon(severityName(worst), look::severityRole(worst)).paint(&painter, c.icon, row.top() + (firstRow - iconSide) / 2, iconSide, iconSide);
         }
         const bool folded = folding::isFolded(block);
         if (folded || (folding::canFold(block) && (m_hovered == line || underMouse()))) {

@@ -3,6 +3,7 @@
 #include "widgets/editor/notepainter.h"
 
 #include "widgets/look/look.h"
+#include "widgets/look/problemstyle.h"
 
 #include <QApplication>
 
@@ -60,9 +61,7 @@ void paintProblem(QPainter &painter, const QRect &box, Severity severity, const 
 {
     using enum look::Role;
     const look::Look &theme = look::Look::instance();
-    const look::Role role = severity == Severity::Error     ? Error
-                            : severity == Severity::Warning ? Warning
-                                                            : Info;
+    const look::Role role = look::severityRole(severity);
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme.softGround(role));
     painter.drawRoundedRect(box, 3, 3);

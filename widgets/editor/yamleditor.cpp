@@ -12,6 +12,7 @@
 #include "widgets/editor/linenotes.h"
 #include "widgets/editor/problemmarks.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/problemstyle.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QContextMenuEvent>
@@ -400,16 +401,8 @@ QString YamlEditor::hoverHtml(int line, int column) const
     const Look &look = Look::instance();
     if (const QString marked = markTooltip(*this, line); !marked.isEmpty())
         parts.append(marked);
-    for (const Diagnostic &diagnostic : diagnosticsAt(line, column)) {
-        const Role role = diagnostic.severity == Severity::Error ? Role::Error
-            : diagnostic.severity == Severity::Warning           ? Role::Warning
-                                                                 : Role::Info;
-        const QString word = diagnostic.severity == Severity::Error ? tr("Error")
-            : diagnostic.severity == Severity::Warning              ? tr("Warning")
-                                                                    : tr("Note");
-        parts.append(u"<p><b><span style=\"color:%1\">%2</span></b> %3</p>"_s.arg(
-            look.colour(role).name(), word, diagnostic.message.toHtmlEscaped()));
-    }
+    for (const Diagnostic &diagnostic : diagnosticsAt(line, column))
+        parts.append(u"<p>%1</p>"_s.arg(look::problemHtml(diagnostic)));
     if (m_assist && m_document) {
         const HoverText hover = m_assist->hover(m_document->path(), m_document->text(), line, column);
         if (!hover.isEmpty()) {

@@ -7,6 +7,7 @@
 #include "widgets/editor/secretchips.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/problemstyle.h"
 
 #include <QPainter>
 #include <QPainterPath>
@@ -123,10 +124,7 @@ void YamlEditor::paintAbove(QPainter &painter, const QRect &area)
         for (const ProblemMarks::Mark *mark : std::as_const(marks)) {
             if (mark->begin() < block.position())
                 continue;
-            const Role role = mark->diagnostic.severity == Severity::Error ? Role::Error
-                : mark->diagnostic.severity == Severity::Warning           ? Role::Warning
-                                                                           : Role::Info;
-            QPen pen(look.colour(role), 1.1);
+            QPen pen(look.colour(look::severityRole(mark->diagnostic.severity)), 1.1);
             if (mark->diagnostic.severity == Severity::Info)
                 pen.setStyle(Qt::DotLine);
             painter.setPen(pen);

@@ -10,6 +10,7 @@
 
 #include <functional>
 
+class QHBoxLayout;
 class QLineEdit;
 class QToolButton;
 class QVBoxLayout;
@@ -66,6 +67,9 @@ void commitTyping(const QWidget *near);
 
 /// The small button with an icon that rows and lists of the form have.
 QToolButton *toolButton(const QString &icon, const QString &name, QWidget *parent);
+
+/// Gives the widget a horizontal layout without margins.
+QHBoxLayout *rowOf(QWidget *widget);
 
 /// The editor for a field's type.
 FieldEditor *makeEditor(const schema::Field &field, QWidget *parent);

@@ -9,6 +9,7 @@
 #include "widgets/forms/fieldspanel.h"
 #include "widgets/look/elidedlabel.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/problemstyle.h"
 
 #include <QApplication>
 #include <QGridLayout>
@@ -31,24 +32,10 @@ QString tipOf(const schema::Field &field)
         hover.facts.toHtmlEscaped().replace(u'\n', u"<br/>"_s));
 }
 
-QString colored(look::Role role, const QString &text, const QString &lead = {})
+QString colored(look::Role role, const QString &text)
 {
-    return u"<span style=\"color:%1\">%2%3</span>"_s.arg(look::Look::instance().colour(role).name(),
-                                                         lead.isEmpty() ? lead : u"<b>%1</b> "_s.arg(lead),
-                                                         text.toHtmlEscaped());
-}
-
-QString problemHtml(const Diagnostic &problem)
-{
-    switch (problem.severity) {
-    case Severity::Error:
-        return colored(look::Role::Error, problem.message, FieldRow::tr("Error"));
-    case Severity::Warning:
-        return colored(look::Role::Warning, problem.message, FieldRow::tr("Warning"));
-    case Severity::Info:
-        break;
-    }
-    return colored(look::Role::Info, problem.message, FieldRow::tr("Note"));
+    return u"<span style=\"color:%1\">%2</span>"_s.arg(look::Look::instance().colour(role).name(),
+                                                       text.toHtmlEscaped());
 }
 
 QFont smaller(QFont font)
@@ -220,7 +207,7 @@ QString FieldRow::note(const FormContent &content, const rules::EffectiveValue &
         for (const Diagnostic &problem : content.diagnostics) {
             if (problem.where.file == content.file &&
                 range.contains(problem.where.range.begin.line, problem.where.range.begin.column))
-                notes.append(problemHtml(problem));
+                notes.append(look::problemHtml(problem));
         }
     }
     if (entry && !m_field.retired.isEmpty() && notes.isEmpty())

@@ -5,6 +5,7 @@
 #include "widgets/forms/fieldspanel.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/problemstyle.h"
 
 #include <QApplication>
 #include <QKeyEvent>
@@ -16,7 +17,6 @@
 
 using namespace Qt::StringLiterals;
 using csis::look::Look;
-using csis::look::Role;
 
 namespace csis::forms {
 
@@ -127,16 +127,8 @@ void ItemForm::setContent(const FormContent &content)
                                     entry.value.isMissing() ? entry.key.range().end : entry.value.range().end};
             beside = beside || (content.kind->field(entry.key.text()) && range.contains(at.line, at.column));
         }
-        if (beside)
-            continue;
-        const Role role = diagnostic.severity == Severity::Error ? Role::Error
-            : diagnostic.severity == Severity::Warning           ? Role::Warning
-                                                                 : Role::Info;
-        const QString word = diagnostic.severity == Severity::Error ? tr("Error")
-            : diagnostic.severity == Severity::Warning              ? tr("Warning")
-                                                                    : tr("Note");
-        findings.append(u"<span style=\"color:%1\"><b>%2</b> %3</span>"_s.arg(
-            Look::instance().colour(role).name(), word, diagnostic.message.toHtmlEscaped()));
+        if (!beside)
+            findings.append(look::problemHtml(diagnostic));
     }
     d->findings->setText(findings.join(u"<br/>"_s));
     // A key that is being typed in the editor must not move the rows.

@@ -21,8 +21,13 @@ using csis::look::Role;
 namespace csis::forms {
 namespace {
 
-QVBoxLayout *column(QWidget *widget, QVBoxLayout *&rows, QToolButton *add, QLabel *other)
+/// Returns the button that adds a row.
+QToolButton *layOutColumn(QWidget *widget, const QString &field, QVBoxLayout *&rows, QLabel *&other)
 {
+    QToolButton *add = toolButton(u"add"_s, ListEditor::tr("Add to %1").arg(field), widget);
+    add->setText(ListEditor::tr("Add"));
+    add->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    other = new QLabel(widget);
     auto *layout = new QVBoxLayout(widget);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(look::spaceTiny);
@@ -33,26 +38,14 @@ QVBoxLayout *column(QWidget *widget, QVBoxLayout *&rows, QToolButton *add, QLabe
     layout->addWidget(add, 0, Qt::AlignLeft);
     other->setForegroundRole(QPalette::PlaceholderText);
     other->hide();
-    return layout;
-}
-
-QHBoxLayout *line(QWidget *widget)
-{
-    auto *layout = new QHBoxLayout(widget);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(look::spaceTiny);
-    return layout;
+    return add;
 }
 
 } // namespace
 
 ListEditor::ListEditor(const schema::Field &field, QWidget *parent) : FieldEditor(field, parent)
 {
-    m_add = toolButton(u"add"_s, tr("Add to %1").arg(field.name), this);
-    m_add->setText(tr("Add"));
-    m_add->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_other = new QLabel(this);
-    column(this, m_rows, m_add, m_other);
+    m_add = layOutColumn(this, field.name, m_rows, m_other);
     connect(m_add, &QToolButton::clicked, this, [this] {
         if (m_list.size() == m_written)
             addRow();
@@ -66,7 +59,7 @@ void ListEditor::addRow()
 {
     Row row;
     row.widget = new QWidget(this);
-    QHBoxLayout *layout = line(row.widget);
+    QHBoxLayout *layout = rowOf(row.widget);
     QWidget *key = row.widget;
     const QString name = tr("%1, entry %2").arg(m_field.name).arg(m_list.size() + 1);
     if (m_field.type == schema::FieldType::ReferenceList) {
@@ -191,11 +184,7 @@ QWidget *ListEditor::focusTarget()
 
 MapEditor::MapEditor(const schema::Field &field, QWidget *parent) : FieldEditor(field, parent)
 {
-    m_add = toolButton(u"add"_s, tr("Add to %1").arg(field.name), this);
-    m_add->setText(tr("Add"));
-    m_add->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_other = new QLabel(this);
-    column(this, m_rows, m_add, m_other);
+    m_add = layOutColumn(this, field.name, m_rows, m_other);
     connect(m_add, &QToolButton::clicked, this, [this] {
         if (m_list.size() == m_written)
             addRow();
@@ -207,7 +196,7 @@ void MapEditor::addRow()
 {
     Row row;
     row.widget = new QWidget(this);
-    QHBoxLayout *layout = line(row.widget);
+    QHBoxLayout *layout = rowOf(row.widget);
     row.key = new QLineEdit(row.widget);
     row.key->setPlaceholderText(tr("key"));
     row.key->setAccessibleName(tr("Key %1 of %2").arg(m_list.size() + 1).arg(m_field.name));

@@ -21,7 +21,6 @@ using namespace Qt::StringLiterals;
 using csis::look::Role;
 
 namespace csis::forms {
-namespace {
 
 QHBoxLayout *rowOf(QWidget *widget)
 {
@@ -30,8 +29,6 @@ QHBoxLayout *rowOf(QWidget *widget)
     layout->setSpacing(look::spaceTiny);
     return layout;
 }
-
-} // namespace
 
 LineEditor::LineEditor(const schema::Field &field, QWidget *parent) : FieldEditor(field, parent)
 {

@@ -5,6 +5,7 @@
 #include "core/base/problemfolding.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "widgets/look/problemstyle.h"
 
 #include <QFont>
 
@@ -16,16 +17,6 @@ namespace csis::problems {
 namespace {
 
 constexpr qsizetype manyGroups = 64; // from here on a reset is cheaper than single rows
-
-look::Role roleOf(Severity severity)
-{
-    switch (severity) {
-    case Severity::Error: return look::Role::Error;
-    case Severity::Warning: return look::Role::Warning;
-    case Severity::Info: return look::Role::Info;
-    }
-    return look::Role::Info;
-}
 
 } // namespace
 
@@ -66,7 +57,7 @@ QVariant ProblemModel::foldData(const Group &group, int column, int role) const
     switch (role) {
     case Qt::DisplayRole: return column == Message ? line : column == Rule ? first.id : QString();
     case Qt::DecorationRole:
-        return column == Message ? look::icon(severityName(first.severity), roleOf(first.severity)) : QVariant();
+        return column == Message ? look::icon(severityName(first.severity), look::severityRole(first.severity)) : QVariant();
     case Qt::ForegroundRole:
         return column == Message ? QVariant() : QVariant(look::Look::instance().colour(look::Role::Muted));
     case Qt::ToolTipRole: return line;
@@ -240,7 +231,7 @@ QVariant ProblemModel::data(const QModelIndex &index, int role) const
                                               : u"%1:%2"_s.arg(finding.where.file).arg(at.line + 1);
     case Qt::DecorationRole:
         if (index.column() == Message)
-            return look::icon(severityName(finding.severity), roleOf(finding.severity));
+            return look::icon(severityName(finding.severity), look::severityRole(finding.severity));
         return {};
     case Qt::ForegroundRole:
         return index.column() == Message ? QVariant() : QVariant(look::Look::instance().colour(look::Role::Muted));

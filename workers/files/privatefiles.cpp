@@ -10,6 +10,7 @@
 
 #include <cerrno>
 #include <sys/stat.h>
+#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -26,6 +27,15 @@ Result<void> restrictToOwner(const QString &path)
     return failure(u"files.not-private"_s,
                    tr("%1 can contain secrets, and cannot be made private: %2. Make sure that you own it.")
                        .arg(path, cause));
+}
+
+bool claimDirectory(const QString &path)
+{
+    const QByteArray name = QFile::encodeName(path);
+    ::mkdir(name.constData(), S_IRWXU);
+    struct stat status = {};
+    return ::lstat(name.constData(), &status) == 0 && S_ISDIR(status.st_mode) &&
+           status.st_uid == ::geteuid() && (status.st_mode & ACCESSPERMS) == S_IRWXU;
 }
 
 Result<void> ignoreInGit(const QString &directory, const QByteArrayList &lines)

@@ -12,6 +12,10 @@ namespace csis::files {
 /// Removes the permissions of everyone but the owner.
 Result<void> restrictToOwner(const QString &path);
 
+/// Creates a directory in a place that other users can write to. False unless it then belongs to this user
+/// alone and is not a link.
+bool claimDirectory(const QString &path);
+
 /// Adds the lines that the directory's .gitignore lacks.
 Result<void> ignoreInGit(const QString &directory, const QByteArrayList &lines);
 

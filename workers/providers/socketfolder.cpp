@@ -3,6 +3,7 @@
 #include "workers/providers/socketfolder.h"
 
 #include "core/providers/say.h"
+#include "workers/files/privatefiles.h"
 
 #include <QDir>
 
@@ -19,14 +20,6 @@ namespace {
 bool isShortEnough(const QByteArray &parent)
 {
     return size_t(parent.size()) + sizeof "/XXXXXX/plugin4294967295" <= sizeof sockaddr_un::sun_path;
-}
-
-bool makePrivate(const QByteArray &folder)
-{
-    ::mkdir(folder.constData(), 0700);
-    struct stat status = {};
-    return ::lstat(folder.constData(), &status) == 0 && S_ISDIR(status.st_mode) &&
-           status.st_uid == ::geteuid() && (status.st_mode & 0777) == 0700;
 }
 
 Result<process::FileLock> lockFolder(const QString &folder, int timeoutMs)
@@ -55,7 +48,7 @@ Result<SocketFolder> SocketFolder::create()
     for (const QString &base : {qEnvironmentVariable("XDG_RUNTIME_DIR"), QDir::tempPath(), u"/tmp"_s}) {
         const QString parent = QDir::cleanPath(base + u"/csis-relay-"_s + QString::number(::geteuid()));
         if (!base.startsWith(u'/') || !isShortEnough(QFile::encodeName(parent)) ||
-            !makePrivate(QFile::encodeName(parent)))
+            !files::claimDirectory(parent))
             continue;
         // A new directory looks abandoned until it is locked, so nobody else may clean up in between.
         const Result<process::FileLock> creating = lockFolder(parent, 2000);

@@ -3,6 +3,7 @@
 #include "workers/stateless/scratch.h"
 
 #include "core/base/text.h"
+#include "workers/files/privatefiles.h"
 #include "workers/store/say.h"
 
 #include <QDir>
@@ -25,20 +26,11 @@ bool isInMemory(const QByteArray &folder)
     return ::statfs(folder.constData(), &system) == 0 && (system.f_type == TMPFS_MAGIC || system.f_type == RAMFS_MAGIC);
 }
 
-// A folder that somebody else made first, or that others may read, is none for secrets.
-bool isOurs(const QByteArray &folder)
-{
-    struct stat status = {};
-    if (::mkdir(folder.constData(), 0700) != 0 && errno != EEXIST)
-        return false;
-    return ::lstat(folder.constData(), &status) == 0 && S_ISDIR(status.st_mode) && status.st_uid == ::getuid() && (status.st_mode & 0077) == 0;
-}
-
 QString privateFolder()
 {
     for (const QString &base : {u"/dev/shm"_s, qEnvironmentVariable("XDG_RUNTIME_DIR")}) {
         const QString folder = base + u"/csis-stateless-"_s + QString::number(::getuid());
-        if (!base.isEmpty() && isInMemory(QFile::encodeName(base)) && isOurs(QFile::encodeName(folder)))
+        if (!base.isEmpty() && isInMemory(QFile::encodeName(base)) && files::claimDirectory(folder))
             return folder;
     }
     return {};
@@ -79,7 +71,7 @@ Result<Scratch> Scratch::make(const QString &estate, const std::function<void()>
     // The tool that changes the cloud outlives this program for a moment when that is killed: the next run waits for it.
     lock->bequeath();
     QDir(path).removeRecursively();
-    if (!isOurs(QFile::encodeName(path)))
+    if (!files::claimDirectory(path))
         return failure(u"stateless.no-memory"_s, say("Cannot create %1").arg(path));
     return Scratch(path, std::move(*lock));
 }
