@@ -68,8 +68,8 @@ public:
     /// Asked before a step of a group is undone (or done again); false: it stays, here too.
     std::function<bool(quint64 group, bool undone)> mayMoveGroup;
     /// Undo and redo of this document alone.
-    void undoAlone();
-    void redoAlone();
+    void undoAlone() { moveAlone(true); }
+    void redoAlone() { moveAlone(false); }
     /// Forgets every step that could be undone or redone; the text and whether it is saved stay.
     void forgetHistory();
     /// The bytes that the text started from: as loaded or saved last.
@@ -114,6 +114,7 @@ private:
     std::optional<QList<Replacement>> replacements(const QList<TextEdit> &edits) const;
     const Step *stepToUndo() const;
     const Step *stepToRedo() const;
+    void moveAlone(bool back);
     void takeFormat(const QByteArray &bytes);
     void takeLines(const QStringList &after, const QString &undoText);
     const QList<Line> &diskLines() const;

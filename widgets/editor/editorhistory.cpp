@@ -59,26 +59,13 @@ void EditorDocument::redo()
         Q_EMIT groupMoved(group, false);
 }
 
-void EditorDocument::undoAlone()
+void EditorDocument::moveAlone(bool back)
 {
-    if (!canUndo())
+    if (!(back ? canUndo() : canRedo()))
         return;
     m_moving = true;
     QTextCursor cursor(m_document);
-    m_document->undo(&cursor);
-    m_moving = false;
-    m_lastState = m_document->availableUndoSteps();
-    Q_EMIT undoTextChanged();
-    Q_EMIT movedTo(cursor.position());
-}
-
-void EditorDocument::redoAlone()
-{
-    if (!canRedo())
-        return;
-    m_moving = true;
-    QTextCursor cursor(m_document);
-    m_document->redo(&cursor);
+    back ? m_document->undo(&cursor) : m_document->redo(&cursor);
     m_moving = false;
     m_lastState = m_document->availableUndoSteps();
     Q_EMIT undoTextChanged();
