@@ -18,7 +18,7 @@ Body &Body::block(QByteArray type, QStringList labels, const Origins &origins)
 {
     auto body = std::make_unique<Body>();
     Body &inner = *body;
-    m_items.emplace_back(Block{std::move(type), std::move(labels), std::move(body), origins, false});
+    m_items.emplace_back(Block{std::move(type), std::move(labels), std::move(body), origins});
     return inner;
 }
 
