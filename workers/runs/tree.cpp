@@ -115,7 +115,7 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
     if (tree.configuration) {
         const live::ExecutableLook executables = tools::askExecutables(*tree.configuration, environment);
         const rules::Subject subject{*tree.configuration, tree.meta, dryRun, tree.stateReport, migrating, &executables, account, nullptr,
-                                     files::moduleTexts(moduleDirectory(*tree.configuration)), nullptr, tree.loads, false,
+                                     files::moduleTexts(moduleDirectory(*tree.configuration)), nullptr, tree.loads,
                                      config::activeDocuments(tree.documents, *tree.configuration)};
         found += rules::validate(subject);
         result.silenced = rules::finish(found, subject, tree.texts, subject.documents);
