@@ -17,8 +17,6 @@ struct Streams
     int input = STDIN_FILENO;
     bool isTyped = ::isatty(STDIN_FILENO) != 0;
     bool isTerminal = ::isatty(STDOUT_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
-    /// A shell gives each typed command its own process group. A script's commands stay in the script's.
-    bool leadsForeground = ::tcgetpgrp(STDIN_FILENO) == ::getpid();
 
     static Streams &current()
     {

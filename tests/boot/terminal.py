@@ -26,9 +26,9 @@ def take_terminal():
     fcntl.ioctl(0, termios.TIOCSCTTY, 0)
 
 
-def on_terminal(test, *arguments, answers=(), code=0, in_script=False):
+def on_terminal(test, *arguments, answers=(), code=0):
     """Types each answer when its question appears. Returns what stays on the screen."""
-    command = ["sh", "-c", '"$@"; exit $?', "sh"] * in_script + [PROGRAM, *arguments]
+    command = [PROGRAM, *arguments]
     ours, theirs = pty.openpty()
     termios.tcsetwinsize(theirs, (50, COLUMNS))
     streams = dict.fromkeys(["stdin", "stdout", "stderr"], theirs)

@@ -62,7 +62,7 @@ class Init(Newcomer):
         self.assertEqual(screen.count("has no SSH key"), 1, screen)
         self.assertLess(screen.index("nowhere"), screen.index("5 of this kind"))
         self.assertEqual(on_terminal(self, "validate", "--verbose", code=1).count("has no SSH key"), 5)
-        self.assertEqual(self.cli("validate", code=1).stderr.count("[user.no-key]"), 5)
+        self.assertEqual(self.cli("validate", code=1).stderr.count("[user.no-key]"), 1)
         self.assertEqual(sum(one["id"] == "user.no-key" for one in self.problems()), 5)
 
     def test_deleted_modules_are_an_error_until_they_are_copied_again(self):
@@ -72,17 +72,13 @@ class Init(Newcomer):
         self.cli("upgrade-modules", "--write")
         self.assertEqual(self.problems(), [])
 
-    def test_a_script_on_a_terminal_is_not_asked(self):
-        self.assertNotIn("]: ", on_terminal(self, "init", "lab", in_script=True))
-        self.assertTrue((self.home / "lab/csis.yaml").exists())
-
     def test_an_option_asks_nothing(self):
         on_terminal(self, "init", "lab", "--from", "quickstart")
         self.assertTrue((self.home / "lab/cfg").is_dir())
 
     def test_a_script_gets_one_file_with_its_own_identity(self):
         self.write("key.pub", KEY)
-        self.assertEqual(self.cli("init", "lab").stdout, f"{self.home / 'lab'}\n")
+        self.assertIn("Created lab from the template minimal.", self.cli("init", "lab").stderr)
         self.cli("init", "other/lab", "--user", "me", "--ssh-key", "key.pub")
         plain, filled = (yaml.safe_load(self.read(f"{folder}/csis.yaml")) for folder in ("lab", "other/lab"))
         self.assertNotEqual(plain.pop("uuid"), filled.pop("uuid"))

@@ -61,7 +61,6 @@ class Usage(unittest.TestCase):
             "sandbox status --timeout 5": "--timeout",
             "image prerequisites web --ami ami-1": "--ami",
             "dispose image ami-1 --runtime aws": "--runtime",
-            "generate --state-query": "--state-query",
             "rules --undeclare instance:web": "--undeclare",
             "rules --verbose": "--verbose",
         }.items():

@@ -120,7 +120,7 @@ private Q_SLOTS:
         const Printed github = onTree({u"validate"_s, u"--format"_s, u"github"_s});
         QCOMPARE(github.exit, 1);
         QVERIFY2(github.out.contains("::error file=storages/storages.yaml,line="_L1), qPrintable(github.out));
-        const Printed log = onTree({u"validate"_s, u"--sarif"_s});
+        const Printed log = onTree({u"validate"_s, u"--format"_s, u"sarif"_s});
         QCOMPARE(log.exit, 1);
         const QJsonObject root = QJsonDocument::fromJson(log.out.toUtf8()).object();
         QCOMPARE(root["version"_L1].toString(), u"2.1.0"_s);

@@ -84,14 +84,10 @@ public:
                                   {u"files"_s, QJsonArray::fromStringList(*copied)}});
             return 0;
         }
-        const bool isTerminal = ::isatty(STDOUT_FILENO) != 0;
-        complain(isTerminal ? tr("Created %1 from the template %2.").arg(m_destination, m_template)
-                            : tr("%1 file(s) of %2 copied to %3").arg(copied->size()).arg(m_template, destination));
+        complain(tr("Created %1 from the template %2.").arg(m_destination, m_template));
         if (!m_profile.isEmpty())
             complain(tr("Using account %1, region %2, %3.").arg(values->account, values->region, values->subnets.first().vpc));
         complain(tr("Next: %1").arg(nextStep(destination, isOneFile)));
-        if (!isTerminal)
-            printLine(destination);
         return 0;
     }
 
@@ -99,8 +95,7 @@ private:
     bool asksQuestions(const GlobalOptions &global) const
     {
         return isInit && Streams::current().isTyped && Streams::current().isTerminal && !global.json && !m_force
-            && (m_template + m_profile + m_region + m_user + m_keyFile).isEmpty()
-            && (m_destination.isNull() || Streams::current().leadsForeground);
+            && (m_template + m_profile + m_region + m_user + m_keyFile).isEmpty();
     }
 
     bool takeAnswers()

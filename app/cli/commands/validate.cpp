@@ -53,13 +53,10 @@ public:
                      {u"text"_s, u"json"_s, u"sarif"_s, u"github"_s});
         options.flag("--account", m_account, "Also check the VPCs, subnets, security groups, zones, DNS settings and instance roles in the account");
         options.flag("--refresh", m_refresh, "Ignore cached responses").needs("--account");
-        options.flag("--sarif", m_sarif, "Same as --format sarif");
     }
 
     QString validate(const GlobalOptions &global) const override
     {
-        if (m_sarif && format() != "sarif"_L1)
-            warnIgnored(u"validate --format "_s + m_format, u"--sarif"_s);
         if (global.json && m_format == "github"_L1)
             warnIgnored(u"validate --format github"_s, u"--json"_s);
         return {};
@@ -103,16 +100,16 @@ public:
         const auto errors = std::ranges::count_if(found, [](const Diagnostic &one) { return one.severity == Severity::Error; });
         constexpr int noIdentity = 2;
         const auto code = [&] { return errors == 0 ? 0 : lacksIdentity(found) ? noIdentity : 1; };
-        if (format() == "sarif"_L1) {
+        if (m_format == "sarif"_L1) {
             printJson(rules::sarif(found, validated.silenced, QStringLiteral(CSIS_VERSION)));
             return code();
         }
-        if (format() == "github"_L1) {
+        if (m_format == "github"_L1) {
             for (const QString &line : rules::githubAnnotations(found))
                 printLine(line);
             return code();
         }
-        if (global.json || format() == "json"_L1) {
+        if (global.json || m_format == "json"_L1) {
             QJsonArray list;
             const config::Loaded loaded = tree ? tree->loaded() : config::Loaded();
             if (tree)
@@ -147,12 +144,9 @@ public:
     }
 
 private:
-    QString format() const { return m_sarif && m_format.isEmpty() ? u"sarif"_s : m_format; }
-
     QString m_format;
     bool m_account = false;
     bool m_refresh = false;
-    bool m_sarif = false;
 };
 
 const RegisterCommand<ValidateCommand> registerValidate;
