@@ -11,6 +11,7 @@
 #include "workers/files/system.h"
 #include "workers/process/hints.h"
 #include "workers/runs/events.h"
+#include "workers/runs/target.h"
 #include "workers/runs/tree.h"
 
 using namespace Qt::StringLiterals;
@@ -68,7 +69,7 @@ QStringList blocking(const QList<Diagnostic> &found)
     QStringList lines;
     for (const Diagnostic &one : found) {
         if (one.severity == Severity::Error && !secrets::isAboutIdentities(one.id))
-            lines.append(runs::diagnosticLine(one));
+            lines.append(formatDiagnostic(one));
     }
     return lines;
 }
@@ -101,7 +102,8 @@ public:
         options.lifecycles = lifecycle::allLifecycles();
         options.overlays = overlayPaths(global);
         options.undeclared = global.undeclare;
-        const lifecycle::Emission emission = lifecycle::emitTree(configuration, tree->meta, options);
+        const config::ConfigurationPtr emitted = runs::configurationForTarget(*tree);
+        const lifecycle::Emission emission = lifecycle::emitTree(*emitted, tree->meta, options);
         faults = blocking(emission.diagnostics);
         for (const lifecycle::LifecycleEmission &one : emission.lifecycles) {
             if (!one.error.isEmpty())
@@ -110,7 +112,7 @@ public:
         if (!faults.isEmpty())
             return cannotTell(global, faults);
 
-        const QString folder = configuration.settings.generationDirectory;
+        const QString folder = emitted->settings.generationDirectory;
         const lifecycle::OnDisk stored = files::storedFiles(root, {folder});
         if (!stored.unreadable.isEmpty())
             return cannotTell(global, stored.unreadable.values());
