@@ -2,12 +2,38 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/runreview/review.h"
+#include "app/cli/terminalview.h"
+
+#include <QSet>
 
 namespace csis::cli {
 
-/// The reasons why a run did not succeed, each with its rule, and then the next steps. In a pipe they would
-/// otherwise be far above the end. `arguments` are those of this command, for a remedy that repeats it.
-QStringList closingLines(const runreview::Review &review, const QStringList &arguments);
+/// Ends a blocked or failed run with its `Reason:` and `Next:` lines. Each line is printed once.
+class ClosingLines
+{
+public:
+    explicit ClosingLines(TerminalView &view) : m_view(view) {}
+
+    /// A reason that the run has reported, and that its review may lack.
+    void addReason(const QString &reason);
+    void show(const runreview::Review &review);
+    bool has(const QString &reason) const { return m_shown.contains(reason); }
+
+    // For events::deliver().
+    void take(const events::RunStarted &started) { m_project = started.tree; }
+    void take(const Diagnostic &problem);
+
+private:
+    void showGate(const runreview::Review &review, const runreview::RunBlock &block);
+    QStringList newReasons(const runreview::RunBlock &block);
+    bool isNew(const QString &text);
+
+    TerminalView &m_view;
+    QString m_project;
+    QMutex m_reportedMutex; ///< workers report from their own threads
+    QStringList m_reported;
+    QHash<QString, QList<Diagnostic>> m_errors; ///< by message
+    QSet<QString> m_shown;
+};
 
 } // namespace csis::cli

@@ -3,16 +3,13 @@
 #include "app/cli/problemtext.h"
 
 #include "app/cli/console.h"
-#include "app/cli/streams.h"
-#include "core/base/plainmessage.h"
 #include "core/base/printable.h"
 #include "core/base/problemfolding.h"
 #include "core/secrets/publicsafe.h"
 #include "workers/files/diskfiles.h"
-#include "workers/runs/events.h"
 
+#include <QCoreApplication>
 #include <QDir>
-
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -22,7 +19,7 @@ namespace csis::cli {
 QString problemText(const Diagnostic &problem, const QString &project)
 {
     constexpr qsizetype widest = 160;
-    QString text = formatDiagnostic(withPlainMessage(problem));
+    QString text = formatDiagnostic(problem);
     if (problem.where.file.isEmpty() || problem.severity == Severity::Info ||
         problem.id.startsWith("secrets."_L1))
         return printable(text);
@@ -40,24 +37,11 @@ QString problemText(const Diagnostic &problem, const QString &project)
     return printable(text);
 }
 
-void printProblem(const Diagnostic &problem, const QString &project)
-{
-    if (Streams::current().isTerminal) {
-        complain(problemText(problem, project));
-        return;
-    }
-    complain(runs::diagnosticLine(problem));
-    // A released message names no command.
-    complain(u"    [%1]"_s.arg(problem.id) +
-             (problem.isReleased ? printable(offering({{}, problem.advice.remedies})) : QString()));
-}
-
 void printProblems(const QList<Diagnostic> &problems, const QString &project, bool mayFold)
 {
-    const QList<Diagnostic> lines =
-        mayFold && Streams::current().isTerminal ? ProblemFolding::lines(problems) : problems;
+    const QList<Diagnostic> lines = mayFold ? ProblemFolding::lines(problems) : problems;
     for (const Diagnostic &one : lines)
-        printProblem(one, project);
+        complain(problemText(one, project));
     if (lines.size() < problems.size())
         complain(QCoreApplication::translate("csis::cli", "Use --verbose to list all %1 problems.")
                      .arg(problems.size()));

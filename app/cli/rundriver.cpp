@@ -2,10 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/rundriver.h"
 
-#include "app/cli/closinglines.h"
 #include "app/cli/console.h"
 #include "app/cli/reviewjson.h"
-#include "core/base/plainmessage.h"
 
 #include <QJsonDocument>
 
@@ -14,23 +12,13 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 
 RunDriver::RunDriver(RunConsole &console, const GlobalOptions &global, const Options &options)
-    : m_console(console), m_options(options), m_printsJson(global.json),
-      m_review(console, global, options.isPlanOrApply)
+    : m_console(console), m_options(options), m_printsJson(global.json), m_review(console, global)
 {
-    if (m_review.isLive() || options.writesEvents)
-        return;
-    // A script that asked for no events still needs the question.
-    console.events.add(
-        [print = runs::lineSink(global.json ? STDERR_FILENO : STDOUT_FILENO)](const events::Event &event) {
-            if (event.as<events::Ask>())
-                print(event);
-        });
 }
 
 int RunDriver::run(runs::RunRequest request, runs::LoadedTree tree, Clock::Instant started)
 {
     constexpr int exitWithChanges = 2;
-    request.hasPipedAnswers = !Streams::current().isTyped && !process::hints().isForStudio;
     m_review.addNames(*tree.configuration, tree.meta);
     m_console.onStop([this] {
         m_stop.request_stop();
@@ -52,39 +40,31 @@ int RunDriver::run(runs::RunRequest request, runs::LoadedTree tree, Clock::Insta
         m_review.showNextStep(m_options.applyArguments);
     const int exitCode =
         code == 0 && m_options.hasDetailedExit && m_review.hasChanges() ? exitWithChanges : code;
-    if (!m_review.isLive())
-        printForScripts(code == 0, exitCode);
-    return exitCode;
-}
-
-void RunDriver::printForScripts(bool hasSucceeded, int exitCode) const
-{
+    if ((m_printsJson || m_options.printsSummary) && !m_console.printsEvents())
+        printSummary(exitCode);
+    if (!m_options.printsSummary)
+        return exitCode;
     const lifecycle::Summary &summary = m_engine->summary();
-    const bool hasOutput = !m_console.printsEvents();
-    if (hasOutput && m_printsJson && m_options.isPlanOrApply) {
-        QVariantMap document =
-            QJsonDocument::fromJson(lifecycle::encodeSummary(summary)).object().toVariantMap();
-        document.insert(reviewJson(review()).toVariantMap());
-        document.insert(u"exit"_s, exitCode);
-        printJson(QJsonObject::fromVariantMap(document));
-    } else if (hasOutput) {
-        print(QString::fromUtf8(lifecycle::encodeSummary(summary)));
-    }
-    if (!hasSucceeded) {
-        complain(u"Run %1 FAILED: %2"_s.arg(summary.runId, runs::wantsPlainMessages()
-                                                               ? withoutRunErrorPrefix(summary.error)
-                                                               : summary.error));
-        if (hasOutput && (m_options.isPlanOrApply || !summary.dryRun))
-            std::ranges::for_each(closingLines(review(), QCoreApplication::arguments().mid(1)), complain);
-        return;
-    }
     QStringList parts;
     for (const QString &name : summary.requested)
         parts.append(summary.apply.value(name) == lifecycle::ApplyOutcome::Skipped
                          ? tr("%1 (skipped)").arg(name)
                          : name);
-    const QString line = u"Run %1 completed: %2"_s.arg(summary.runId, parts.join(u", "_s));
-    hasOutput ? printLine(line) : complain(line);
+    const QString line = code == 0 ? u"Run %1 completed: %2"_s.arg(summary.runId, parts.join(u", "_s))
+                                   : u"Run %1 FAILED: %2"_s.arg(summary.runId, summary.error);
+    code == 0 && !m_console.printsEvents() ? printLine(line) : complain(line);
+    return exitCode;
+}
+
+void RunDriver::printSummary(int exitCode) const
+{
+    const QByteArray summary = lifecycle::encodeSummary(m_engine->summary());
+    if (!m_options.isPlanOrApply)
+        return print(QString::fromUtf8(summary));
+    QVariantMap document = QJsonDocument::fromJson(summary).object().toVariantMap();
+    document.insert(reviewJson(review()).toVariantMap());
+    document.insert(u"exit"_s, exitCode);
+    printJson(QJsonObject::fromVariantMap(document));
 }
 
 } // namespace csis::cli

@@ -14,8 +14,8 @@ class RunDriver
 public:
     struct Options
     {
-        bool isPlanOrApply = true; ///< the other commands show no review in a pipe
-        bool writesEvents = false;
+        bool isPlanOrApply = true;  ///< their JSON has the review
+        bool printsSummary = false; ///< as JSON, which the specifications ask of `run`
         bool hasDetailedExit = false;
         QStringList applyArguments = {}; ///< the command that applies what this run plans
     };
@@ -30,7 +30,7 @@ public:
     runreview::Review review() const { return m_review.review(); }
 
 private:
-    void printForScripts(bool hasSucceeded, int exitCode) const;
+    void printSummary(int exitCode) const;
 
     RunConsole &m_console;
     Options m_options;

@@ -14,7 +14,6 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 namespace {
 
-// For a change that no edit explains, only its resources and attributes tell what is being approved.
 QStringList resourceLines(const runreview::ChangeRow &row, bool isAccount)
 {
     using Text = runreview::ReviewText;
@@ -65,20 +64,12 @@ QStringList SummaryView::linesOf(runreview::ChangeRow row, const runreview::Revi
         return {};
     m_shown.insert(row.item);
 
-    if (!m_isForPerson) {
-        row.advice = advice.join(u' ');
-        row.description = ReviewText::description(row);
-        row.commonLines.clear();
-        const bool listsResources = row.state != Blocked && (row.exceedsList || row.item.kind.isEmpty());
-        return QStringList{ReviewText::line(row)} +
-               (listsResources ? resourceLines(row, false) : QStringList());
-    }
     QStringList lines{ReviewText::heading(row)};
     for (const pending::ChangeLine &line : std::as_const(row.lines))
         lines.append(u"  "_s + line.text);
     for (const QString &text : std::as_const(advice))
         lines.append(u"  "_s + text);
-    return lines;
+    return m_isVerbose ? lines + resourceLines(row, false) : lines;
 }
 
 void SummaryView::show(const runreview::Review &review)
@@ -107,7 +98,7 @@ void SummaryView::showNews(const runreview::Review &review)
             priced.priceSources.clear();
         if (!m_omitsDeletions)
             lines.append(runreview::ReviewText::costSummary(priced));
-        if (m_isForPerson && !m_omitsDeletions && std::ranges::all_of(review.gates, &events::Gate::passed))
+        if (!m_omitsDeletions && std::ranges::all_of(review.gates, &events::Gate::passed))
             lines.append(runreview::GateText::result(review));
         lines.removeAll(QString());
     }

@@ -12,8 +12,8 @@ namespace csis::cli {
 class SummaryView
 {
 public:
-    /// Both get the rows that Studio shows, but a pipe gets each in one line.
-    SummaryView(TerminalView &view, bool isForPerson) : m_view(view), m_isForPerson(isForPerson) {}
+    /// It prints the rows that Studio shows, and if `isVerbose` also their resources.
+    SummaryView(TerminalView &view, bool isVerbose) : m_view(view), m_isVerbose(isVerbose) {}
 
     void show(const runreview::Review &review);
     /// After the first call, only what a later plan has added.
@@ -25,7 +25,7 @@ private:
     QStringList linesOf(runreview::ChangeRow row, const runreview::Review &review);
 
     TerminalView &m_view;
-    bool m_isForPerson;
+    bool m_isVerbose;
     QSet<QString> m_shownLines; ///< each after the title of its row
     bool m_omitsDeletions = false;
     QSet<model::ItemRef> m_shown;

@@ -4,7 +4,6 @@
 
 #include "app/cli/console.h"
 #include "core/aws/accountsettings.h"
-#include "core/base/text.h"
 #include "core/pending/changetext.h"
 #include "core/runreview/reviewtext.h"
 #include "workers/desk/reviewfiles.h"
@@ -47,24 +46,21 @@ QStringList loginCommand(const events::Forecast &forecast, const model::ItemRef 
 
 } // namespace
 
-TerminalReview::TerminalReview(RunConsole &console, const GlobalOptions &global, bool shown)
-    : m_console(console), m_isLive(isForPerson(global) && !console.printsEvents()),
-      m_isShown(m_isLive || (shown && !console.printsEvents()))
+TerminalReview::TerminalReview(RunConsole &console, const GlobalOptions &global)
+    : m_console(console), m_isVerbose(global.verbose),
+      m_isShown(!console.printsEvents() || !process::hints().isForStudio)
 {
     console.events.add(std::bind_front(&TerminalReview::show, this));
-}
-
-bool TerminalReview::isForPerson(const GlobalOptions &global)
-{
-    return !global.json && !global.verbose && Streams::current().isTerminal;
 }
 
 runs::Channels TerminalReview::channels()
 {
     runs::Channels channels = m_console.channels();
-    if (m_isShown)
-        channels.console.say = [this](const QString &text) { m_view.message(text); };
-    if (m_isLive)
+    if (!m_isShown)
+        return channels;
+    channels.console.say = [this](const QString &text) { m_view.message(text); };
+    channels.console.keepReason = std::bind_front(&ClosingLines::addReason, &m_closing);
+    if (!m_isVerbose)
         channels.console.output = [](const QString &) {};
     return channels;
 }
@@ -76,8 +72,8 @@ void TerminalReview::show(const events::Event &event)
         return;
     if (const auto *plan = event.as<events::Plan>(); plan && !plan->path.isEmpty())
         m_builder.setPlanDetails(plan->root, desk::readPlanDetails(plan->path));
-    if (m_isLive)
-        events::deliver(event, m_view);
+    events::deliver(event, m_view);
+    events::deliver(event, m_closing);
     events::deliver(event, *this);
 }
 
@@ -100,7 +96,7 @@ void TerminalReview::take(const events::StepStarted &started)
     if (!m_builder.started().options.asks() && m_builder.started().options.applies() &&
         m_passed.remove(step.root))
         m_summary.showNews(review());
-    if (!m_isLive || step.kind != events::StepKind::Apply)
+    if (step.kind != events::StepKind::Apply)
         return;
     const runreview::Review now = review();
     for (const runreview::ChangeRow &row : now.rows) {
@@ -112,13 +108,11 @@ void TerminalReview::take(const events::StepStarted &started)
 void TerminalReview::take(const events::Ask &question)
 {
     if (question.id == events::Ask::revocation)
-        showBlocks(review());
+        m_closing.show(review());
     if (m_builder.started().kind == events::RunKind::Bootstrap) {
         m_summary.show(review());
-        m_view.prompt(tr("Apply this plan to account %1 in %2?").arg(m_account.account, m_account.region) +
-                      u" [y/N]"_s);
-    } else if (!m_isLive) {
-        m_summary.showNews(review());
+        m_view.prompt(
+            yesNoPrompt(tr("Apply this plan to account %1 in %2?").arg(m_account.account, m_account.region)));
     } else if (question.id == events::Ask::revocation) {
         m_view.prompt(question.prompt + u'\n' + tr("Type yes to continue:"));
     } else if (!question.prompt.isEmpty()) {
@@ -154,7 +148,7 @@ void TerminalReview::askToApply(const events::Ask &question)
         m_view.message((QStringList{tr("New since your approval:")} + news).join(u"\n  "_s), Color::Yellow);
     m_summary.show(now);
     m_approval.reset();
-    if (!Streams::current().isTyped) {
+    if (!Streams::current().isTyped || m_console.printsEvents()) {
         m_view.prompt(tr("Apply the changes to %1? Type yes to continue:").arg(question.root));
         return;
     }
@@ -171,13 +165,21 @@ void TerminalReview::take(const events::RunFinished &finished)
     const runreview::Review now = review();
     if (m_builder.started().options.stopsAtGate() && (finished.exit == 0 || !now.gates.isEmpty()))
         m_summary.show(now);
-    showBlocks(now);
-    if (!m_isLive)
-        return;
-    if (finished.cancelled == true) {
+    else if (!std::ranges::all_of(now.gates, &events::Gate::passed))
+        m_summary.showNews(now);
+    if (finished.cancelled == true)
         m_view.message(tr("Cancelled. Not applied: %1").arg(unappliedIn(now).join(u", "_s)), Color::Yellow);
-        return;
-    }
+    else
+        showOutcome(now);
+    if (finished.cancelled == true && !Streams::current().isTyped)
+        m_view.message(tr("To apply without a question, add --yes."));
+    m_closing.show(now);
+    if (finished.verdict == events::RunVerdict::Stopped)
+        m_view.message(tr("Stopped. Run again to continue."), Color::Yellow);
+}
+
+void TerminalReview::showOutcome(const runreview::Review &now)
+{
     // An update inside an instance has no resource whose progress could have shown it.
     for (const runreview::ItemChanges &item : now.items) {
         if (item.applied && item.resources.isEmpty() && now.remaining &&
@@ -193,45 +195,9 @@ void TerminalReview::take(const events::RunFinished &finished)
             if (!block.isFailure())
                 blocked.append(block.item);
         }
-        const QStringList lines =
-            pending::ChangeText::conclusion(now.remaining.value_or(events::Remaining()), now.notices, blocked);
+        const QStringList lines = pending::ChangeText::conclusion(now.remaining.value_or(events::Remaining()),
+                                                                  now.notices, blocked);
         m_view.message(lines.join(u"\n  "_s), lines.size() == 1 ? Color::Green : Color::Yellow);
-    }
-    // Every block has ended with its own advice.
-    if (finished.exit != 0 && (finished.verdict != events::RunVerdict::Refused || now.blocks.isEmpty()))
-        m_view.showFailure(finished);
-}
-
-void TerminalReview::showBlocks(const runreview::Review &review)
-{
-    for (const events::Gate &gate : review.gates) {
-        QList<runreview::RunBlock> blocks = review.blocks;
-        blocks.removeIf([&gate](const runreview::RunBlock &block) { return block.root != gate.root; });
-        if (blocks.isEmpty() || m_explained.contains(gate.root))
-            continue;
-        m_explained.insert(gate.root);
-        QStringList titles;
-        for (const runreview::ItemChanges &item : review.items) {
-            if (item.blocked && item.root == gate.root)
-                titles.append(runreview::ReviewText::item(item.item));
-        }
-        m_view.message(titles.isEmpty() ? blocks.first().title
-                                        : tr("Blocked by the gate: %1").arg(titles.join(u", "_s)),
-                       Color::Red);
-        QStringList lines;
-        for (const runreview::RunBlock &block : std::as_const(blocks)) {
-            // A pipe has the reasons from the gate itself, and ends with the advice.
-            lines += m_isLive ? block.reasons + block.advice : QStringList();
-            for (const runreview::Remedy &remedy :
-                 block.advice.isEmpty() ? block.remedies : QList<runreview::Remedy>()) {
-                if (remedy.kind == gate::Remedy::Kind::AllowChange)
-                    lines.append(tr("To allow it, run again with --allow-change %1")
-                                     .arg(shellQuote(remedy.arguments.last())));
-            }
-        }
-        lines.removeDuplicates();
-        for (const QString &line : std::as_const(lines))
-            m_view.message(u"  "_s + line);
     }
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/cli/closinglines.h"
 #include "app/cli/globaloptions.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/summaryview.h"
@@ -13,22 +14,20 @@
 
 namespace csis::cli {
 
-/// Tells a run by item: the summary that Studio shows, the question, the progress and the next step. A pipe,
-/// or
-/// --verbose, gets the summary and the advice beside OpenTofu's output.
+/// Tells a run by item on standard error: the summary that Studio shows, the question, the progress and the
+/// next step. A terminal and a pipe get the same lines, and --verbose adds OpenTofu's output.
 ///
-/// A person's approval also answers the questions that it covers. Answers that are typed ahead still count
-/// for one root module each.
+/// A person's approval also answers the questions that it covers. Answers that are piped or typed ahead
+/// count for one root module each.
 class TerminalReview
 {
 public:
-    /// `console` must be open. A review that is not `shown` only collects the events.
-    TerminalReview(RunConsole &console, const GlobalOptions &global, bool shown = true);
+    /// `console` must be open.
+    TerminalReview(RunConsole &console, const GlobalOptions &global);
     ~TerminalReview() = default;
     Q_DISABLE_COPY_MOVE(TerminalReview)
 
-    static bool isForPerson(const GlobalOptions &global);
-    bool isLive() const { return m_isLive; }
+    bool hasSaid(const QString &text) const { return m_view.hasSaid(text) || m_closing.has(text); }
     runs::Channels channels();
     void addNames(const config::Configuration &configuration, const meta::MetaState &meta)
     {
@@ -52,18 +51,18 @@ public:
 private:
     void show(const events::Event &event);
     void askToApply(const events::Ask &question);
-    void showBlocks(const runreview::Review &review);
+    void showOutcome(const runreview::Review &now);
 
     RunConsole &m_console;
-    bool m_isLive;
-    bool m_isShown;
-    TerminalView m_view{m_isLive};
-    SummaryView m_summary{m_view, m_isLive};
+    bool m_isVerbose;
+    bool m_isShown; ///< Studio shows the events instead
+    TerminalView m_view{!m_isVerbose};
+    SummaryView m_summary{m_view, m_isVerbose};
+    ClosingLines m_closing{m_view};
     runreview::ReviewBuilder m_builder;
     events::Account m_account;
     QHash<QString, events::Step> m_steps;
-    QSet<QString> m_passed;    ///< the root modules whose changes have passed the gate, and have not begun
-    QSet<QString> m_explained; ///< those whose block was shown
+    QSet<QString> m_passed; ///< the root modules whose changes have passed the gate, and have not begun
     std::optional<runreview::Approval> m_approval; ///< of the latest question, until the answer is no
 };
 

@@ -3,7 +3,7 @@
 #include "app/cli/terminalview.h"
 
 #include "app/cli/console.h"
-#include "app/cli/problemtext.h"
+#include "app/cli/streams.h"
 #include "core/base/printable.h"
 #include "workers/process/hints.h"
 
@@ -25,15 +25,16 @@ int terminalWidth()
     return ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
 }
 
-// OpenTofu's first error if there is one, else the last lines.
+// OpenTofu's errors if there are any, else the last lines. A CI job does not keep the log.
 QStringList causeIn(const QString &output)
 {
-    constexpr qsizetype shown = 12;
+    constexpr qsizetype errorLines = 40;
+    constexpr qsizetype lastLines = 12;
     static const QRegularExpression frame(u"^[╷│╵] ?"_s, QRegularExpression::MultilineOption);
     const QString text = printable(output).remove(frame);
     const qsizetype error = text.indexOf("Error: "_L1);
     const QStringList lines = text.mid(qMax(error, 0)).split(u'\n', Qt::SkipEmptyParts);
-    return error >= 0 ? lines.mid(0, shown) : lines.last(qMin(shown, lines.size()));
+    return error >= 0 ? lines.mid(0, errorLines) : lines.last(qMin(lastLines, lines.size()));
 }
 
 QString nextStepAfter(events::StepKind kind, const QString &output)
@@ -44,13 +45,13 @@ QString nextStepAfter(events::StepKind kind, const QString &output)
         return tr("Run again with --upgrade-providers.");
     if (kind == events::StepKind::Apply)
         return tr("Fix the cause and apply again. The next run continues from what was completed.");
-    return tr("Fix the cause and run again.");
+    return {};
 }
 
 } // namespace
 
-TerminalView::TerminalView(bool isLive)
-    : m_redraws(isLive && qgetenv("TERM") != "dumb"),
+TerminalView::TerminalView(bool isOnlyOutput)
+    : m_redraws(isOnlyOutput && Streams::current().isTerminal && qgetenv("TERM") != "dumb"),
       m_colors(m_redraws && qEnvironmentVariableIsEmpty("NO_COLOR"))
 {
 }
@@ -75,7 +76,9 @@ bool TerminalView::hasSaid(const QString &text) const
 
 void TerminalView::prompt(const QString &question) const
 {
-    complainRaw((m_redraws ? QString(clearLine) : QString()) + printable(question) + u' ');
+    // Only a typed answer ends the line.
+    complainRaw((m_redraws ? QString(clearLine) : QString()) + printable(question) +
+                (Streams::current().isTyped ? u' ' : u'\n'));
 }
 
 void TerminalView::follow(const runreview::ChangeRow &item)
@@ -84,12 +87,6 @@ void TerminalView::follow(const runreview::ChangeRow &item)
     for (const runreview::ResourceChange &resource : item.outstanding)
         followed.operations +=
             QStringList(resource.action == runreview::ReviewAction::Replace ? 2 : 1, resource.address);
-}
-
-void TerminalView::take(const Diagnostic &problem)
-{
-    if (problem.severity == Severity::Error)
-        message(problemText(problem, m_run.tree));
 }
 
 void TerminalView::drawStatus() const
@@ -123,8 +120,6 @@ void TerminalView::take(const events::StepFinished &finished)
     if (step.parent.isEmpty() || finished.skipped)
         return;
     m_status.remove(step.root);
-    if (finished.exit != 0 && m_failedStep.isEmpty())
-        m_failedStep = step.id;
     // OpenTofu reports no progress for a move, or for what it never reached.
     const auto hasEnded = [&](const Followed &one) {
         return step.kind == events::StepKind::Apply && one.item.root == step.root;
@@ -204,25 +199,15 @@ void TerminalView::take(const events::RunFinished &)
     drawStatus();
 }
 
-void TerminalView::showFailure(const events::RunFinished &finished)
+QString TerminalView::showFailure(const QString &stepId)
 {
-    if (finished.verdict == events::RunVerdict::Stopped) {
-        message(tr("Stopped. Run again to continue."), Color::Yellow);
-    } else if (m_failedStep.isEmpty()) {
-        message(hasSaid(finished.reason) ? tr("Failed, for the reason above.")
-                                         : tr("Failed: %1").arg(finished.reason),
-                Color::Red);
-    } else {
-        const events::Step step = m_steps.value(m_failedStep);
-        message(tr("Failed: %1 of %2").arg(step.title, step.root), Color::Red);
-        for (const QString &cause : causeIn(m_output.value(m_failedStep)))
-            message(u"  "_s + cause);
-        message(tr("Next: %1").arg(nextStepAfter(step.kind, m_output.value(m_failedStep))));
-    }
-    if (m_run.options.isSpeculative())
-        return;
-    message(tr("Log: %1").arg(m_run.folder + u'/' +
-                              (m_failedStep.isEmpty() ? u"events.jsonl"_s : m_failedStep + u".log"_s)));
+    const events::Step step = m_steps.value(stepId);
+    message(tr("Failed: %1 of %2").arg(step.title, step.root), Color::Red);
+    for (const QString &cause : causeIn(m_output.value(stepId)))
+        message(u"  "_s + cause);
+    if (!m_run.options.isSpeculative())
+        message(tr("Log: %1").arg(m_run.folder + u'/' + stepId + u".log"_s));
+    return nextStepAfter(step.kind, m_output.value(stepId));
 }
 
 } // namespace csis::cli

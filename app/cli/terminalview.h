@@ -12,15 +12,14 @@
 
 namespace csis::cli {
 
-/// Shows the progress of a run to a person: one status line while it works, and one line for each finished
-/// item.
+/// Shows the progress of a run: a status line while it works, and one line for each finished item.
 class TerminalView
 {
 public:
     enum class Color { None = 0, Bold = 1, Red = 31, Green = 32, Yellow = 33 };
 
-    /// Unless it `isLive`, it prints plain lines only.
-    explicit TerminalView(bool isLive);
+    /// Colors and the status line need a terminal, and no other output in between.
+    explicit TerminalView(bool isOnlyOutput);
 
     void message(const QString &text, Color color = Color::None);
     bool hasSaid(const QString &text) const;
@@ -28,12 +27,11 @@ public:
     void prompt(const QString &question) const;
     /// Call it before the apply that changes this item.
     void follow(const runreview::ChangeRow &item);
-    /// Names the step that failed, its cause and its log.
-    void showFailure(const events::RunFinished &finished);
+    /// Shows the errors of a step that failed, and names its log. Returns what usually helps.
+    QString showFailure(const QString &stepId);
 
     // For events::deliver().
     void take(const events::RunStarted &started) { m_run = started; }
-    void take(const Diagnostic &problem);
     void take(const events::StepsPlanned &planned);
     void take(const events::StepStarted &started);
     void take(const events::StepFinished &finished);
@@ -62,7 +60,6 @@ private:
     QList<Followed> m_followed;
     mutable QMutex m_messagesMutex; ///< workers report from their own threads
     QStringList m_messages;
-    QString m_failedStep;
 };
 
 } // namespace csis::cli

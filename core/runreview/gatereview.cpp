@@ -216,6 +216,9 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
         else if (destroyed.contains(block.address))
             continue;
         shown.advice.append(adviceFor(block));
+        if (const Remedy pull{Remedies::getChanges()};
+            block.id == "behind"_L1 && !shown.remedies.contains(pull))
+            shown.remedies.prepend(pull);
         const model::ItemRef item =
             block.id == "check"_L1
                 ? model::ItemRef{{}, isProject ? block.address.section(u'.', -1) : block.address}

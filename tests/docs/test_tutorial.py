@@ -35,6 +35,7 @@ class Tutorial(Scenario):
         self.assertEqual(done.returncode, 1 if failure else 0, output[-4000:])
         if failure:
             self.assertIn(failure, output)
+        return done
 
     def test_commands(self):
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -47,7 +48,9 @@ class Tutorial(Scenario):
                 folder /= line.removeprefix("cd ")
             elif line.startswith("cs-image-system apply"):
                 self.assertIn("--target sandbox", line)
-                self.run_line(line, folder)
+                done = self.run_line(line, folder)
+                self.assertEqual(done.stdout, "")
+                self.assertLessEqual(len(done.stderr.splitlines()), 40, done.stderr)
                 applies.append(yaml.safe_load(record.read_text()))
             else:
                 self.run_line(line, folder)

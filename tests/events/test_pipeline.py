@@ -152,8 +152,11 @@ class Terminal(PipelineTest):
         self.cli("plan", "--detailed-exitcode")
         self.edit(STORAGES, "name: one,", "name: one, size: 30,")
         planned = self.cli("plan", "storage", "--json", "--detailed-exitcode", code=2)
-        self.assertRegex(planned.stderr, r"(?s)will be updated.*Storage one: Grow.*Estimated cost.*cs-image-system apply storage\n")
-        self.assertNotIn("\x1b", planned.stderr)
+        self.assertRegex(planned.stderr, r"(?s)Storage one: Grow.*Estimated cost.*cs-image-system apply storage\n")
+        self.assertNotRegex(planned.stderr, r"\x1b|\r|module\.")
+        verbose = self.cli("plan", "storage", "--verbose")
+        self.assertRegex(verbose.stderr, r"(?s)will be updated.*Storage one: Grow.*module.storage_one")
+        self.assertEqual((verbose.stdout, "\x1b" in verbose.stderr), ("", False))
         for done, is_applied in ((planned, False), (self.cli("apply", "--json", answers="yes\n"), True)):
             document = json.loads(done.stdout)
             self.assertEqual([(one["name"], one["action"], one["applied"]) for one in document["changes"]], [("one", "update", is_applied)])
@@ -162,7 +165,9 @@ class Terminal(PipelineTest):
         self.edit(STORAGES, "name: one,", "name: one, encrypted: false,")
         blocked = self.cli("plan", "--json", "--detailed-exitcode", code=1)
         self.assertIs(json.loads(blocked.stdout)["gate"]["passed"], False)
-        self.assertRegex(blocked.stderr, "(?s)DESTROY NOT WHITELISTED.*storage one would be re-created empty")
+        self.assertRegex(
+            blocked.stderr, r"(?s)\nReason: DESTROY NOT WHITELISTED.*\nNext: [^\n]*storage one would be re-created empty[^\n]*\n\Z"
+        )
 
 
 main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

@@ -48,7 +48,7 @@ class NoticesTest : public QObject
     {
         const Printed blocked = applyInPipe(project);
         CSIS_ENDS_WITH(blocked, 1);
-        const QString end = blocked.err.section(u" FAILED: "_s, -1);
+        const QString end = blocked.err.sliced(blocked.err.indexOf("\nReason: "_L1));
         VERIFY_HAS(end, QByteArray(rule).prepend(" [").append("]\n"));
         QVERIFY2(end.trimmed().section(u'\n', -1).startsWith("Next: "_L1), qPrintable(end));
         const QString arguments =

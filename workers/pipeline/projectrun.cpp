@@ -267,11 +267,9 @@ void ProjectRun::queryState()
         m_run.summary.state.insert(one.key(), one->toInt());
     if (!contact)
         m_run.console.detail(tr("state query: checking meta-state only; the account is not contacted"));
-    const bool isPlain = wantsPlainMessages();
-    const bool isDetail = isPlain || (report->drift.isEmpty() && report->unavailable.isEmpty());
     for (const QString &line : contact || !report->drift.isEmpty() ? report->lines() : QStringList())
-        isDetail ? m_run.console.detail(line) : m_run.console.say(line);
-    for (const QString &line : isPlain ? operations::DriftText::duringRun(*report) : QStringList())
+        m_run.console.detail(line);
+    for (const QString &line : operations::DriftText::duringRun(*report))
         m_run.console.say(line);
 }
 
@@ -289,13 +287,13 @@ StageResult ProjectRun::validate()
         m_run.events.send(diagnostic);
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);
-            m_run.console.detail(u"validation: "_s + formatDiagnostic(forConsole(diagnostic)));
+            m_run.console.detail(u"validation: "_s + formatDiagnostic(diagnostic));
         } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1 ||
                    diagnostic.id == "config.not-generated"_L1 || diagnostic.id == "builder.unknown-type"_L1) {
             announced.append(diagnostic);
         }
     }
-    for (const Diagnostic &one : wantsPlainMessages() ? ProblemFolding::lines(announced) : announced)
+    for (const Diagnostic &one : ProblemFolding::lines(announced))
         m_run.note(Notice::Validation, one.message,
                    {.arguments = {{u"rule"_s, one.id}}, .advice = one.advice});
     const qsizetype errors = m_run.summary.validationErrors.size();
@@ -305,7 +303,7 @@ StageResult ProjectRun::validate()
 StageResult ProjectRun::runAccount()
 {
     m_accounts.plan();
-    m_accounts.apply(0);
+    m_accounts.apply();
     return m_accounts.holdsUpRun() ? m_run.fail(QString()) : StageResult::Done;
 }
 

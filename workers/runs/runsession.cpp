@@ -62,7 +62,7 @@ StageResult RunSession::fail(const QString &message)
 StageResult RunSession::report(const QString &message)
 {
     if (!returnsError)
-        console.say(errorPrefix + message);
+        console.sayReason(errorPrefix + message);
     return fail(message);
 }
 
@@ -76,7 +76,7 @@ StageResult RunSession::fail(const Error &cause)
 StageResult RunSession::report(const Error &cause)
 {
     if (!returnsError)
-        console.say(errorPrefix + cause.message);
+        console.sayReason(errorPrefix + cause.message);
     return fail(cause);
 }
 
@@ -84,7 +84,7 @@ StageResult RunSession::block(const gate::Block &reason)
 {
     blocked = true;
     events.send(events::Blocked{reason});
-    console.say(reason.message);
+    console.sayReason(reason.message);
     return fail(reason.message);
 }
 
@@ -100,7 +100,6 @@ bool RunSession::ask(const events::Ask &question) const
 bool RunSession::askForName(const QString &question, const QString &prompt, const QString &name) const
 {
     using enum events::Answer::Choice;
-    console.detail(conceal(prompt)); // a terminal takes it from the event
     events.send(events::Ask{.id = question, .prompt = conceal(prompt), .name = conceal(name)});
     const bool matches = answers && answers->line().value_or(QByteArray()).trimmed() == name.toUtf8();
     events.send(events::Answer{question, {}, matches ? Yes : No});

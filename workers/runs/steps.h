@@ -27,8 +27,11 @@ struct PlannedStep : events::Step {
 struct Console {
     std::function<void(const QString &line)> say;
     std::function<void(const QString &text)> output; ///< what a command prints, as it comes
+    /// Takes the reasons of a failure, for a view that ends with them. Without it, they are said at once.
+    std::function<void(const QString &reason)> keepReason = {};
 
-    /// A line that the terminal's short view leaves out, as it does the output of commands.
+    void sayReason(const QString &reason) const { (keepReason ? keepReason : say)(reason); }
+    /// A line that only --verbose shows, like the output of commands.
     void detail(const QString &line) const { output(line + u'\n'); }
 };
 

@@ -20,7 +20,7 @@ public:
                 "Apply only the account's part: state bucket, roles, security group, endpoints and budget",
                 CommandGroup::Main,
                 DryRun::supported(tr("Same as --plan.")),
-                {Globals::Project | Globals::Json},
+                {Globals::Project | Globals::Json | Globals::Verbose},
                 "bootstrap --plan\nbootstrap"};
     }
 

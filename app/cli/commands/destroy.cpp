@@ -70,15 +70,10 @@ public:
         if (!console.open(m_events))
             return 2;
         TerminalReview review(console, global);
-        runs::Channels channels = review.channels();
-        QStringList said;
-        channels.console.say = [&said, say = channels.console.say](const QString &text) {
-            say(said.emplaceBack(text));
-        };
-        runs::Shutdown shutdown(m_request, channels);
+        runs::Shutdown shutdown(m_request, review.channels());
         console.onStop([&shutdown] { shutdown.stop(); });
         const Result<void> result = shutdown.run();
-        if (!result && !said.contains(result.error().message))
+        if (!result && !review.hasSaid(result.error().message))
             complain(result.error().message);
         const std::optional<runs::Remains> &remains = shutdown.remains();
         const int code = result && (!remains || remains->problems.isEmpty()) ? 0 : 1;

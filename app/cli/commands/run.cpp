@@ -5,7 +5,6 @@
 #include "app/cli/problemtext.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/rundriver.h"
-#include "app/cli/usagecheck.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
@@ -175,12 +174,12 @@ QString canonicalRuntime(const config::Configuration &configuration, const QStri
 }
 
 // Says how long the sessions last that the run will use. False when one is over or cannot be read: every step would fail on it.
-bool sessionsLast(const config::Configuration &configuration, bool isForPerson)
+bool sessionsLast(const config::Configuration &configuration, bool isVerbose)
 {
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     const QList<live::SessionState> sessions = cloud::sessionsOf(config::awsRuntimes(configuration), QProcessEnvironment::systemEnvironment(), now);
     for (const live::SessionState &one : sessions) {
-        if (!isForPerson || one.kind != live::SessionState::Kind::NotJudged)
+        if (isVerbose || one.kind != live::SessionState::Kind::NotJudged)
             complain(live::sessionLine(one, now, configuration.settings.config.expectedRunMinutes));
     }
     const QString expired = live::expiredSentence(sessions);
@@ -253,7 +252,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.approval = arguments.ask ? events::Approval::Ask : events::Approval::Unattended;
     request.mustApply = arguments.kind == RunKind::Apply && request.applies();
     request.noTool = arguments.noTool;
-    request.stateQuery = arguments.stateQuery && arguments.kind != RunKind::Generate;
+    request.stateQuery = arguments.stateQuery;
     request.target = global.target;
     request.commit = arguments.commit && request.target == runs::Target::Cloud;
     request.renames = arguments.move ? runs::Renames::Confirmed : arguments.noMove ? runs::Renames::Denied : runs::Renames::Undecided;
@@ -292,9 +291,8 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     if (lacksIdentity(tree->diagnostics))
         return refused;
     if (!tree->configuration || (!tree->loads && tree->configuration->settings.id.isEmpty())) {
-        for (const Diagnostic &one : std::as_const(tree->diagnostics))
-            printProblem(one, request.root);
-        complain(u"Error reading config file : "_s + (tree->diagnostics.isEmpty() ? request.root : runs::forConsole(tree->diagnostics.first()).message));
+        printProblems(tree->diagnostics, request.root, !global.verbose);
+        complain(u"Error reading config file : "_s + (tree->diagnostics.isEmpty() ? request.root : tree->diagnostics.first().message));
         return 1;
     }
     if (const QString text = unknownName(arguments, *tree->configuration); !text.isEmpty())
@@ -308,13 +306,14 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.onlyRuntime = canonicalRuntime(*tree->configuration, arguments.onlyRuntime);
     request.applyRuntime = canonicalRuntime(*tree->configuration, arguments.applyRuntime);
 
-    if (request.plans() && request.target == runs::Target::Cloud && !sessionsLast(*tree->configuration, TerminalReview::isForPerson(global)))
+    if (request.plans() && request.target == runs::Target::Cloud && !sessionsLast(*tree->configuration, global.verbose))
         return 1;
 
     RunConsole console;
     if (!console.open(arguments.events))
         return refused;
-    RunDriver driver(console, global, {.isPlanOrApply = arguments.kind == RunKind::Plan || arguments.kind == RunKind::Apply, .writesEvents = !arguments.events.isEmpty(),
+    RunDriver driver(console, global, {.isPlanOrApply = arguments.kind == RunKind::Plan || arguments.kind == RunKind::Apply,
+                                       .printsSummary = arguments.kind == RunKind::Run || arguments.kind == RunKind::BuildAll,
                                        .hasDetailedExit = arguments.detailedExit, .applyArguments = applyArguments(arguments, global)});
     return driver.run(request, std::move(*tree), started);
 }
@@ -356,8 +355,8 @@ public:
             options.list("lifecycles", a.lifecycles, "storage, instance-image, identity, release or retention (default: the first two)").suggest(deployingLifecycles());
         else
             options.list("lifecycles", a.lifecycles, "identity, storage, base-image, instance-image, release, retention or all").suggest(names);
-        options.flag("--state-query,!--no-state-query", a.stateQuery,
-                     a.kind == RunKind::Generate ? "Has no effect: generate does not check for drift" : "Check for drift first (default)");
+        if (a.kind != RunKind::Generate)
+            options.flag("--state-query,!--no-state-query", a.stateQuery, "Check for drift first (default)");
         options.text("--only-runtime", a.onlyRuntime, "Limit the run to this runtime").takesRuntime();
         options.list("--only-builder", a.onlyBuilders, "Limit the run to the root module of this builder").takesName({u"storage_builders"_s, u"instance_builders"_s});
         options.text("--apply-runtime", a.applyRuntime, "Allow this runtime's root modules to be applied in this run").takesRuntime();
@@ -417,8 +416,6 @@ public:
             complain(tr("--force-bake has no effect: a run does not bake; use `bake --force`"));
         if (arguments.allowUnscopedBakes)
             complain(tr("--allow-unscoped-bakes has no effect: a run does not bake; use `bake`"));
-        if (arguments.kind == RunKind::Generate && arguments.stateQuery)
-            warnIgnored(fullName(), u"--state-query"_s);
         return contradiction(arguments);
     }
 
