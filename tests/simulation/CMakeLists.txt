@@ -9,7 +9,6 @@ csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp ../cloud/s
 set_target_properties(csis_test_simulation PROPERTIES UNITY_BUILD ON)
 
 csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp)
-csis_test(approval_paths SOURCES tst_approvalpaths.cpp USES csis_workers_pipeline csis_workers_stateless)
 csis_test(simulated_zones SIMULATED SOURCES tst_zones.cpp LABELS slow)
 csis_test(simulated_promises SIMULATED SOURCES tst_promises.cpp LABELS slow)
 csis_test(simulated_notices SIMULATED SOURCES tst_notices.cpp TIMEOUT 900 LABELS slow second-pass COST 200)

@@ -138,7 +138,7 @@ private Q_SLOTS:
             return test::changeOf("a.a", "['create']", R"(,"after":)" + after, more);
         };
         const auto remove = [](const char *actions, const QByteArray &id, const QByteArray &more = {}) {
-            return test::changeOf("a.a", actions, R"(,"before":{"id":")" + id + "\"}", more);
+            return test::changeOf("a.a", actions, R"(,"before":)" + ("{'id':'" + id + "'}"), more);
         };
         const auto adopt = [](const QByteArray &id) {
             return test::changeOf("a.a", "['update']", ",'importing':{'id':'" + id + "'}");
