@@ -58,7 +58,7 @@ template<class Items> void checkAliases(LoadState &state, const QString &key, It
                         at = candidate;
                 }
                 state.report(u"names.alias-taken"_s, Severity::Error,
-                             Say::tr("Instance Alias Collision: '%1' is already in use for %2_model! Remove it here or from '%3'.")
+                             Say::tr("Instance Alias Collision: '%1' is already in use for %2_model! It refers to '%3', so choose another alias.")
                                  .arg(alias, model::className(key), other->name),
                              at.isMissing() ? Location{item->file, namePlace(item->node)} : item->placeOf(at),
                              {{{other->file, namePlace(other->node)}, Say::tr("in use by '%1'").arg(other->name)}});

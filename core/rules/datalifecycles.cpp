@@ -66,7 +66,7 @@ struct Judge {
         const int days = value.text().toInt();
         const int earlier = storage.lifecycle.find(earlierKey).text().toInt();
         if (days > 0 && days <= earlier)
-            add(value, RuleText::tr("lifecycle.%1 must be greater than %2 (%3)").arg(key, earlierKey).arg(earlier));
+            add(value, RuleText::tr("`lifecycle.%1` must be greater than `%2`, which is %3").arg(key, earlierKey).arg(earlier));
     }
 
     static QString shown(const yaml::Node &value)

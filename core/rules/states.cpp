@@ -225,14 +225,14 @@ void judgeMoves(const Subject &subject, Findings &findings)
     for (const Move &move : std::as_const(moves)) {
         const bool stateless = !terraform::estateAt(move.from).isEmpty() || !terraform::estateAt(move.to).isEmpty();
         const QString standing = move.standing.join(u", "_s);
-        const QString places = subject.configuration.isSingleFile
-            ? RuleText::tr("The state of '%1' is at %2 and contains %3, but the backend is now %4.").arg(move.workspace, move.from, standing, move.to)
+        const QString cause = subject.configuration.isSingleFile
+            ? byReader(RuleText::tr("The state of '%1' is at %2 and contains %3, but the backend is now %4.").arg(move.workspace, move.from, standing, move.to) + u' ')
+                + RuleText::tr("The project's state is not where it is now configured, so a plan would create everything again.")
             : RuleText::tr("workspace '%1' would move its state from %2 to %3 while %4 stand(s) in it: the new location is empty, so "
               "the next plan would create everything again and strand the old state.").arg(move.workspace, move.from, move.to, standing);
         const Remedy migrate = Remedy::command(RuleText::tr("Migrate state"), QStringList{u"apply"_s} + options);
         Diagnostic &found = findings.add(move.builder, u"state_configuration"_s,
-            byReader(places + u' ') + offering({RuleText::tr("The project's state is not where it is now configured, so a plan would "
-                "create everything again. Migrate the state, unless this is a copy of another project."), {migrate, Remedies::newProject()}}));
+            cause + u' ' + offering({RuleText::tr("Migrate the state, unless this is a copy of another project."), {migrate, Remedies::newProject()}}));
         found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
         found.advice.remedies = {Remedies::newProject()};
     }

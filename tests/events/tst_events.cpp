@@ -195,7 +195,7 @@ private Q_SLOTS:
     void anOlderProblemShowsItsBetterText()
     {
         const QByteArray stored =
-            R"({"event":"diagnostic","id":"a.b","severity":"error","message":"bad (N16) value",)"
+            R"({"v":1,"event":"diagnostic","id":"a.b","severity":"error","message":"bad (N16) value",)"
             R"("arguments":{"plain":"Use EFS.","root":"disks"}})"
             "\n";
         const auto problem = std::get<Diagnostic>(events::Decoder().feed(stored).at(0).payload);

@@ -71,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(messages(conflictsBetween({first, second})), QStringList{});
         second.requirePlugin({u"amazon"_s, u"github.com/you/amazon"_s, u">= 2"_s, {}, u"images"_s});
         QCOMPARE(messages(conflictsBetween({first, second})),
-                 (QStringList{u"Packer plugin 'amazon' requested with different sources: ['github.com/me/amazon', 'github.com/you/amazon'] (requested by ['bake-west', 'images'])"_s,
+                 (QStringList{u"Packer plugin 'amazon' requested with different sources: ['github.com/me/amazon', 'github.com/you/amazon'] (requested by ['bake-west', 'images']). Use the same `source` in all of them."_s,
                               u"Irreconcilable version constraints for 'amazon': '~> 1.2' requested by bake; '~> 1.3' requested by bake-west; '>= 2' requested by images"_s}));
     }
 

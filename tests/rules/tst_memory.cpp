@@ -94,7 +94,7 @@ private Q_SLOTS:
         replace(fixture, u"cfg/builders.yml"_s, "  - name: shares\n    type: tf-aws-efs\n    executable: tofu\n    required_plugins: *aws\n",
                 "  - name: shares\n    type: tf-aws-efs\n    executable: tofu\n    required_plugins:\n      - {name: aws, source: my/aws, version: '~> 7.1'}\n");
         const QStringList errors = fixture.judge().messages(Severity::Error);
-        QVERIFY2(errors.contains(u"Provider 'aws' requested with different sources: ['hashicorp/aws', 'my/aws'] (requested by ['disks', 'shares', 'buckets', 'machines'])"_s),
+        QVERIFY2(errors.contains(u"Provider 'aws' requested with different sources: ['hashicorp/aws', 'my/aws'] (requested by ['disks', 'shares', 'buckets', 'machines']). Use the same `source` in all of them."_s),
                  qPrintable(errors.join(u'\n')));
         QVERIFY2(errors.contains(u"Irreconcilable version constraints for 'aws': '>= 5.0, < 7.0' requested by disks; '~> 7.1' requested by shares; '>= 5.0, < 7.0' requested by buckets; '>= 5.0, < 7.0' requested by machines"_s),
                  qPrintable(errors.join(u'\n')));
@@ -297,9 +297,9 @@ private Q_SLOTS:
         const auto judged = fixture.judge();
         QCOMPARE(judged.of(u"alias.pool"_s),
                  (QStringList{u"meta-state/aliases.txt:5:1: error: alias pool aliases.txt: line 5: 'Heron' repeats an earlier free line [alias.pool]"_s,
-                              u"meta-state/aliases.txt:6:1: error: alias pool aliases.txt: line 6: 'bad_name' contains ['_'], which a hostname may not [alias.pool]"_s,
+                              u"meta-state/aliases.txt:6:1: error: alias pool aliases.txt: line 6: 'bad_name' contains ['_'], which a hostname may not. Use at most 63 letters, digits and hyphens, and no hyphen at either end. [alias.pool]"_s,
                               u"meta-state/aliases.txt:7:1: error: alias pool aliases.txt: line 7: 'analysis' is a name the configuration already gives an instance [alias.pool]"_s,
-                              u"meta-state/aliases.txt:8:1: error: alias pool aliases.txt: line 8: '-x' starts or ends with a hyphen, which a hostname may not [alias.pool]"_s}));
+                              u"meta-state/aliases.txt:8:1: error: alias pool aliases.txt: line 8: '-x' starts or ends with a hyphen, which a hostname may not. Use at most 63 letters, digits and hyphens, and no hyphen at either end. [alias.pool]"_s}));
     }
 
     void releasedBuilds_data()

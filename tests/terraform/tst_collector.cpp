@@ -93,7 +93,7 @@ private Q_SLOTS:
         second.requireProvider({u"aws"_s, u"mycorp/aws"_s, {}, {key(u"shares"_s)}, {}});
         const QList<Conflict> found = conflictsBetween({first, second});
         QCOMPARE(messages(found),
-                 QStringList{u"Provider 'aws' requested with different sources: ['hashicorp/aws', 'mycorp/aws'] (requested by ['disks', 'shares'])"_s});
+                 QStringList{u"Provider 'aws' requested with different sources: ['hashicorp/aws', 'mycorp/aws'] (requested by ['disks', 'shares']). Use the same `source` in all of them."_s});
         QCOMPARE(found.first().sources, (SourceList{key(u"disks"_s), key(u"shares"_s)}));
     }
 
@@ -158,7 +158,7 @@ private Q_SLOTS:
         backends.add(registration(second));
         QCOMPARE(messages(backends.conflicts()),
                  (QStringList{u"State backend 'disk' registered twice with different configurations"_s,
-                              u"Multiple default state backends registered: ['disk', 'spare']"_s}));
+                              u"Multiple default state backends registered: ['disk', 'spare']. Keep `is_default` on one."_s}));
         QCOMPARE(backends.resolve(u"default"_s)->declaration, &first);
         QCOMPARE(backends.resolve({})->declaration, &first);
         QCOMPARE(backends.resolve(u"Spare"_s)->declaration, &second);
