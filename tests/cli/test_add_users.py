@@ -181,7 +181,7 @@ class AddUsers(ClassProject):
 
     def test_files_that_are_no_list(self):
         for text, message in (
-            (b"PK\x03\x04\x00\x00", "save it as CSV"),
+            (b"PK\x03\x04\x00\x00", "CSV UTF-8"),
             ("x" * 1100000, "larger than 1 MiB"),
             ("".join(f"s{number}\n" for number in range(501)), "500 people"),
             ("login,key\n", "no people"),

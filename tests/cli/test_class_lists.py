@@ -145,7 +145,7 @@ class ClassLists(ClassProject):
         project = self.project / FILE
         original = "# Grüße\n" + self.original
         project.write_bytes(original.encode("cp1252"))
-        self.assertEqual(self.cli("validate", code=2).count("is not UTF-8 text"), 1)
+        self.assertEqual(self.cli("validate", code=1).text.count("is not UTF-8 text"), 1)
         project.write_bytes(("\ufeff" + original).encode("utf-16-be"))
         self.add_list("login,last name\nstud1,Šample\n")
         saved = project.read_bytes().decode("utf-16-be")

@@ -150,7 +150,7 @@ private Q_SLOTS:
         shell::EditSheet *sheet = openListSheet(studio);
         QVERIFY(!sheet->applyButton()->isEnabled());
         openFile(sheet, folder.filePath(u"class.xlsx"_s));
-        QTRY_VERIFY(sheet->notesText().contains("save it as CSV"_L1));
+        QTRY_VERIFY(sheet->notesText().contains("CSV UTF-8"_L1));
         openFile(sheet, folder.filePath(u"class.csv"_s));
         QTRY_COMPARE(sheet->applyButton()->text(), u"Get the keys"_s);
 
