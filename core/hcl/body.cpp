@@ -22,6 +22,13 @@ Body &Body::block(QByteArray type, QStringList labels, const Origins &origins)
     return inner;
 }
 
+Body &Body::commentedOut(QByteArray type, QStringList labels, const Origins &origins)
+{
+    Body &inner = block(std::move(type), std::move(labels), origins);
+    std::get<Block>(m_items.back()).commentedOut = true;
+    return inner;
+}
+
 void Body::comment(QString text, const Origins &origins)
 {
     m_items.emplace_back(Comment{std::move(text), origins});

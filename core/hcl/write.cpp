@@ -117,7 +117,36 @@ private:
         m_text.append(" = ");
     }
 
+    // The lines of a block that is there for people only.
+    void comments(const Written &inner, int level)
+    {
+        for (Span span : inner.spans)
+            m_out.spans.push_back({span.first + m_line, span.last + m_line, span.origin});
+        for (qsizetype at = 0; at < inner.text.size();) {
+            const qsizetype end = inner.text.indexOf('\n', at);
+            indent(level);
+            m_text.append('#');
+            if (end > at)
+                m_text.append(' ');
+            m_text.append(QByteArrayView(inner.text).sliced(at, end - at));
+            endLine();
+            at = end + 1;
+        }
+    }
+
     void block(const Block &block, int level)
+    {
+        if (block.commentedOut) {
+            Writer inner(m_aligned);
+            inner.lines(block, 0);
+            inner.m_out.text = inner.m_text.take();
+            comments(inner.m_out, level);
+            return;
+        }
+        lines(block, level);
+    }
+
+    void lines(const Block &block, int level)
     {
         indent(level);
         m_text.append(block.type);

@@ -263,6 +263,16 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     return steps;
 }
 
+QList<Step> mirrorReads(const GatedRoot &root, const QList<QStringList> &calls)
+{
+    QList<Step> steps{systemStep(StepKind::Other, u"create the decrypted working copy"_s, root.treeRoot, root.overlays,
+                                 {u"materialize"_s, u"."_s}, say("Decrypts values into a directory that is never committed.")),
+                      runnerInit(root)};
+    for (const QStringList &call : calls)
+        steps.append(toolStep(root, StepKind::Other, call.value(0), call, say("This step reads decrypted values.")));
+    return steps;
+}
+
 QList<Step> generationSteps(const GatedRoot &root, bool dryRun)
 {
     QStringList init{u"init"_s};

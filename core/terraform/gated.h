@@ -88,6 +88,10 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root);
 /// The runner's own init, always in the form of a real run: a fresh clone knows nothing of the root.
 Step runnerInit(const GatedRoot &root);
 
+/// Commands at generation that must read the opened emission: it is opened into the private mirror, and the mirror is
+/// initialised, before each of `calls` runs there. The first step runs in the root's own folder.
+QList<Step> mirrorReads(const GatedRoot &root, const QList<QStringList> &calls);
+
 /// The arguments of an apply check of this root.
 QStringList applyCheckArguments(const GatedRoot &root);
 

@@ -163,6 +163,14 @@ hcl::Value Workspace::sensitiveRef(const QString &key, const QString &value, con
     return hcl::Expression("local.sensitive").at(key);
 }
 
+hcl::Value Workspace::providerBindings() const
+{
+    QList<hcl::MapEntry> entries;
+    for (const ProviderBlock &provider : m_providers)
+        entries.append({provider.name, hcl::Expression(provider.name.toUtf8()).dot(provider.alias.toUtf8()), true});
+    return hcl::Value::map(std::move(entries), hcl::Layout::OneLine);
+}
+
 std::optional<Result<QString>> Workspace::declaredLocation() const
 {
     if (!m_binding)

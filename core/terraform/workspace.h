@@ -44,6 +44,9 @@ public:
     /// required, and a reference stands for it. To be called before the head is written.
     hcl::Value sensitiveRef(const QString &key, const QString &value, const SourceList &sources = {});
 
+    /// `aws = aws.<alias>` for module calls, which must bind every configured provider.
+    hcl::Value providerBindings() const;
+
     /// Appends the terraform block, the providers, the variables, the remote states and the sensitive values.
     void write(hcl::Body &file, Sources &sources) const;
     void writeTerraform(hcl::Body &file, Sources &sources) const;

@@ -43,6 +43,10 @@ public:
                     fill(body.block("resource", {label(), label()}), depth + 1);
                 break;
             case 3: body.block("backend", {u"s3"_s}); break;
+            case 4:
+                if (depth < 3)
+                    fill(body.commentedOut("locals"), depth + 2);
+                break;
             default: body.attribute(name(), value(0)); break;
             }
         }

@@ -108,6 +108,22 @@ private Q_SLOTS:
         QCOMPARE(written(Value::map({{u"a"_s, 1, true}, {u"b c"_s, 2, true}, {u"for"_s, 3, true}, {u"1"_s, 4, true}})),
                  "{ a = 1, \"b c\" = 2, \"for\" = 3, \"1\" = 4 }"_ba);
     }
+
+    void blocksCanBeCommentedOut()
+    {
+        Body body;
+        Body &outer = body.block("resource", {u"a"_s, u"b \"c\""_s}, {1});
+        Body &inner = outer.commentedOut("lifecycle", {}, {2});
+        inner.attribute("x", 1, {3});
+        inner.blankLine();
+        inner.attribute("long", u"2"_s);
+        outer.attribute("y", 3);
+        const Written out = write(body);
+        const QByteArrayList lines{"resource \"a\" \"b \\\"c\\\"\" {", "  # lifecycle {", "  #   x = 1", "  #", "  #   long = \"2\"", "  # }", "  y = 3", "}", ""};
+        QCOMPARE(out.text.split('\n'), lines);
+        QCOMPARE(out.lines, 8);
+        QCOMPARE(out.spans, (std::vector<Span>{{0, 7, 1}, {1, 5, 2}, {2, 2, 3}}));
+    }
 };
 
 CSIS_TEST_MAIN(TestPolicy)

@@ -120,6 +120,8 @@ private Q_SLOTS:
         root.configureProvider({u"aws"_s, u"aws_ebs"_s, {{"region", u"us-east-2"_s, {}}}, {}, {}}); // the derived alias, the same arguments
         root.configureProvider({u"aws"_s, u"west"_s, {{"region", u"var.region"_s, {}}, {"profile", u"a ${b}"_s, {}}}, {}, {}});
         QVERIFY(root.conflicts().isEmpty());
+        QCOMPARE(root.providerBindings().entries().size(), 2);
+        QCOMPARE(root.providerBindings().entries().first().value.bytes(), "aws.aws_ebs"_ba);
         root.configureProvider({u"aws"_s, {}, {{"region", u"eu-west-1"_s, {}}}, {}, {}});
         QCOMPARE(messages(root.conflicts()),
                  QStringList{u"Provider 'aws' (alias=aws_ebs) configured twice with different arguments in workspace 'aws-ebs'"_s});

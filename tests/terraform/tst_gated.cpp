@@ -237,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(reasons[u"apply check"_s], u"Checks apply_storage again, in case the configuration has changed."_s);
         QCOMPARE(reasons[u"begin the state migration"_s], u"Checks both locations and backs up the state before moving it to local://state/aws_ebs.tfstate."_s);
         QCOMPARE(gatedSequence(plainRoot()).last().step.why, u"Blocks any destroy that the configuration does not request."_s);
-        for (const Step &step : generationSteps(plainRoot(), true))
+        for (const Step &step : generationSteps(plainRoot(), true) + mirrorReads(plainRoot(), {{u"plan"_s}}))
             QVERIFY2(step.why.endsWith(u'.'), qPrintable(step.title));
     }
 
@@ -259,6 +259,15 @@ private Q_SLOTS:
         GatedRoot root = plainRoot();
         root.backendFile = backendFile;
         QCOMPARE(lines(generationSteps(root, dryRun)), (QStringList{u"tofu fmt"_s, command, u"tofu validate"_s}));
+    }
+
+    void readingTheOpenedEmission()
+    {
+        GatedRoot root = plainRoot();
+        root.overlays = {u"/o.yaml"_s};
+        QCOMPARE(lines(mirrorReads(root, {{u"plan"_s, u"-refresh=false"_s}, {u"show"_s}})),
+                 (QStringList{u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml materialize ."_s, init,
+                              u"tofu plan -refresh=false"_s, u"tofu show"_s}));
     }
 
     // A step says what it is, so that a run can tell a refusal of the gate from a failed plan.
