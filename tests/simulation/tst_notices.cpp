@@ -89,7 +89,7 @@ class NoticesTest : public QObject
     runreview::Review inStudio(const SimulatedProject &project, const QString &words)
     {
         const Printed run = runProgram(words.split(u' ') << u"--events"_s << u"-"_s, project.request.root,
-                                       {{QLatin1StringView(plainMessagesVariable), startedByStudio},
+                                       {{QLatin1StringView(studioVariable), u"1"_s},
                                         {QLatin1StringView(languageVariable), m_catalog}});
         m_printed = run.err;
         m_isSingleFile = QFile::exists(project.path());

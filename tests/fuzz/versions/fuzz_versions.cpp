@@ -43,7 +43,8 @@ void csis::fuzz::tryOne(const QByteArray &bytes)
         require(possible || !smallest->isRelease(), "a conjunction is no easier than its parts");
         // One more than the largest number that may be written cannot be.
         if (std::ranges::all_of(smallest->numbers, [](quint64 number) { return number < 1'000'000'000'000'000'000; })) {
-            const auto again = parseConstraint(u"= "_s + smallest->text());
+            const QString numbers = u"= %1.%2.%3"_s.arg(smallest->numbers[0]).arg(smallest->numbers[1]).arg(smallest->numbers[2]);
+            const auto again = parseConstraint(smallest->isRelease() ? numbers : QString(numbers + u'-' + smallest->preRelease.join(u'.')));
             require(again && again->size() == 1 && again->first().version == *smallest, "a version is read as it is written");
         }
     }
