@@ -103,7 +103,7 @@ private Q_SLOTS:
         const Printed printed = call({u"validate"_s, u"--account"_s}, {{u"AWS_ENDPOINT_URL"_s, service.url()}});
         QCOMPARE(printed.exit, 1);
         const int line = int(fileBytes(m_tree + u"/cfg/aws.yml"_s).split('\n').indexOf("        - sg-0a1b2c3d4e5f60011")) + 1;
-        QVERIFY2(printed.err.contains(u" - cfg/aws.yml:%1:"_s.arg(line)), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"cfg/aws.yml:%1:"_s.arg(line)), qPrintable(printed.err));
         QVERIFY(printed.err.contains(u"The account has no security group sg-0a1b2c3d4e5f60011 in this region."_s));
         QVERIFY(printed.err.contains(u"Validation failed with 1 error(s)."_s));
     }

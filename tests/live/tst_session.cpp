@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/text.h"
 #include "tests/live/sessiontree.h"
+#include "workers/live/shownproblems.h"
 
 #include <QCoreApplication>
 #include <QDate>
@@ -50,6 +51,26 @@ class TestSession : public test::SessionTree
     Q_OBJECT
 
 private Q_SLOTS:
+    void instancesThatLackTheSameRevocationShareOneWarning()
+    {
+        rules::Verdict verdict = rules::Judge().judge({u"/lab"_s, {}, {}}, {}, {});
+        verdict.diagnostics.clear();
+        const auto add = [&](const QString &name, const QStringList &revoked) {
+            pending::Pending &item = verdict.pending.items.emplaceBack();
+            item.name = name;
+            item.inside.isLive = true;
+            item.inside.revoked = revoked;
+            verdict.diagnostics.append({u"instance.pending"_s, revoked.isEmpty() ? Severity::Info : Severity::Warning, name, {}, {}, {},
+                                        {{u"instance"_s, name}}});
+        };
+        add(u"web"_s, {u"bob"_s});
+        add(u"harmless"_s, {});
+        add(u"db"_s, {u"bob"_s});
+        const QList<Diagnostic> shown = live::withShownProblems(verdict).diagnostics;
+        QCOMPARE(shown.size(), 1);
+        QCOMPARE(shown.first().message, u"Until you apply, access to web and db is not yet revoked for bob."_s);
+    }
+
     void init() { copyTree(); }
 
     void aTreeGetsAVerdict()
