@@ -375,30 +375,6 @@ QByteArray StateReport::encode() const
     return QJsonDocument(report).toJson();
 }
 
-QStringList StateReport::lines() const
-{
-    QStringList text{u"state report for run %1"_s.arg(run)};
-    for (const QString &one : unavailable)
-        text.append(u"  unavailable: "_s + one);
-    for (const QString &one : notes)
-        text.append(u"  note: "_s + one);
-    if (drift.isEmpty())
-        text.append(unavailable.isEmpty() ? u"  no drift: meta-state agrees with reality"_s : u"  the drift check is incomplete: see the unavailable items above"_s);
-    for (const Drift &one : drift) {
-        text.append(u"  %1%2%3: %4%5"_s.arg(one.drift.leftJustified(8), one.kind.leftJustified(9), one.name, one.detail,
-                                            one.hard ? u" [HARD]"_s : QString()));
-    }
-    if (!notCompared.isEmpty())
-        text.append(u"  not compared (`plan` does that): "_s + notCompared.join(u"; "_s));
-    for (const Drift &one : drift) {
-        if (one.hard && (one.kind == "storage"_L1 || one.kind == "instance"_L1)) {
-            text.append(u"  Check the account and the region of %1. If it is gone for good, apply with --allow-change %2=recreate to create it again, %3."_s
-                            .arg(one.name, aws::moduleAddress({one.kind + u's', one.name}), one.kind == "storage"_L1 ? u"empty"_s : u"with its storages"_s));
-        }
-    }
-    return text;
-}
-
 StateReport compareState(const config::Configuration &configuration, const meta::MetaState &meta, const Reality &reality, const QString &run)
 {
     StateReport report = Comparison(configuration, meta, reality).take(run);

@@ -42,8 +42,6 @@ struct StateReport {
 
     /// generated/state-report.json.
     QByteArray encode() const;
-    /// The report for a pipe. A terminal gets DriftText.
-    QStringList lines() const;
     /// The counts, for the summary of a run.
     QJsonObject counts() const;
 };

@@ -75,7 +75,10 @@ Result<std::optional<live::Resource>> found(const live::Resource &resource)
 
 QStringList driftLines(const operations::StateReport &report)
 {
-    return report.lines().sliced(1);
+    QStringList lines;
+    for (const operations::Drift &one : report.drift)
+        lines.append(u"  %1%2%3: %4%5"_s.arg(one.drift.leftJustified(8), one.kind.leftJustified(9), one.name, one.detail, one.hard ? u" [HARD]"_s : QString()));
+    return lines;
 }
 
 } // namespace
@@ -291,10 +294,10 @@ releases:
         reality.instances.insert(u"notebook"_s, std::optional(live::Machine{u"i-1"_s, u"ami-2"_s, u"stopped"_s, {}, {}}));
         reality.instances.insert(u"probe"_s, std::optional(live::Machine{u"i-2"_s, u"ami-1"_s, u"running"_s, {}, {}}));
         const operations::StateReport report = operations::compareState(*tree.loaded.configuration, tree.meta, reality, u"r9"_s);
-        QCOMPARE(report.lines().first(), u"state report for run r9"_s);
+        QCOMPARE(report.run, u"r9"_s);
+        QCOMPARE(report.unavailable, QStringList{u"storages/buckets: archive: AccessDenied: no"_s});
+        QCOMPARE(report.notes, QStringList{u"instances/notebook: STOPPED (switched off; not drift)"_s});
         const QStringList expected{
-            u"  unavailable: storages/buckets: archive: AccessDenied: no"_s,
-            u"  note: instances/notebook: STOPPED (switched off; not drift)"_s,
             u"  changed image    ami-1: run: lineage=r1 tag=r8"_s,
             u"  foreign image    ami-7: aws-ohio image stray tagged series=workbench run=r7 is not in lineage"_s,
             u"  missing image    ami-4: build of series other recorded in lineage (run r4) is not in aws-ohio"_s,
@@ -303,9 +306,7 @@ releases:
             u"  stale   storage  old: recorded destroyed but vol-3 still exists"_s,
             u"  missing storage  results: recorded active but not found in reality [HARD]"_s,
             u"  changed instance notebook: booted image ami-2 != pinned build ami-1 (to keep the instance as it is: upgrade instance notebook --to ami-2)"_s,
-            u"  changed instance probe: ephemeral instance is STANDING (booted ami-1) -- the next run verifies it again and tears it down"_s,
-            u"  not compared (`plan` does that): "_s + report.notCompared.join(u"; "_s),
-            u"  Check the account and the region of results. If it is gone for good, apply with --allow-change module.storage_results=recreate to create it again, empty."_s};
+            u"  changed instance probe: ephemeral instance is STANDING (booted ami-1) -- the next run verifies it again and tears it down"_s};
         QCOMPARE(driftLines(report), expected);
         QVERIFY(report.notCompared.join(u' ').contains(u"security groups"_s));
         QVERIFY(report.isHard());

@@ -34,13 +34,13 @@ QStringList publicTexts(const RunContext &run, QStringList texts)
 
 // `left` has what the apply has not done, or is null.
 pending::AppliedChange appliedChange(const RunContext &run, const events::PendingItem &listed,
-                                    const events::PendingItem *left)
+                                     const events::PendingItem *left)
 {
     pending::AppliedChange change{listed.ref(),
-                                 pending::RowText::verbOf(listed),
-                                 {},
-                                 listed.formerName,
-                                 left != nullptr && pending::isApplicable(*left)};
+                                  pending::RowText::verbOf(listed),
+                                  {},
+                                  listed.formerName,
+                                  left != nullptr && pending::isApplicable(*left)};
     for (const SettingChange &setting : listed.settings) {
         if (listed.action != events::PendingItem::Action::Create &&
             (change.isUnfinished || !left || !left->setting(setting.key)))

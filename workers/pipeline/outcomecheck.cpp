@@ -18,7 +18,8 @@ namespace {
 
 QString notRevoked(const QString &instance, const QStringList &people)
 {
-    return tr("Access to instance %1 is not revoked for %2.").arg(instance, pending::ChangeText::list(people));
+    return tr("Access to instance %1 is not revoked for %2.")
+        .arg(instance, pending::ChangeText::list(people));
 }
 
 Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const pending::Pending &item)
@@ -78,7 +79,8 @@ StageResult requireRevocations(RunContext &run)
     const LaunchScripts scripts = readLaunchScripts(*run.emitted, run.tree.meta, run.target.environment);
     StageResult result = requireRevocationsInImages(run);
     for (const pending::Pending &item :
-         pending::pendingChanges(*run.emitted, run.tree.meta, {&options, run.isStopped, scripts.byId}).items) {
+         pending::pendingChanges(*run.emitted, run.tree.meta, {&options, run.isStopped, scripts.byId})
+             .items) {
         const auto root = std::ranges::find(run.emission.roots, item.root, &lifecycle::Root::name);
         if (item.inside.revoked.isEmpty() || root == run.emission.roots.end() ||
             (root->mayApply && item.updatesAtBoot && run.isStopped.value(item.name)))

@@ -26,7 +26,7 @@ pending::PendingChanges pendingIn(const RunContext &context, const LaunchScripts
 {
     const lifecycle::RunOptions options = context.options();
     return pending::pendingChanges(*context.emitted, context.tree.meta,
-                                  {&options, context.isStopped, scripts.byId});
+                                   {&options, context.isStopped, scripts.byId});
 }
 
 // Returns the keys. Only a plan knows the right value of a tag that the YAML does not declare.
@@ -144,7 +144,7 @@ void sendForecast(RunContext &context)
     }
     pending.items += pending::ephemeralLaunches(*context.emitted, context.tree.meta, launching);
     context.forecast = pending::forecastOf(pending, *context.emitted, context.tree.meta, context.plannedRoots,
-                                          cloud::cachedPrices());
+                                           cloud::cachedPrices());
     context.forecast.items += context.accountForecast;
     for (const QString &root : std::as_const(context.plannedRoots))
         context.forecastDigests.insert(root, forecastDigest(context, root));

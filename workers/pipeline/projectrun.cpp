@@ -267,8 +267,6 @@ void ProjectRun::queryState()
         m_run.summary.state.insert(one.key(), one->toInt());
     if (!contact)
         m_run.console.detail(tr("state query: checking meta-state only; the account is not contacted"));
-    for (const QString &line : contact || !report->drift.isEmpty() ? report->lines() : QStringList())
-        m_run.console.detail(line);
     for (const QString &line : operations::DriftText::duringRun(*report))
         m_run.console.say(line);
 }
@@ -372,7 +370,7 @@ void ProjectRun::listCommands(const QString &lifecycle) const
     for (const PlannedRoot &planned : m_generation.roots()) {
         for (const PlannedStep &step : planned.deferred.steps) {
             if (step.lifecycle == lifecycle)
-                m_run.console.detail(
+                m_run.console.say(
                     u"[DRY RUN] %1/%2: would execute %3"_s.arg(lifecycle, step.phase, step.process.line()));
         }
     }
