@@ -22,7 +22,7 @@ struct Removal
     bool keep = false;
     QString id = {}; ///< a resource that has the item's address, although meta-state does not record it
     std::optional<people::UserList> list = {}; ///< more users
-    bool isDryRun = false;                         ///< only for users
+    bool isDryRun = false;                     ///< only for users
 };
 
 /// `remove`: deletes entries and their mounts, and records the requests for their resources. All the users go

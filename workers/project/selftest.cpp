@@ -86,8 +86,8 @@ Result<void> SelfTest::prepare()
             steps.contains("bootstrap"_L1) && (!steps.contains("apply"_L1) || steps.contains("state"_L1)))
             return failure(u"self-test.folder"_s,
                            tr("%1 holds an unfinished test of version 0.5 or older. To remove what is left "
-                              "of it, run `cs-image-system bootstrap --remove` in that directory.")
-                               .arg(m_options.folder));
+                              "of it, run `%2` in that directory.")
+                               .arg(m_options.folder, plainCommandLine({u"bootstrap"_s, u"--remove"_s})));
         m_progress = *saved;
     } else if (m_options.profile.isEmpty()) {
         return failure(u"self-test.profile"_s, tr("Name the AWS profile with --profile."));
