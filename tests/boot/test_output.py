@@ -30,7 +30,7 @@ class Output(ProjectTest):
             screen = on_terminal(self, command, code=1)
             self.assertRegex(screen, r"instances.yaml:4:5: error: .*\[schema.unknown-key\]\n +4 \|     count: 3\n")
             self.assertEqual(screen.count("[schema.unknown-key]"), 1)
-        self.assertRegex(self.cli("validate", code=1).stderr, r"(?m)^ - instances/instances.yaml:4:5: instance")
+            self.assertEqual(self.cli(command, code=1).stderr.splitlines(), screen.splitlines())
 
     def test_a_missing_volume_is_explained_with_its_snapshot(self):
         drift = {"kind": "storage", "name": "results", "drift": "missing", "hard": True, "snapshot": "snap-01"}

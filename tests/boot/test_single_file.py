@@ -119,7 +119,7 @@ class Offline(ProjectTest):
             ("\ninstances:", "\ngroups: []\ninstances:", "project.implied", "write-defaults"),
             ("\ninstances:", "\nnetwork: vpc-1\ninstances:", "runtime.default-subnet", "needs the `subnet_id`"),
             ("    size: 20", "\tsize: 20", "yaml.tab", "tab"),
-            ("size: 20", "size: 20\n    type: shares", "reference.unresolved", "shares"),
+            ("size: 20", "size: 20\n    type: shares", "reference.unresolved", "must be ebs, efs or s3"),
             ("defaults: 2", "defaults: 1", "project.outdated-defaults", "upgrade-defaults"),
         ]:
             with self.subTest(new):

@@ -74,7 +74,8 @@ class Validation(ProjectTest):
         unbuilt = self.warnings("config.not-generated")
         self.assertEqual([message.split("'")[1] for message in unbuilt], ["g", "pd", "gdisk"])
         self.assertIn("'packer-nonsense' is not a known type of storage_builders", *self.warnings("builder.unknown-type"))
-        self.assertIn("storage 'gdisk' will not be created", self.cli("generate", "--no-tool").stderr)
+        self.assertIn("storage 'gdisk' will not be created", unbuilt[-1])
+        self.assertRegex(self.cli("generate", "--no-tool").stderr, "3 of this kind.*generates nothing")
 
     def test_keys_of_a_bake_need_the_opt_in(self):
         self.edit(BUILDERS, "type: debian", "type: debian\n    update: {policy: full}\n    flavour: mild")

@@ -32,7 +32,7 @@ def rejected(arguments=""):
 
 
 def dry_run(arguments):
-    return Case(arguments, "completed")
+    return Case(arguments, "The files are generated")
 
 
 STEP = "--lifecycle storage --root disks"
@@ -44,7 +44,7 @@ CASES = {
     "apply": [dry_run("storage --yes")],
     "apply-check": [Case("--lifecycle storage")],
     "bake": [Case("--yes", "Nothing was baked")],
-    "bootstrap": [Case("--yes", "will be created")],
+    "bootstrap": [Case("--yes", ": Create.")],
     "build-all": [dry_run("--no-dry-run")],
     "commands": [Case()],
     "completion": [Case("bash")],

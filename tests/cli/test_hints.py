@@ -134,7 +134,6 @@ class Pasted(ProjectTest):
         self.assertEqual(self.hint("start", "web", "--target", "sandbox"), "cs-image-system sandbox start")
 
     def test_the_step_after_init(self):
-        self.assertEqual(self.created.stdout, f"{self.lab}\n")
         self.paste(self.created.stderr.partition("Next: ")[2].strip() + " --dry-run")
         self.assertTrue((self.lab / ".csis/sandbox/generated").is_dir())
 

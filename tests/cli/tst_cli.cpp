@@ -49,7 +49,7 @@ private Q_SLOTS:
         const QString name = QString::fromLatin1(QTest::currentDataTag());
         const Printed made = call({u"init-config"_s, tree, u"--from"_s, name});
         QVERIFY2(made.exit == 0, qPrintable(made.all()));
-        QCOMPARE(made.out.trimmed(), tree);
+        QVERIFY2(made.err.contains(u"Created "_s + tree), qPrintable(made.err));
         QVERIFY(QFile::exists(tree + u"/README.md"_s) && QFile::exists(tree + u"/tfmodules/aws_storage_ebs/main.tf"_s));
         // A tool that meets what the trees require, so that only the tree is judged.
         const QString tool = folder.filePath(u"bin/tofu"_s);
@@ -135,7 +135,7 @@ private Q_SLOTS:
         QVERIFY(edit(broken + u"/instances/instances.yaml"_s, "name: results", "name: reslts"));
         const Printed printed = call({u"--root-dir"_s, broken, u"validate"_s});
         QCOMPARE(printed.exit, 1);
-        QVERIFY2(printed.err.contains(u" - instances/instances.yaml:"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"instances/instances.yaml:"_s), qPrintable(printed.err));
         QVERIFY2(printed.err.contains(u"reslts"_s), qPrintable(printed.err));
         QVERIFY(printed.err.contains(u"Validation failed with "_s));
         const Printed json = call({u"--root-dir"_s, broken, u"validate"_s, u"--json"_s});

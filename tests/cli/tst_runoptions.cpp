@@ -96,7 +96,7 @@ private Q_SLOTS:
 
     void bakesAreTold()
     {
-        const Printed printed = run({u"--only"_s, u"none"_s, u"--force-bake"_s, u"all"_s, u"--allow-unscoped-bakes"_s});
+        const Printed printed = run({u"--only"_s, u"none"_s, u"--force-bake"_s, u"all"_s, u"--allow-unscoped-bakes"_s, u"--verbose"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
         QVERIFY2(printed.err.contains(u"bake plan: workbench@aws-ohio: skip: not selected (--only)"_s), qPrintable(printed.err));
         QVERIFY(printed.err.contains(u"--force-bake has no effect"_s));
@@ -109,11 +109,11 @@ private Q_SLOTS:
 
     void aDryRunComparesTheRecordsAlone()
     {
-        const Printed printed = run({});
+        const Printed printed = run({u"--verbose"_s});
         QVERIFY2(printed.err.contains(u"state query: checking meta-state only; the account is not contacted"_s), qPrintable(printed.err));
         QCOMPARE(summary()["state"_L1]["hard"_L1].toInt(-1), 0);
         QVERIFY(!QFile::exists(m_tree + u"/generated/state-report.json"_s)); // there is nothing to say
-        QVERIFY(!run({u"--no-state-query"_s}).err.contains(u"state query"_s));
+        QVERIFY(!run({u"--no-state-query"_s, u"--verbose"_s}).err.contains(u"state query"_s));
         QVERIFY(summary()["state"_L1].isNull());
     }
 

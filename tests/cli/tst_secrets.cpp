@@ -208,7 +208,7 @@ private Q_SLOTS:
         const Printed alone = call({u"validate"_s}, {}, false);
         QVERIFY2(alone.exit == 2, qPrintable(alone.all()));
         QVERIFY(alone.err.contains(u"the configuration cannot load: %1/groups/platform.yaml: "_s.arg(m_tree)));
-        QVERIFY(alone.err.contains(u"direnv allow"_s));
+        QVERIFY(alone.err.contains(u"CSIS_CONFIG_IDENTITY is not set"_s));
         QCOMPARE(call({u"generate"_s}, {}, false).exit, 2);
         const Printed cut = runProgram({u"--root-dir"_s, m_tree, u"validate"_s}, m_folder.path(),
                                        {{u"CSIS_CONFIG_IDENTITY"_s, u"AGE-SECRET-KEY-1EGTZVFFV20835"_s}});

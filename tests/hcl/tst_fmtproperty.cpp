@@ -60,7 +60,7 @@ QByteArray difference(const Body &body, const Syntax &syntax, NodeId read)
                 return attribute->name + " is not there";
             if (!same(attribute->value, evaluate(syntax, syntax.node(at).first).value))
                 return attribute->name + " reads as " + syntax.textOf(at).toByteArray();
-        } else if (const auto *block = std::get_if<Block>(&item)) {
+        } else if (const auto *block = std::get_if<Block>(&item); block && !block->commentedOut) {
             if (at == noNode || syntax.nameOf(at) != block->type)
                 return block->type + " is not there";
             QStringList labels;

@@ -218,8 +218,8 @@ private Q_SLOTS:
         summary.requested = {u"storage"_s};
         summary.apply = {{u"storage"_s, lifecycle::ApplyOutcome::DryRun}};
         const QByteArray text = lifecycle::encodeSummary(summary);
-        QVERIFY(text.startsWith("{\n  \"apply\": {\n    \"storage\": \"dry-run\"\n  },\n"));
-        QVERIFY(text.contains("\n  \"dry_run\": true,\n  \"error\": null,\n"));
+        QVERIFY(text.startsWith("{\n    \"apply\": {\n        \"storage\": \"dry-run\"\n    },\n"));
+        QVERIFY(text.contains("\n    \"dry_run\": true,\n    \"error\": null,\n"));
         QVERIFY(text.endsWith("\n}\n"));
     }
 };

@@ -43,7 +43,7 @@ private Q_SLOTS:
         };
         QCOMPARE(versions().size(), 1);
         QVERIFY2(versions().first().startsWith(u"cfg/tools.yml:9:"_s), qPrintable(versions().first()));
-        QVERIFY(versions().first().endsWith(u"error: tofu 1.5.0 does not meet its requirement >=1.6,<2. [executable.version]"_s));
+        QVERIFY(versions().first().endsWith(u"error: tofu 1.5.0 does not meet its requirement >=1.6,<2 (cfg/executables.yml) [executable.version]"_s));
         // What does not touch them asks nobody; what does, does.
         session.setBuffer(m_file, session.bytes(m_file) + "# a note\n");
         QTRY_VERIFY_WITH_TIMEOUT(session.isCurrent(), 20'000);

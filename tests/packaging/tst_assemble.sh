@@ -91,7 +91,7 @@ cat >"$work/bin/tofu" <<FAKE
 exec "$(command -v tofu)" "\$@"
 FAKE
 chmod +x "$work/bin/tofu"
-holds "a child program is started" grep -q completed <<<"$(user "$cli" generate --target sandbox)"
+holds "a child program is started" grep -q 'files are generated' <<<"$(user "$cli" generate --target sandbox 2>&1)"
 holds "and shows what it got" grep -q 'libc.so' "$work/inherited"
 lacks "which is nothing of the bundle" grep -E 'moved here|^(LD|QT)_|^PYTHON' "$work/inherited"
 finish

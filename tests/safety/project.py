@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -24,6 +25,7 @@ class Run:
     def __init__(self, done):
         self.text = done.stderr
         self.events = [json.loads(line) for line in done.stdout.splitlines()]
+        self.log = re.sub(r"\x1b\[[\d;]*m", "", "".join(event["text"] for event in self.named("output")))
 
     def named(self, name):
         return [event for event in self.events if event["event"] == name]

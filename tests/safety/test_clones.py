@@ -72,7 +72,7 @@ class Volumes(OnS3, Team):
         self.assertEqual((run.blocks(), run.named("plan")), (["behind"], []))
         self.assertRegex(run.text, r"storage 'ledger' was protected \(20\d\d-.*, by ")
         self.assertIn("storage 'other' was changed", run.text)
-        self.assertNotIn("no drift", run.text)
+        self.assertRegex(run.text, r"\nNext: Get changes: `git pull`\nNext: .*--sync`")
         self.assertEqual(stale.changed_files(), [" M storages/storages.yaml"])
 
     def test_03_updating_meta_state_is_no_decision_to_overwrite(self):

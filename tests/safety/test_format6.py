@@ -39,7 +39,7 @@ class Format6(ProjectTest):
         plans = [json.loads(pathlib.Path(plan["path"]).read_text()) for plan in run.named("plan")[1:]]
         changed = {one["type"] for plan in plans for one in plan["resource_changes"] if one["change"]["actions"] != ["no-op"]}
         self.assertLessEqual(changed, {"aws_ssm_parameter"})  # a newer reconciler
-        self.assertRegex(self.cli("bootstrap", "--plan").stderr, r"0 to add, \d+ to change, 0 to destroy")  # the tag of its UUID
+        self.assertRegex(self.cli("bootstrap", "--plan", "--verbose").stderr, r"0 to add, \d+ to change, 0 to destroy")  # its UUID tag
 
     def test_04_the_backends_restore_meta_state(self):
         recorded = self.record("resources"), self.record("applied")["accounts"]

@@ -187,7 +187,7 @@ class Gids(OktaProject):
 
     def test_2_storage_and_instances_get_the_gid(self):
         self.okta.gids["research"] = 60123
-        self.assertIn("shares can be planned only after applying people", self.plan(*EVERYTHING).text)
+        self.assertIn("shares can be planned only after applying people", self.plan(*EVERYTHING, "--verbose").text)
         text = self.apply(*EVERYTHING).text
         self.assertIn("TF_VAR_sft_enrollment_token is not set", text)
         self.assertNotIn(SECRET, text)
@@ -198,7 +198,7 @@ class Gids(OktaProject):
 
     def test_3_a_changed_gid_is_applied_before_its_readers_are_planned(self):
         self.okta.gids["research"] = 60124
-        self.assertIn("shares can be planned only after applying people", self.plan("identity", "storage").text)
+        self.assertIn("shares can be planned only after applying people", self.plan("identity", "storage", "--verbose").text)
 
     def test_4_resources_of_another_program_are_not_destroyed(self):
         path = self.root / "state/people.tfstate"

@@ -175,7 +175,7 @@ class OneFile(Lab):
 
     def test_01_a_copy_with_another_id(self):
         self.ec2.create_volume(AvailabilityZone="us-east-2a", Size=1, **tagged("volume", Name="data", csis_config="other"))
-        self.assertIn("no drift", self.apply().text)
+        self.assertNotIn("Drift of", self.apply().text)
         copy = self.copy()
         (copy.root / "csis.yaml").write_text(HEADER.replace("lab", "staging") + "state: local\nstorages: [{name: data}]\n")
         run = copy.blocked("project")
@@ -327,10 +327,10 @@ instances:
         self.addCleanup(self.git, "reset", "--hard")
         self.edit("cfg/_config.yml", "id: lab", "id: lab2")
         self.follow(self.blocked("project"), "Rename the project")
-        self.assertRegex(self.cli("bootstrap", "--plan").stderr, r"0 to add, \d+ to change, 0 to destroy")
+        self.assertRegex(self.cli("bootstrap", "--plan", "--verbose").stderr, r"0 to add, \d+ to change, 0 to destroy")
         self.assertEqual(self.plan().count("create", "replace", "destroy"), 0)
         self.edit("cfg/_config.yml", "original_id: lab\n", "")
-        self.assertIn('"csis-lab2-us-east-2-backups"] will be created', self.plan("storage").text)
+        self.assertIn('"csis-lab2-us-east-2-backups"] will be created', self.plan("storage").log)
         self.assertIn(
             f"csis-lab2-us-east-2-backups, which does not exist yet. Prepare the account: `cs-image-system bootstrap --root-dir {self.root}`",
             self.plan("storage", "--no-readiness-check", code=1).text,
@@ -379,7 +379,7 @@ instances:
         job.follow(job.blocked("snapshot", *options), "Restore it")
         run = job.plan("storage", *options)
         self.assertEqual([one["counts"]["create"] for one in run.named("plan") if one["root"] == "disks"], [1])
-        self.assertIn('aws_iam_role.instance["lab-instances"] will be created', run.text)  # destroy removed it
+        self.assertIn('aws_iam_role.instance["lab-instances"] will be created', run.log)  # destroy removed it
 
     def test_10_the_state_goes_last_and_only_if_it_is_ours_alone(self):
         version = self.s3.put_object(Bucket="team-state", Key="team/other/disks.tfstate", Body=b"{}")["VersionId"]

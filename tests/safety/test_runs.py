@@ -71,7 +71,7 @@ class Runs(ProjectTest):
         (self.root / "broken").touch()
         self.addCleanup((self.root / "broken").unlink)
         shown = self.terminal("plan", code=1)
-        self.assertRegex(shown, r"(?s)Failed: plan of .*Error: no such subnet.*Next: .*Log: /\S+\.log")
+        self.assertRegex(shown, r"(?s)Failed: plan of .*Error: no such subnet.*Log: /\S+\.log.*Reason: .*Next: ")
         self.assertNotIn("LifecycleRunError", shown)
 
     def test_03_only_a_typed_yes_applies_and_unchanged_roots_only_plan(self):

@@ -114,7 +114,7 @@ class Migration(ProjectTest):
             # The instances are planned against the storages that exist.
             run = self.plan()
             self.assertEqual([gate["unchanged"] for gate in run.named("gate")], [False, True])
-            self.assertIn("module.storage_logs.aws_ebs_volume.this will be created", run.text)
+            self.assertIn("module.storage_logs.aws_ebs_volume.this will be created", run.log)
             lease.unlink()
             self.apply("storage")
         self.assertEqual(tags(self.volume("logs"))["tofu-estate"], "lab-disks")

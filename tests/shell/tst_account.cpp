@@ -55,7 +55,7 @@ private Q_SLOTS:
         studio.controller().setSurveying(true);
         QVERIFY(studio.open());
         QCOMPARE(messages(studio.session(), u"executable"_s),
-                 QStringList{u"error: tofu 1.5.0 does not meet its requirement >=1.6,<2."_s});
+                 QStringList{u"error: tofu 1.5.0 does not meet its requirement >=1.6,<2 (cfg/executables.yml)"_s});
         put(tool, "#!/bin/sh\necho '{\"terraform_version\": \"1.9.1\"}'\n");
         studio.session().rescan();
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"executable"_s), QStringList(), 20'000);

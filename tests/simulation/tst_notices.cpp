@@ -88,9 +88,9 @@ class NoticesTest : public QObject
     /// The review of a run that Studio starts, in the pseudo-language.
     runreview::Review inStudio(const SimulatedProject &project, const QString &words)
     {
-        const Printed run = runProgram(words.split(u' ') << u"--events"_s << u"-"_s, project.request.root,
-                                       {{QLatin1StringView(studioVariable), u"1"_s},
-                                        {QLatin1StringView(languageVariable), m_catalog}});
+        const Printed run = runProgram(
+            words.split(u' ') << u"--events"_s << u"-"_s, project.request.root,
+            {{QLatin1StringView(studioVariable), u"1"_s}, {QLatin1StringView(languageVariable), m_catalog}});
         m_printed = run.err;
         m_isSingleFile = QFile::exists(project.path());
         return reviewOf(run.out.toUtf8());

@@ -98,6 +98,12 @@ std::string written(const Rule &rule)
 
 } // namespace naive
 
+static QString textOf(const csis::terraform::Version &version)
+{
+    const QString text = u"%1.%2.%3"_s.arg(version.numbers[0]).arg(version.numbers[1]).arg(version.numbers[2]);
+    return version.isRelease() ? text : QString(text + u'-' + version.preRelease.join(u'.'));
+}
+
 class TestVersions : public QObject
 {
     Q_OBJECT
@@ -151,7 +157,7 @@ private Q_SLOTS:
         const auto clauses = parseConstraint(constraint);
         QVERIFY2(clauses, clauses ? "" : qPrintable(clauses.error().message));
         const auto found = smallestVersion(*clauses);
-        QCOMPARE(found ? found->text() : QString(), smallest);
+        QCOMPARE(found ? textOf(*found) : QString(), smallest);
     }
 
     void refused_data()
@@ -234,7 +240,7 @@ private Q_SLOTS:
             const naive::Point at{int(found->numbers[0]), int(found->numbers[1]), int(found->numbers[2]),
                                   found->isRelease() ? 0 : found->preRelease.last().toInt()};
             for (const naive::Rule &rule : rules)
-                QVERIFY2(naive::fits(rule, at), qPrintable(text + u": "_s + found->text()));
+                QVERIFY2(naive::fits(rule, at), qPrintable(text + u": "_s + textOf(*found)));
         }
         QVERIFY2(possible > rounds / 10 && possible < rounds - rounds / 10, "the draw is one-sided");
     }

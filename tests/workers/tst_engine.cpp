@@ -143,7 +143,7 @@ private Q_SLOTS:
         const QString root = m_applied.first().section(u'.', 1, 1);
         const QString sentence = u"%1 was applied but not recorded: another program (process %2) holds %3; try again when it is done"_s.arg(root).arg(::getpid()).arg(lockPath());
         QCOMPARE(ended.error, u"LifecycleRunError: "_s + sentence);
-        QVERIFY2(m_said.contains(sentence), qPrintable(m_said.join(u'\n')));
+        QVERIFY2(m_said.contains(u"Reason: "_s + sentence), qPrintable(m_said.join(u'\n')));
         QCOMPARE(m_applied.size(), 1); // nothing goes on from a root that is not recorded
     }
 
